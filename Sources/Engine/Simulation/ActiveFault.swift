@@ -2,7 +2,7 @@
 /// "kill n3". `Simulation.faults` lists these faults, and their combined effect is applied to the
 /// network and the nodes.
 struct ActiveFault: Sendable {
-    /// The cause of a fault, which also ends it.
+    /// The origin of a fault.
     enum Cause: Hashable, Sendable {
         /// The scenario's fault with this number.
         case schedule(Int)
@@ -12,6 +12,7 @@ struct ActiveFault: Sendable {
         case command
     }
 
+    /// The origin of the fault, by which the simulation finds it again to end it.
     let cause: Cause
     /// The fault, with the nodes that were drawn for it.
     private(set) var fault: Fault
@@ -46,11 +47,12 @@ struct ActiveFault: Sendable {
         case .partition, .cut: cut?.isEmpty ?? true
         case .loss(let links, _), .duplication(let links, _), .clog(let links, _):
             links.sources.isEmpty || links.destinations.isEmpty
-        case .kill, .pause: (killed ?? paused)?.isEmpty ?? true
+        case .kill: killed?.isEmpty ?? true
+        case .pause: paused?.isEmpty ?? true
         }
     }
 
-    /// The effect on messages; nil unless it is a loss, a duplication or a clog.
+    /// The effect on messages; nil unless it is a loss, a duplication or a clog (an added delay).
     var impairment: LinkImpairment? {
         switch fault {
         case .loss(let links, let share):
@@ -73,13 +75,17 @@ struct ActiveFault: Sendable {
         if case .pause(.nodes(let nodes)) = fault { nodes } else { nil }
     }
 
-    /// Removes `node` from a kill if `isDown` is true, and otherwise from a pause.
-    mutating func release(_ node: NodeID, isDown: Bool, nodeCount: Int) {
-        guard var nodes = (isDown ? killed : paused)?.nodes(nodeCount: nodeCount) else { return }
+    /// The two ways in which a fault can stop a node.
+    enum Stoppage { case kill, pause }
+
+    /// Removes `node` from the fault's nodes; ignored unless the fault is of the kind `stoppage`.
+    mutating func release(_ node: NodeID, from stoppage: Stoppage, nodeCount: Int) {
+        let stopped = stoppage == .kill ? killed : paused
+        guard var nodes = stopped?.nodes(nodeCount: nodeCount) else { return }
         nodes.remove(node)
 
-        let remaining = NodeGroup.nodes(nodes)
-        fault = isDown ? .kill(.nodes(remaining)) : .pause(.nodes(remaining))
+        let remaining = NodeTarget.nodes(NodeGroup.nodes(nodes))
+        fault = stoppage == .kill ? .kill(remaining) : .pause(remaining)
     }
 
     /// True if the nemesis caused the fault.

@@ -1,8 +1,9 @@
 /// The nodes of a cluster, as `Simulation` sees them. Through this protocol, the same network,
 /// faults and clients serve both `SimulatedNodes` and real programs.
 ///
-/// The simulation passes itself as the `host`. Simulated nodes act on it at once, and real nodes
-/// later.
+/// The simulation passes itself as the `host`, through which a node sends messages and sets timers.
+/// A simulated node does so during the call. For real nodes, `RemoteNodes` only notes the input,
+/// and their outputs reach the simulation later.
 protocol ClusterNodes: Sendable {
     /// Starts `node`.
     mutating func start(_ node: NodeID, at now: Instant, on host: inout some NodeHost)
@@ -24,14 +25,14 @@ protocol ClusterNodes: Sendable {
         _ node: NodeID, to newProtocol: BroadcastProtocol, at now: Instant,
         on host: inout some NodeHost)
 
-    /// Lets a restarted node tell the others.
+    /// Lets a restarted node tell the other nodes that it is back.
     mutating func announceRestart(of node: NodeID, on host: inout some NodeHost)
 
-    /// Resumes a paused node.
+    /// Lets the protocol of `node` react to the end of its pause, after `carryOut` has reported it.
     mutating func resume(_ node: NodeID, on host: inout some NodeHost)
 
-    /// Kills, pauses or resumes nodes, or replaces crashed nodes with empty nodes. `scenario` is
-    /// the current scenario.
+    /// Reports that `nodes` are killed, restarted, paused or resumed. A simulated node that
+    /// restarts is replaced by a new node, which follows `scenario`, the current scenario.
     mutating func carryOut(_ change: NodeChange, of nodes: NodeSet, in scenario: Scenario)
 
     /// The simulated nodes; empty if the nodes are real.

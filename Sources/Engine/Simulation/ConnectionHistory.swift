@@ -11,7 +11,8 @@ struct ConnectionHistory: Sendable {
 
     /// Entry i is the version at the latest crash of node i; nodes beyond the end never crashed.
     private var crashVersions: [Int] = []
-    /// The latest sets of blocked links, each with the version that replaced it.
+    /// The latest past *cuts*, oldest first. A cut is the set of all links that were blocked at one
+    /// time, and its `end` is the version at which another set replaced it.
     private var cuts: [(links: BlockedLinks, end: Int)] = []
 
     mutating func recordCrash(of node: NodeID, at version: Int) {
@@ -21,10 +22,13 @@ struct ConnectionHistory: Sendable {
 
     /// Records that `cut` is no longer the set of blocked links from `version` on.
     mutating func recordEnd(of cut: BlockedLinks, at version: Int) {
-        if !cut.isEmpty { cuts = cuts.suffix(Self.keptCutCount - 1) + [(cut, version)] }
+        guard !cut.isEmpty else { return }
+        cuts.append((links: cut, end: version))
+        if cuts.count > Self.keptCutCount { cuts.removeFirst() }
     }
 
-    /// Returns true if, after `version`, `peer` has crashed or a past cut separated the two.
+    /// Returns true if the connection from `node` to `peer` was closed after `version`: `peer` has
+    /// crashed, or a past cut blocked their link in either direction.
     func hasClosed(from node: NodeID, to peer: NodeID, since version: Int) -> Bool {
         if peer.index < crashVersions.count, crashVersions[peer.index] > version { return true }
 

@@ -1,7 +1,9 @@
-/// The counts of everything in a simulation that takes more than constant time. `MeteredRun`
-/// estimates the work of a run from them, so that a limit on work is the same on every machine.
+/// The counts of the things in a simulation that can cost much more than an ordinary event.
+/// `MeteredRun` estimates the work of a run from them, so that a limit on work is the same on every
+/// machine.
 struct Effort: Sendable {
-    /// The values and numbers in the lists of all messages.
+    /// The total length of the lists in all messages: lists of values and, in control messages,
+    /// lists of numbers.
     var listedCount = 0
     /// The messages that carry a whole set of values, or its digest.
     var setCount = 0
@@ -9,7 +11,7 @@ struct Effort: Sendable {
     var timerCount = 0
     /// The times that a failure detector has changed the status of a node.
     var verdictCount = 0
-    /// The ends of rounds.
+    /// The ends of rounds, at which the simulation tests for convergence.
     var roundCount = 0
     /// The times that faults have begun or ended.
     var faultCount = 0
@@ -27,6 +29,7 @@ struct Effort: Sendable {
             setCount += 1
         }
 
+        // The array holds at most one control message, a protocol's own message such as IHAVE.
         guard !content.controlMessages.isEmpty else { return }
         listedCount += content.controlMessages[0].named.count
         listedCount += content.controlMessages[0].numbers.count

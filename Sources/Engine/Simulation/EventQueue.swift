@@ -2,16 +2,19 @@ import HeapModule
 
 /// A priority queue of pending events, ordered by time and then by insertion.
 ///
-/// It is a timing wheel (Varghese and Lauck, "Hashed and hierarchical timing wheels", 1987). The
-/// next second is divided into buckets of about a millisecond, to which events are appended. A
-/// bucket is sorted when its turn comes, which costs nothing if latencies are equal. Only events
-/// that lie further ahead, or fall into the current bucket, go through a heap. A binary heap for
-/// all events is several times slower when many messages are in flight.
+/// It is a timing wheel (Varghese and Lauck, "Hashed and hierarchical timing wheels", 1987). Time
+/// is divided into numbered buckets of about a millisecond. An event in the next second or so is
+/// simply appended to its bucket, which is sorted only when it becomes the current bucket. The
+/// other events go through heaps. A binary heap for all events is several times slower when many
+/// messages are in flight.
 ///
-///     bucket number   … turn        | turn + 1 … turn + 1023 | turn + 1024 …
-///     events are in   current, late | buckets                | distant
+/// With c for `currentBucket`, the events are kept as follows:
+///
+///     bucket number   up to c                       c + 1 … c + 1023   from c + 1024
+///     events are in   currentEntries, lateEntries   buckets            distantEntries
 struct EventQueue: Sendable {
     private struct Entry: Sendable {
+        /// The time in microseconds.
         let time: Int64
         let event: PendingEvent
     }
@@ -19,8 +22,12 @@ struct EventQueue: Sendable {
     /// A bucket is 2^10 microseconds wide.
     private static let widthBits: Int64 = 10
     private static let bucketCount = 1_024
+    /// The sizes of a bucket up to which `sortCurrent` uses an insertion sort, and the standard
+    /// library's sort. They affect only the speed.
+    private static let insertionSortLimit = 32
+    private static let librarySortLimit = 128
 
-    /// The buckets from `turn + 1` on, each at its number modulo their count, unsorted.
+    /// The buckets from `currentBucket + 1` on, each at its number modulo their count, unsorted.
     private var buckets = [[Entry]](repeating: [], count: bucketCount)
     /// Empty arrays, whose storage later buckets reuse.
     private var spareStorage: [[Entry]] = []
@@ -28,23 +35,24 @@ struct EventQueue: Sendable {
     /// `i & 63` of word `i >> 6`.
     private var occupancy = [UInt64](repeating: 0, count: bucketCount / 64)
     /// The number of the bucket that is being emptied.
-    private var turn: Int64 = 0
-    /// The rest of that bucket, sorted, from `cursor` on.
-    private var current: [Entry] = []
+    private var currentBucket: Int64 = 0
+    /// The events of the current bucket, sorted. Those before `cursor` have been popped.
+    private var currentEntries: [Entry] = []
     private var cursor = 0
-    /// Events for the time of that bucket or before, added after its turn had come.
-    private var late = Heap<Ranked<Entry>>()
-    /// The earliest time in `late`; `.max` if it is empty. It is cached because every pop needs it.
-    private var lateTime = Int64.max
-    /// Events beyond the buckets.
-    private var distant = Heap<Ranked<Entry>>()
+    /// The events that were inserted too late for their bucket, which was already current or past.
+    private var lateEntries = Heap<Ranked<Entry>>()
+    /// The earliest time in `lateEntries`; `.max` if it is empty. It is cached because every pop
+    /// needs it.
+    private var earliestLateTime = Int64.max
+    /// The events that lie too far ahead for `buckets`.
+    private var distantEntries = Heap<Ranked<Entry>>()
     /// The number of events added so far.
     private(set) var insertionCount = 0
 
     /// The approximate size in memory.
     var estimatedBytes: Int {
-        (buckets + spareStorage).reduce(current.bufferBytes) { $0 + $1.bufferBytes }
-            + 2 * (late.count + distant.count) * MemoryLayout<Ranked<Entry>>.stride
+        (buckets + spareStorage).reduce(currentEntries.bufferBytes) { $0 + $1.bufferBytes }
+            + 2 * (lateEntries.count + distantEntries.count) * MemoryLayout<Ranked<Entry>>.stride
     }
 
     /// Adds an event. O(1) in most cases, O(log n) for the others.
@@ -53,49 +61,55 @@ struct EventQueue: Sendable {
         let entry = Entry(time: instant.microseconds, event: event)
         insertionCount += 1
         let bucket = entry.time >> Self.widthBits
-        if bucket <= turn {
-            late.insert(rank(entry))
-            lateTime = min(lateTime, entry.time)
-        } else if bucket - turn < Self.bucketCount {
+        if bucket <= currentBucket {
+            lateEntries.insert(ranked(entry))
+            earliestLateTime = min(earliestLateTime, entry.time)
+        } else if bucket - currentBucket < Self.bucketCount {
             append(entry, to: bucket)
         } else {
-            distant.insert(rank(entry))
+            distantEntries.insert(ranked(entry))
         }
     }
 
     /// The time of the next event; nil if there is none. O(events in its bucket).
     var nextInstant: Instant? {
-        if readyTime < .max { return Instant(microseconds: readyTime) }
+        if earliestReadyTime < .max { return Instant(microseconds: earliestReadyTime) }
+
         guard let bucket = nextBucket else { return nil }
-        let inBucket = buckets[Self.index(bucket)].lazy.map(\.time).min() ?? .max
-        return Instant(microseconds: min(inBucket, distant.min?.entry.time ?? .max))
+        let earliestInBucket = buckets[Self.index(bucket)].lazy.map(\.time).min() ?? .max
+        return Instant(microseconds: min(earliestInBucket, distantEntries.min?.entry.time ?? .max))
     }
 
     /// Removes and returns the next event if it is due at `limit` or before.
     @inline(__always)
     mutating func popNext(until limit: Instant) -> (instant: Instant, event: PendingEvent)? {
         while true {
-            if cursor < current.count, current[cursor].time <= lateTime {
-                // At equal times, the sorted events come first, because they were inserted earlier.
-                let entry = current[cursor]
+            // 1. The current bucket. At equal times, its events come before the late events,
+            //    because they were inserted earlier.
+            if cursor < currentEntries.count, currentEntries[cursor].time <= earliestLateTime {
+                let entry = currentEntries[cursor]
                 guard entry.time <= limit.microseconds else { return nil }
                 cursor += 1
                 return (Instant(microseconds: entry.time), entry.event)
             }
-            if lateTime < .max {
-                guard lateTime <= limit.microseconds else { return nil }
+
+            // 2. The late events.
+            if earliestLateTime < .max {
+                guard earliestLateTime <= limit.microseconds else { return nil }
                 return popLate()
             }
+
+            // 3. Both are empty, so go on to the next bucket, unless it begins after `limit`.
             guard let bucket = nextBucket,
                 bucket << Self.widthBits <= limit.microseconds
             else { return nil }
-            turnTo(bucket)
+            advance(to: bucket)
         }
     }
 
     /// All events with their times, in no particular order. O(n).
     var events: [(instant: Instant, event: PendingEvent)] {
-        var entries = Array(current[cursor...])
+        var entries = Array(currentEntries[cursor...])
         for word in occupancy.indices {
             var bits = occupancy[word]
             while bits != 0 {
@@ -103,20 +117,21 @@ struct EventQueue: Sendable {
                 bits &= bits - 1  // Clears the lowest set bit.
             }
         }
-        entries += (late.unordered + distant.unordered).map(\.entry)
+        entries += (lateEntries.unordered + distantEntries.unordered).map(\.entry)
         return entries.map { (Instant(microseconds: $0.time), $0.event) }
     }
 
     // MARK: The current bucket
 
-    /// The earliest time in the current bucket and in `late`; `.max` if both are empty.
-    private var readyTime: Int64 {
-        cursor < current.count ? min(current[cursor].time, lateTime) : lateTime
+    /// The earliest time in the current bucket and in `lateEntries`; `.max` if both are empty.
+    private var earliestReadyTime: Int64 {
+        cursor < currentEntries.count
+            ? min(currentEntries[cursor].time, earliestLateTime) : earliestLateTime
     }
 
     private mutating func popLate() -> (instant: Instant, event: PendingEvent) {
-        let entry = late.removeMin().entry
-        lateTime = late.min?.entry.time ?? .max
+        let entry = lateEntries.removeMin().entry
+        earliestLateTime = lateEntries.min?.entry.time ?? .max
         return (Instant(microseconds: entry.time), entry.event)
     }
 
@@ -128,48 +143,52 @@ struct EventQueue: Sendable {
     @inline(__always)
     private mutating func append(_ entry: Entry, to bucket: Int64) {
         let index = Self.index(bucket)
-        if buckets[index].isEmpty { open(index) }
+        if buckets[index].isEmpty { prepareBucket(at: index) }
         buckets[index].append(entry)
     }
 
     /// Prepares the bucket at `index` for its first event, reusing the storage of an emptied
     /// bucket.
-    private mutating func open(_ index: Int) {
+    private mutating func prepareBucket(at index: Int) {
         occupancy[index >> 6] |= 1 << UInt64(index & 63)
         if let storage = spareStorage.popLast() { buckets[index] = storage }
     }
 
     /// The number of the next bucket with events, distant ones included; nil if there are none.
     private var nextBucket: Int64? {
-        let first = Self.index(turn + 1)
-        // Search the bits once around the wheel. The word of the first bucket is checked twice: its
-        // upper part first, its lower part last.
+        let first = Self.index(currentBucket + 1)
+        // Search the bits once around the wheel, starting at `first`. The word that contains
+        // `first` is read twice: at the start, only its bits from `first` on; at the end, the bits
+        // before `first`, which stand for the farthest buckets.
         for step in 0...occupancy.count {
             let word = ((first >> 6) + step) % occupancy.count
             var bits = occupancy[word]
             if step == 0 { bits &= ~0 << UInt64(first & 63) }
             if bits != 0 {
                 let index = (word << 6) + bits.trailingZeroBitCount
+                // The distance from `first` to `index`, going forward around the wheel.
                 let offset = (index - first + Self.bucketCount) & (Self.bucketCount - 1)
-                return turn + 1 + Int64(offset)
+                return currentBucket + 1 + Int64(offset)
             }
         }
-        return distant.min.map { $0.entry.time >> Self.widthBits }
+        return distantEntries.min.map { $0.entry.time >> Self.widthBits }
     }
 
     /// Makes `bucket` the current bucket. Events that are no longer distant move to their buckets
     /// before anything else can be added there, which preserves insertion order.
-    private mutating func turnTo(_ bucket: Int64) {
-        turn = bucket
-        while let next = distant.min?.entry,
-            (next.time >> Self.widthBits) - turn < Self.bucketCount
+    private mutating func advance(to bucket: Int64) {
+        currentBucket = bucket
+        while let next = distantEntries.min?.entry,
+            (next.time >> Self.widthBits) - currentBucket < Self.bucketCount
         {
-            append(distant.removeMin().entry, to: next.time >> Self.widthBits)
+            append(distantEntries.removeMin().entry, to: next.time >> Self.widthBits)
         }
+
+        // Take the bucket's events out of the wheel, and keep the old storage for reuse.
         let index = Self.index(bucket)
-        current.removeAll(keepingCapacity: true)
-        spareStorage.append(current)
-        current = buckets[index]
+        currentEntries.removeAll(keepingCapacity: true)
+        spareStorage.append(currentEntries)
+        currentEntries = buckets[index]
         buckets[index] = []
         cursor = 0
         occupancy[index >> 6] &= ~(1 << UInt64(index & 63))
@@ -181,18 +200,20 @@ struct EventQueue: Sendable {
     /// This is an insertion sort, because most buckets are short or already sorted. A long bucket
     /// is left to a faster sort as soon as one entry is out of order.
     private mutating func sortCurrent() {
-        for index in current.indices.dropFirst() {
-            guard current[index].time < current[index - 1].time else { continue }
-            if current.count > 128 { return countingSort() }
-            if current.count > 32 { return current.sort { $0.time < $1.time } }
+        for index in currentEntries.indices.dropFirst() {
+            guard currentEntries[index].time < currentEntries[index - 1].time else { continue }
+            if currentEntries.count > Self.librarySortLimit { return countingSort() }
+            if currentEntries.count > Self.insertionSortLimit {
+                return currentEntries.sort { $0.time < $1.time }
+            }
 
-            let entry = current[index]
+            let entry = currentEntries[index]
             var hole = index
-            while hole > 0, entry.time < current[hole - 1].time {
-                current[hole] = current[hole - 1]
+            while hole > 0, entry.time < currentEntries[hole - 1].time {
+                currentEntries[hole] = currentEntries[hole - 1]
                 hole -= 1
             }
-            current[hole] = entry
+            currentEntries[hole] = entry
         }
     }
 
@@ -203,26 +224,27 @@ struct EventQueue: Sendable {
     private mutating func countingSort() {
         let mask = (Int64(1) << Self.widthBits) - 1
 
-        // `starts[t]` becomes the position of the first entry at microsecond t of the bucket.
+        // Count the entries at microsecond t in `starts[t + 1]`, and then sum up the counts. After
+        // that, `starts[t]` is the sorted position of the first entry at microsecond t.
         var starts = [Int32](repeating: 0, count: Int(mask) + 2)
-        for entry in current { starts[Int(entry.time & mask) + 1] += 1 }
+        for entry in currentEntries { starts[Int(entry.time & mask) + 1] += 1 }
         for index in 1..<starts.count { starts[index] += starts[index - 1] }
 
         // The copy only gives `sorted` its length; the loop overwrites every entry.
         var sorted = spareStorage.popLast() ?? []
-        sorted.append(contentsOf: current)
-        for entry in current {
+        sorted.append(contentsOf: currentEntries)
+        for entry in currentEntries {
             sorted[Int(starts[Int(entry.time & mask)])] = entry
             starts[Int(entry.time & mask)] += 1
         }
-        current.removeAll(keepingCapacity: true)
-        spareStorage.append(current)
-        current = sorted
+        currentEntries.removeAll(keepingCapacity: true)
+        spareStorage.append(currentEntries)
+        currentEntries = sorted
     }
 
     /// Returns `entry` for a heap, ranked so that entries with equal times keep the order of
     /// insertion.
-    private func rank(_ entry: Entry) -> Ranked<Entry> {
+    private func ranked(_ entry: Entry) -> Ranked<Entry> {
         Ranked(entry: entry, time: entry.time, rank: insertionCount)
     }
 }

@@ -8,9 +8,9 @@
 /// whatever other nodes do. The methods take the simulation as `inout` only to avoid copying it.
 struct NodeLookahead: Sendable {
     /// The time of the latest event that the runner has been told about.
-    private(set) var latest = Instant.zero
-    /// The time of the latest event that was found for each node.
-    private var found: [Instant] = []
+    private(set) var latestAnnouncedTime = Instant.zero
+    /// Entry i is the time of the latest event that was found for node i.
+    private var announcedTimes: [Instant] = []
     /// The time of the next command or other event that may change any node, such as a fault. From
     /// then on, nothing is certain.
     private var horizon = Instant.zero
@@ -18,13 +18,17 @@ struct NodeLookahead: Sendable {
     private var nextSweep = 0
 
     /// Announces the events that have become certain with the latest step. No command comes before
-    /// `nextCommand`.
+    /// `nextCommandTime`.
     mutating func update(
-        _ simulation: inout Simulation, _ nodes: inout SimulatedNodes, nextCommand: Instant
+        _ simulation: inout Simulation, _ nodes: inout SimulatedNodes, nextCommandTime: Instant
     ) {
+        // Announce nothing while any reply may end the run, or at the very instant of `horizon`.
         guard !simulation.awaitsLastReplies, simulation.now != horizon else { return }
-        if found.isEmpty { found = Array(repeating: .zero, count: nodes.all.count) }
-        if simulation.now > horizon { horizon = min(nextCommand, simulation.nextDisturbance) }
+
+        if announcedTimes.isEmpty {
+            announcedTimes = Array(repeating: .zero, count: nodes.all.count)
+        }
+        if simulation.now > horizon { horizon = min(nextCommandTime, simulation.nextDisturbance) }
 
         // Nothing reaches an idle node before `idleUntil`. It may get a request as soon as a client
         // operates, and a message after the latency, less the millisecond by which a thread may
@@ -32,45 +36,53 @@ struct NodeLookahead: Sendable {
         let latency = (simulation.network.constantLatency ?? .zero) - .milliseconds(1)
         let idleUntil = min(simulation.now + latency, simulation.nextOperation ?? .distantFuture)
 
-        // Look at the node that has just acted and, now and then, at all nodes.
+        // Look at the node that has just acted and, now and then, at all nodes. Such a sweep takes
+        // O(nodes), so a larger cluster waits longer for the next.
         var indices = simulation.actingNode.index..<(simulation.actingNode.index + 1)
         if simulation.eventCount >= nextSweep {
-            indices = found.indices
-            nextSweep = simulation.eventCount + 8 + found.count / 16
+            indices = announcedTimes.indices
+            let sweepDistance = 8 + announcedTimes.count / 16
+            nextSweep = simulation.eventCount + sweepDistance
         }
 
         for index in indices {
             // The event that was found last for this node has yet to happen.
-            if found[index] > simulation.now { continue }
+            if announcedTimes[index] > simulation.now { continue }
 
-            // The next event is the timer or the taken message, whichever is strictly earlier.
+            // The next event is the protocol's timer or the taken message, whichever is strictly
+            // earlier. For an idle node, only a timer before `idleUntil` is certain.
             let isBusy = simulation.inboxes[index].isBusy
             let arrival = isBusy ? simulation.inboxes[index].wakeTime : idleUntil
             let timer = simulation.timers[firstStrategyTimer, of: NodeID(index)] ?? .distantFuture
             let isTimerNext = timer < arrival
             let isMessageNext = isBusy && arrival < timer
             let instant = min(arrival, timer)
-            guard isTimerNext || isMessageNext, instant < horizon, instant != found[index] else {
+            guard isTimerNext || isMessageNext, instant < horizon, instant != announcedTimes[index]
+            else {
                 continue
             }
 
-            found[index] = instant
-            latest = max(latest, instant)
+            announcedTimes[index] = instant
+            latestAnnouncedTime = max(latestAnnouncedTime, instant)
             simulation.announceEvent(of: NodeID(index), at: instant, isTimer: isTimerNext, &nodes)
         }
     }
 }
 
 extension Simulation {
-    /// True if a `NodeLookahead` may work on the run. A durable node has events of another kind.
+    /// True if a `NodeLookahead` may work on the run.
     var allowsNodeLookahead: Bool {
         guard let file = current.broadcastProtocol.traits.file else { return false }
 
         // Announced events are computed out of order, which a handler with side effects would
-        // notice. With legacy copying, a change of a global does not end the run.
+        // notice. A file with `hasLegacyCopying` may have such effects too, because changing a
+        // global variable is not an error there.
         let mayHaveSideEffects = file.declarations?.hasSideEffects ?? true
         let needsOrder = mayHaveSideEffects || file.hasLegacyCopying
-        return !isIdeal && stores.isEmpty && !needsOrder
+
+        // A durable node gets a broadcast in a `.storing` event, which is not predicted here.
+        let areNodesDurable = !stores.isEmpty
+        return !isIdeal && !areNodesDurable && !needsOrder
     }
 
     /// The time of the next event that may change any node or end the run. O(pending events).
@@ -85,7 +97,8 @@ extension Simulation {
         return earliest
     }
 
-    /// Announces the first timer of `node`, or else the message that its thread has taken.
+    /// Tells the protocol of `node` about its next event: its timer if `isTimer`, and otherwise the
+    /// message that its thread has taken.
     fileprivate mutating func announceEvent(
         of node: NodeID, at instant: Instant, isTimer: Bool, _ nodes: inout SimulatedNodes
     ) {
@@ -95,8 +108,9 @@ extension Simulation {
         if !isTimer {
             guard let queued = inboxes[node.index].taken?.message, !queued.isRequest else { return }
             let content = messages.content(queued.content)
-            // A single value is one event of the file if it is new, and so is a control message.
-            // Any other message becomes one event for each of its new values.
+            // Announce only a message that calls exactly one handler of the file: a single value
+            // that is new to the node, or a control message. Any other message calls a handler for
+            // each of its new values.
             let isOneEvent =
                 if let value = queued.content.value {
                     !holdings.contains(value, at: node)

@@ -1,7 +1,11 @@
 /// An event that waits in the `EventQueue` of a `Simulation`, whose `step` handles it when it is
 /// due.
+///
+/// There are two kinds of network. In the *ideal* network, messages travel independently. On
+/// *Maelstrom's* network, a simulated thread delivers the messages of each node one by one.
 enum PendingEvent: Hashable, Sendable {
-    /// A message arrives, in an ideal network.
+    /// A message arrives without passing through an `Inbox`. That is the rule in an ideal network;
+    /// on Maelstrom's network, it happens after a command has delayed or duplicated the message.
     case arrival(QueuedMessage)
     /// The messages of the `RelayBatch` in this slot of `RelayBatches` arrive, in an ideal network.
     case relayBatch(Int)
@@ -14,7 +18,7 @@ enum PendingEvent: Hashable, Sendable {
     case operation
     /// A client that is still waiting for its reply times out.
     case timeout(ClientOperation)
-    /// A durable node has stored the client's value.
+    /// A durable node, which writes its clients' values to disk, has finished writing this value.
     case storing(ClientOperation)
     /// A restarted node starts although nothing has reached it; see `Simulation.dormancy`.
     case awakening(NodeID)

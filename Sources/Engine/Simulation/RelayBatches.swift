@@ -3,7 +3,8 @@
 struct Relay: Hashable, Sendable {
     /// The node that forwards the value.
     let node: NodeID
-    /// The node that sent the value, which gets no message. It need not be a neighbour.
+    /// The node from which `node` got the value, and which therefore gets no message. It need not
+    /// be a neighbour.
     let source: NodeID
     let value: ValueID
 
@@ -62,7 +63,8 @@ struct RelayBatch: Sequence, IteratorProtocol, Sendable {
     }
 
     /// Removes and returns the next relay, with the indices in `links` of its remaining links; nil
-    /// if there is none. This does not count the messages, so call `finish` after the last relay.
+    /// if there is none. Unlike `next`, this updates neither `number` nor `remainingCount`, so call
+    /// `finish` after the last relay.
     @inline(__always)
     mutating func nextRelay() -> (relay: Relay, indices: Range<Int>)? {
         guard relayIndex < relays.count else { return nil }
@@ -73,7 +75,7 @@ struct RelayBatch: Sequence, IteratorProtocol, Sendable {
         return (relay, indices)
     }
 
-    /// Marks all messages as arrived.
+    /// Marks all messages as arrived, after `nextRelay` has returned them.
     mutating func finish() { remainingCount = 0 }
 
     /// Starts a new batch, reusing the storage.
@@ -102,13 +104,13 @@ struct RelayBatch: Sequence, IteratorProtocol, Sendable {
 ///
 /// A batch passes through three places, and the event queue refers to it by the number of its slot:
 ///
-///     begin -> newest -> close -> slots[slot] -> receive -> arriving
+///     begin() ──▶ newest ── close() ──▶ slots[slot] ── receive() ──▶ arriving
 ///
 /// Batches are swapped between these places, not copied, so that their storage is reused.
 struct RelayBatches: Sendable {
     /// The relay batch that arrives now.
     var arriving = RelayBatch()
-    /// The batches in flight. The slot of the newest batch holds an empty placeholder.
+    /// The batches in flight. The slot of the newest batch holds a placeholder until `close`.
     private var slots: [RelayBatch] = []
     private var freeSlots: [Int] = []
     /// The newest relay batch, to which relays are still added.
@@ -126,9 +128,9 @@ struct RelayBatches: Sendable {
     /// The relay batch in `slot`, which has not arrived.
     subscript(slot: Int) -> RelayBatch { slot == newestSlot ? newest : slots[slot] }
 
-    /// Adds a relay to the newest batch. Returns false if it needs a new batch, because it arrives
-    /// at another time or another event has been queued since. The relay would overtake that event
-    /// if both were due at the same instant.
+    /// Adds a relay to the newest batch. Returns false if the relay needs a new batch: no batch is
+    /// open, the relay arrives at another time, or another event has been queued since the batch
+    /// began. In the last case, a relay that joined the batch could overtake that event.
     @inline(__always)
     mutating func append(
         _ relay: Relay, messageCount: Int, due: Instant, insertionCount: Int

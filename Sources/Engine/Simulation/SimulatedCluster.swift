@@ -1,6 +1,7 @@
-/// A simulation with its nodes: one whole run, which its owner advances with `step` or `run`. It
-/// either measures its trace, optionally with a `WatchLog` for the dashboard, or buffers the events
-/// until they are taken.
+/// A simulation with its nodes: one whole run, which its owner advances with `step` or `run`. The
+/// sequence of its events is the *trace*. If the cluster `isMeasured`, the trace goes into
+/// measurements and, if it `isObserved` by the dashboard, also into a `WatchLog`. Otherwise, the
+/// events are buffered until they are taken.
 ///
 /// The nodes and the simulation are separate values, so that both can be mutated at once: a node
 /// changes its own state while it acts on the simulation, which is its host.
@@ -18,7 +19,8 @@ struct SimulatedCluster: Sendable {
     /// given.
     private var scriptProgress = ScriptResult()
     /// The time of the script's next command, or of its end; `.distantFuture` if there is neither.
-    private var nextCommand = Instant.distantFuture
+    private var nextCommandTime = Instant.distantFuture
+    /// The two ways to find the coming events of a protocol file; see `runInBatches`.
     private var lookahead = Lookahead()
     private var nodeLookahead = NodeLookahead()
 
@@ -31,11 +33,12 @@ struct SimulatedCluster: Sendable {
         scheduleNextCommand()
     }
 
-    /// Starts the record of late deliveries. The cluster must be observed, and at its start.
+    /// Starts the record of late deliveries, those that a fault has delayed. The cluster must be
+    /// observed, and at its start.
     mutating func recordLateDeliveries() {
         let nodeCount = simulation.scenario.nodeCount
         simulation.measurements.deliveryLog = DeliveryLog(nodeCount: nodeCount)
-        // A run until convergence begins with its value.
+        // A run until convergence may already have broadcast its value, so add that value now.
         for spread in simulation.measurements.ledger.incompleteSpreads() {
             simulation.measurements.undisturbedLatencies.begin(spread.value, nodeCount: nodeCount)
         }
@@ -70,16 +73,18 @@ struct SimulatedCluster: Sendable {
         mutating get {
             // A fault or the end of a round may visit all nodes, so it counts as many events.
             let sweepCount = simulation.effort.faultCount + simulation.effort.roundCount
+            let eventsPerSweep = 256
             return simulation.eventCount + simulation.messageCount + simulation.effort.listedCount
-                + 256 * sweepCount
+                + eventsPerSweep * sweepCount
         }
     }
 
     /// The time of the next event or scripted command; nil if there will be none.
     var nextInstant: Instant? {
         guard phase != .finished else { return nil }
-        guard nextCommand < .distantFuture else { return simulation.nextInstant }
-        return min(nextCommand, simulation.nextInstant ?? nextCommand)
+        let hasCommand = nextCommandTime < .distantFuture
+        guard hasCommand else { return simulation.nextInstant }
+        return min(nextCommandTime, simulation.nextInstant ?? nextCommandTime)
     }
 
     /// Handles the next event or scripted command if it is due at `limit` or before. Returns false
@@ -92,14 +97,18 @@ struct SimulatedCluster: Sendable {
 
         while true {
             let nextSample = simulation.convergence.nextSample
-            if simulation.step(until: min(limit, min(nextCommand, nextSample)), &nodes) { break }
+            if simulation.step(until: min(limit, min(nextCommandTime, nextSample)), &nodes) {
+                break
+            }
 
-            let isCommandDue = nextCommand < .distantFuture && nextCommand <= min(limit, nextSample)
+            let isCommandDue =
+                nextCommandTime < .distantFuture && nextCommandTime <= min(limit, nextSample)
             if isCommandDue {
                 followScript()
                 break
             }
 
+            // Only a sample can still be due. A sample at `limit` itself is left for a later call.
             guard nextSample < limit else { return false }
             // With neither a limit nor another event, the samples would go on for ever.
             guard limit < .distantFuture || nextInstant != nil else { return false }
@@ -110,12 +119,13 @@ struct SimulatedCluster: Sendable {
         return true
     }
 
-    /// Returns the next events of a protocol file that no message of theirs can change, each with
-    /// the `eventCount` after it. All inboxes must be busy. See `Lookahead`.
+    /// Returns the next events of a protocol file, as far as no message that their handlers send
+    /// can change them. `eventCounts[i]` is the simulation's `eventCount` after `events[i]`. The
+    /// threads of all inboxes must be busy. See `Lookahead`.
     func certainEvents(atMost count: Int, until limit: Instant) -> (
         events: [ExpectedEvent], eventCounts: [Int]
     ) {
-        guard let span = simulation.lookahead, let start = nextInstant else { return ([], []) }
+        guard let span = simulation.lookaheadSpan, let start = nextInstant else { return ([], []) }
 
         // Run a copy whose nodes only list their events in `expectedEvents`, without handling them.
         var future = self
@@ -124,7 +134,7 @@ struct SimulatedCluster: Sendable {
 
         var eventCounts: [Int] = []
         while eventCounts.count < count, future.step(until: min(limit, start + span)) {
-            // Nothing is certain from a new phase, a fault or the end of a round on.
+            // A new phase, a fault or the end of a round may change any node, so stop there.
             guard future.simulation.phase == phase,
                 future.simulation.effort.faultCount == simulation.effort.faultCount,
                 future.simulation.effort.roundCount == simulation.effort.roundCount
@@ -148,13 +158,13 @@ struct SimulatedCluster: Sendable {
     private mutating func scheduleNextCommand() {
         let givenCount = scriptProgress.eventCounts.count
         let next = scriptedCommands.dropFirst(givenCount).first?.instant
-        nextCommand = next ?? simulation.scenario.script?.lastWholeInstant ?? .distantFuture
+        nextCommandTime = next ?? simulation.scenario.script?.lastWholeInstant ?? .distantFuture
     }
 
     /// Gives the script's next command, or stops the run at its end.
     private mutating func followScript() {
         guard let script = simulation.scenario.script else { return }
-        moveClock(to: nextCommand)
+        moveClock(to: nextCommandTime)
 
         let givenCount = scriptProgress.eventCounts.count
         if givenCount < scriptedCommands.count {
@@ -164,14 +174,16 @@ struct SimulatedCluster: Sendable {
             return
         }
 
-        // The script ends. If it is a stored session of the dashboard, that may have ended between
-        // two events of one instant.
+        // All commands are given, so this is the end of the script. A stored session of the
+        // dashboard may have ended between two events of one instant: run exactly as many events as
+        // it had. Clearing `nextCommandTime` keeps `step` from coming back here.
         if let end = script.end, let lastEventCount = script.lastEventCount {
-            nextCommand = .distantFuture
+            nextCommandTime = .distantFuture
             run(to: end, eventCount: lastEventCount)
         }
 
-        // No event marks this end, so that the digest is that of the session.
+        // Set the phase directly. `Simulation.enter` would add an event to the trace, and the
+        // trace's digest would then differ from that of the stored session.
         scriptProgress.endsEarly = phase != .finished
         simulation.phase = .finished
     }
@@ -196,13 +208,13 @@ struct SimulatedCluster: Sendable {
         }
 
         // 2. As long as a sample or a command lies ahead, go step by step, so that none is passed.
-        while simulation.convergence.nextSample < instant || nextCommand < .distantFuture {
+        while simulation.convergence.nextSample < instant || nextCommandTime < .distantFuture {
             guard step(until: instant) else { break }
         }
 
         // 3. Nothing interrupts the remaining events, so floods may take their fast path.
         while simulation.phase != .finished {
-            guard simulation.step(until: instant, floods: true, &nodes) else { break }
+            guard simulation.step(until: instant, allowsFastFlood: true, &nodes) else { break }
         }
 
         if simulation.phase == .finished { stopNodes() }
@@ -211,19 +223,22 @@ struct SimulatedCluster: Sendable {
 
     /// Handles the events of a protocol file, and lets its runner compute several at a time.
     ///
-    /// `lookahead` is preferred. Where it has covered no events, `nodeLookahead` fills in.
+    /// `lookahead` finds all events of the next stretch of time, and is preferred. When it cannot,
+    /// `nodeLookahead` announces just the next event of each node.
     private mutating func runInBatches(by runner: any ProtocolRunner, until instant: Instant) {
-        let looksAtNodes = simulation.allowsNodeLookahead
+        let allowsNodeLookahead = simulation.allowsNodeLookahead
         while step(until: instant) {
             // `lookahead` needs all nodes in their present states. An attempt therefore waits until
             // the events that `nodeLookahead` has announced are over.
-            let areNodesAhead = simulation.now <= nodeLookahead.latest
-            if areNodesAhead && lookahead.isReady { continue }
-            if lookahead.isDue(in: &simulation) {
+            let areNodesAhead = simulation.now <= nodeLookahead.latestAnnouncedTime
+            if areNodesAhead && lookahead.isAttemptPending { continue }
+
+            if lookahead.checkIfDue(in: &simulation) {
                 if areNodesAhead { continue }
-                lookahead.prefetch(for: self, by: runner, until: nextCommand - .microseconds(1))
-            } else if looksAtNodes, simulation.eventCount >= lookahead.coveredCount {
-                nodeLookahead.update(&simulation, &nodes, nextCommand: nextCommand)
+                let beforeNextCommand = nextCommandTime - .microseconds(1)
+                lookahead.prefetch(for: self, by: runner, until: beforeNextCommand)
+            } else if allowsNodeLookahead, simulation.eventCount >= lookahead.coveredCount {
+                nodeLookahead.update(&simulation, &nodes, nextCommandTime: nextCommandTime)
             }
         }
     }
@@ -264,8 +279,9 @@ struct SimulatedCluster: Sendable {
 
 // MARK: - Control runs
 
-/// A control run is a copy of the dashboard's live run that goes on without a change of settings,
-/// as the baseline of a comparison. `PairedRun` gives it the same requests as the live run.
+/// When the user changes a setting, the dashboard compares the *live* run, which it shows, with a
+/// *control run*: a copy that goes on with the old settings. `PairedRun` gives it the same requests
+/// as the live run.
 extension SimulatedCluster {
     mutating func stopMeasuring() { simulation.stopMeasuring() }
 
@@ -274,7 +290,7 @@ extension SimulatedCluster {
         simulation.pacer = nil
         simulation.nextOperation = nil
         simulation.isOperationOverdue = false
-        // These commands refer to messages of the live run.
+        // Commands that wait to drop, delay or duplicate a message are meant for the live run.
         simulation.pendingCommands = []
     }
 
@@ -286,7 +302,8 @@ extension SimulatedCluster {
         simulation.invoke(operation, &nodes)
     }
 
-    /// Gives each running node the random numbers and the batch phase of the same node in `twin`.
+    /// Gives each running node the random numbers of the same node in `twin`, and the same timing
+    /// of its batches.
     mutating func synchronizeNodes(with twin: SimulatedCluster) {
         for node in twin.nodes.all where !simulation.outages.isStopped(node.id) {
             simulation.actingNode = node.id

@@ -8,11 +8,11 @@ struct SimulatedNodes: ClusterNodes {
     private var restartCounts: [Int32]
     /// The verb of the control messages that only name the values that their sender holds, such as
     /// GossipSub's IHAVE; nil if the protocol has no such messages.
-    private var announcement: String?
+    private var announcementVerb: String?
 
     init(_ scenario: Scenario) {
         seed = scenario.seed
-        announcement = scenario.broadcastProtocol.traits.messages.announcement?.name
+        announcementVerb = scenario.broadcastProtocol.traits.messages.announcement?.name
         all = (0..<scenario.nodeCount).map { index in
             HostedNode(
                 id: NodeID(index), nodeCount: scenario.nodeCount,
@@ -44,21 +44,24 @@ struct SimulatedNodes: ClusterNodes {
         on host: inout some NodeHost
     ) {
         guard content.kind == .dissemination, case .one(let value) = content.payload else {
-            if announcement != nil, isRedundant(content, on: &host) { return }
+            let hasAnnouncements = announcementVerb != nil
+            if hasAnnouncements, isRedundant(content, on: &host) { return }
             return all[node.index].receive(content, from: source, on: &host)
         }
 
-        // This does the same as `HostedNode.receive`. Most messages of a flood are redundant, and
-        // the shortcut does not even load the node for those.
+        // The common case: a single value. This does the same as `HostedNode.receive`, but most
+        // messages of a flood bring nothing new, and for those the node is not even read from
+        // memory.
         if host.learn(value, from: source) {
             all[node.index].forward(value, from: source, on: &host)
         }
     }
 
-    /// Returns true if `content` only announces values that its receiver holds. In a large cluster,
-    /// most of the time for such a message would go into loading the receiver's state.
+    /// Returns true if `content` only announces values that its receiver holds. Such a message can
+    /// be skipped. In a large cluster, that saves most of its cost, which is reading the receiver's
+    /// state from memory.
     private func isRedundant(_ content: Message.Content, on host: inout some NodeHost) -> Bool {
-        guard let control = content.controlMessage, control.verb == announcement else {
+        guard let control = content.controlMessage, control.verb == announcementVerb else {
             return false
         }
         for value in control.named where !host.holds(value) { return false }
@@ -84,7 +87,7 @@ struct SimulatedNodes: ClusterNodes {
         _ node: NodeID, to newProtocol: BroadcastProtocol, at now: Instant,
         on host: inout some NodeHost
     ) {
-        announcement = newProtocol.traits.messages.announcement?.name
+        announcementVerb = newProtocol.traits.messages.announcement?.name
         all[node.index].change(to: newProtocol, on: &host)
     }
 
@@ -93,6 +96,8 @@ struct SimulatedNodes: ClusterNodes {
     }
 
     mutating func carryOut(_ change: NodeChange, of nodes: NodeSet, in scenario: Scenario) {
+        // Normally, the simulation just stops calling a paused node. If a timer still fires during
+        // the pause, the node's protocol must know that it cannot send.
         if change == .paused && scenario.membership.timersRunWhilePaused {
             for node in nodes { all[node.index].strategy?.stall() }
         }
@@ -109,6 +114,8 @@ struct SimulatedNodes: ClusterNodes {
     private mutating func replace(_ node: NodeID, in scenario: Scenario) {
         restartCounts[node.index] += 1
         let restartCount = Int(restartCounts[node.index])
+        // Streams 0..<n belong to the first lives of the n nodes, n..<2n to their second lives, and
+        // so on.
         let streamIndex = node.index + restartCount * all.count
         all[node.index] = HostedNode(
             id: node, nodeCount: all.count, protocol: scenario.broadcastProtocol,

@@ -3,8 +3,8 @@
 struct SimulatedStore: Sendable {
     /// The values of the node's clients, in the order of their broadcasts.
     private(set) var values: [ValueID] = []
-    /// The sequence numbers of the values from before the latest restart. Version vectors identify
-    /// a value by its origin and this number.
+    /// The sequence numbers of the values that were stored before the latest restart. Anti-entropy
+    /// with version vectors identifies a value by its origin and such a number.
     private(set) var sequenceNumbers: [ValueID: Int] = [:]
 
     var estimatedBytes: Int {
@@ -13,9 +13,9 @@ struct SimulatedStore: Sendable {
 
     mutating func append(_ value: ValueID) { values.append(value) }
 
-    /// Numbers the values that were stored since the previous restart. As in `OriginLog`, the
-    /// numbers begin at the present time in microseconds, so that the node cannot have used them
-    /// before.
+    /// Numbers the values that were stored since the previous restart. The crashed node has
+    /// forgotten which numbers it used. So, as in `OriginLog`, the new numbers begin at the present
+    /// time in microseconds, to stay clear of the old numbers.
     mutating func recordRestart(at now: Instant) {
         let unnumbered = values.filter { sequenceNumbers[$0] == nil }
         for (value, number) in zip(unnumbered, Int(now.microseconds)...) {

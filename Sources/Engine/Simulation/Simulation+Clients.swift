@@ -8,8 +8,9 @@
 /// - With a `pacer`, values are broadcast one at a time, or in short bursts.
 /// - A simulated run that ends at convergence broadcasts a single value.
 ///
-/// The last two, and broadcasts by the user, come from additional clients, which are never busy. At
-/// the end, the regular clients make their final reads, which show the values that the nodes hold.
+/// The last two, and broadcasts by the user, come from *extra* clients, which are created as needed
+/// and so never have to wait. At the end, the regular clients make their final reads, which show
+/// the values that the nodes hold.
 extension Simulation {
     /// The time that a client waits for a reply.
     static var clientTimeout: TimeSpan { .seconds(5) }
@@ -36,8 +37,8 @@ extension Simulation {
         mutating get { scenario.endsAtConvergence && !hasRealNodes }
     }
 
-    /// Starts the operation that is due now. If all clients are busy, the first to become idle
-    /// starts it.
+    /// Starts the operation that is due now; ignored if the event is outdated. If all clients are
+    /// busy, the operation waits for the first client to become idle.
     mutating func operate(_ nodes: inout some ClusterNodes) {
         guard phase == .operating, nextOperation == now else { return }
 
@@ -47,8 +48,8 @@ extension Simulation {
         }
 
         if let pacer {
-            // The next value is later than was scheduled if the latest value has spread further
-            // since.
+            // A pacer that waits for its latest value to spread moves `next` whenever that value
+            // reaches another node. If `next` is now later than this event, only schedule it again.
             if pacer.next <= now { sendNextValue(&nodes) }
             return scheduleOperation()
         }
@@ -85,7 +86,8 @@ extension Simulation {
         outages.states.indices.filter { outages.states[$0] == .running }
     }
 
-    /// Schedules the rest of a burst at `node` if nodes batch their values.
+    /// Schedules the next value of a burst at `node`. Bursts are sent only if nodes batch their
+    /// values, because single values would leave them nothing to batch.
     private mutating func scheduleBurst(at node: NodeID) {
         if current.broadcastProtocol.batching == .eager {
             pacer?.endBurst()
@@ -100,13 +102,14 @@ extension Simulation {
         reportManualBroadcast(at: node, &nodes)
 
         // The user's value is now the pacer's latest value, so the schedule continues from it.
-        guard pacer != nil, phase == .operating else { return }
+        let isPaced = pacer != nil
+        guard isPaced, phase == .operating else { return }
         pacer?.endBurst()
         scheduleBurst(at: node)
         scheduleOperation()
     }
 
-    /// Broadcasts a new value at `node` by an additional client, at any time.
+    /// Broadcasts a new value at `node` by an extra client, at any time.
     mutating func broadcastFromExtraClient(_ node: NodeID, _ nodes: inout some ClusterNodes) {
         invoke(clients.beginExtraBroadcast(at: node), &nodes)
     }
@@ -115,11 +118,14 @@ extension Simulation {
     /// operation.
     mutating func beginFinalReads(_ nodes: inout some ClusterNodes) {
         if hasRealNodes && clients.openCount > 0 {
-            return queue.insert(.finalReads, at: now + .milliseconds(10))
+            let retryDelay = TimeSpan.milliseconds(10)
+            return queue.insert(.finalReads, at: now + retryDelay)
         }
         awaitsLastReplies = true
 
-        // If the faults outlast the clients, the stopped nodes could not reply.
+        // Normally, all faults have ended by now. If the run `keepsFaults`, skip the nodes that are
+        // down or paused, which could not reply. If that leaves no read, no reply would end the
+        // run, so it ends here.
         let asksAll = !keepsFaults
         let outages = outages
         let reads = clients.beginFinalReads { asksAll || !outages.isStopped($0) }
@@ -139,8 +145,8 @@ extension Simulation {
         record(.invoked(operation))
         if case .broadcast(let value) = operation.action { pacer?.begin(value, at: now) }
 
-        // On an ideal network, a running simulated node is sure to reply. `hold` schedules the
-        // time-out if the node turns out to be stopped.
+        // On an ideal network, a running simulated node is sure to reply. `handleAtStoppedNode`
+        // schedules the time-out if the node turns out to be stopped.
         let needsTimeout = !isIdeal || hasRealNodes
         if areClientsTimed && needsTimeout {
             queue.insert(.timeout(operation), at: now + Self.clientTimeout)
@@ -161,28 +167,32 @@ extension Simulation {
     /// The time that a durable node takes to store a value.
     static var storingTime: TimeSpan { .milliseconds(5) }
 
-    /// Delivers the request to its node. A durable node first takes `storingTime` to store a value.
+    /// Delivers the request to its node. A durable node, which keeps its clients' values on disk,
+    /// first takes `storingTime` to store a value.
     mutating func serve(_ operation: ClientOperation, _ nodes: inout some ClusterNodes) {
-        if outages.isStopped(operation.node) { return hold(.request(operation)) }
-        if !stores.isEmpty, case .broadcast = operation.action {
+        if outages.isStopped(operation.node) { return handleAtStoppedNode(.request(operation)) }
+
+        let isDurable = !stores.isEmpty
+        if isDurable, case .broadcast = operation.action {
             queue.insert(.storing(operation), at: now + Self.storingTime)
         } else {
-            hand(operation, &nodes)
+            passToNode(operation, &nodes)
         }
     }
 
     /// Continues a request whose value has been persisted, unless the node is down or paused.
     mutating func finishStoring(_ operation: ClientOperation, _ nodes: inout some ClusterNodes) {
-        if outages.isStopped(operation.node) { return hold(.request(operation)) }
-        hand(operation, &nodes)
+        if outages.isStopped(operation.node) { return handleAtStoppedNode(.request(operation)) }
+        passToNode(operation, &nodes)
     }
 
     /// Gives the request to the code of its node, which must be running.
-    private mutating func hand(_ operation: ClientOperation, _ nodes: inout some ClusterNodes) {
+    private mutating func passToNode(_ operation: ClientOperation, _ nodes: inout some ClusterNodes)
+    {
         prepare(operation.node, of: &nodes)
 
-        // The dashboard needs the routes of a value to tell which deliveries a fault or loss
-        // delays.
+        // The dashboard marks the deliveries that a fault or a loss has delayed. For that, it needs
+        // the routes: the links that the new value would take if nothing went wrong.
         if isObserved, case .broadcast = operation.action {
             let mayBeDelayed = !faults.isEmpty || network.model.loss > 0
             if mayBeDelayed { updateRoutes(of: nodes) }
@@ -194,24 +204,24 @@ extension Simulation {
     mutating func complete(_ request: RequestID, at node: NodeID) {
         guard let operation = clients.end(request, at: node) else { return }
         record(.completed(operation))
-        freeClient()
+        continueAfterOperation()
     }
 
     /// Ends a request to `node` with an error, or with a reply that its client cannot use.
     mutating func fail(_ request: RequestID, at node: NodeID, _ failure: OperationFailure) {
         guard let operation = clients.end(request, at: node) else { return }
         record(.failed(operation, failure))
-        freeClient()
+        continueAfterOperation()
     }
 
-    /// Times out `operation` if it is still open. A new client replaces the client that waited.
+    /// Times out `operation` if it is still open. Its client is then free for the next operation.
     mutating func giveUp(_ operation: ClientOperation) {
         guard clients.end(operation.request, at: operation.node) != nil else { return }
         record(.timedOut(operation))
-        freeClient()
+        continueAfterOperation()
     }
 
-    /// Makes the run end with the last reply.
+    /// Stops the operations of a run without final reads, which finishes with the last reply.
     mutating func awaitLastReplies() {
         awaitsLastReplies = true
         enter(.recovering)
@@ -220,8 +230,8 @@ extension Simulation {
 
     /// Continues whatever has waited for a client to become idle: the end of the operations, an
     /// overdue operation, or the end of the run.
-    private mutating func freeClient() {
-        if isEndOverdue {
+    private mutating func continueAfterOperation() {
+        if isEndOfOperationsOverdue {
             if clients.openCount == 0 { queue.insert(.endOfOperations, at: now) }
         } else if isOperationOverdue {
             isOperationOverdue = false

@@ -10,13 +10,14 @@ extension Simulation {
         case .change(let change):
             changeScenario(change, &nodes)
         case .partition(let kind):
-            // The new partition replaces the cuts that `heal` would end.
+            // The new partition replaces the cuts that `heal` would end. They are only taken off
+            // the list here: `begin` then updates the blocked links in one change.
             faults.removeAll { $0.cut != nil && $0.isManuallyHealable }
             begin(.partition(kind), cause: .command, &nodes)
         case .strike(let fault):
             begin(fault, cause: .command, &nodes)
         case .message(let command):
-            alter(command)
+            alterMessage(command)
         case .heal:
             endFaults(&nodes, where: \.isManuallyHealable)
         case .healLinks(let links):
@@ -27,19 +28,23 @@ extension Simulation {
                 return links.isSame(as: faultyLinks)
             }
         case .restart(let node):
-            release(node, isDown: true, &nodes)
+            release(node, from: .kill, &nodes)
         case .resume(let node):
-            release(node, isDown: false, &nodes)
+            release(node, from: .pause, &nodes)
         }
     }
 
-    /// Takes `node` out of all kills if `isDown` is true, and otherwise out of all pauses.
-    private mutating func release(_ node: NodeID, isDown: Bool, _ nodes: inout some ClusterNodes) {
-        // A `restart` without a node comes here for every node, and the work below is O(nodes).
+    /// Takes `node` out of all kills or out of all pauses. The other nodes of those faults stay
+    /// stopped.
+    private mutating func release(
+        _ node: NodeID, from stoppage: ActiveFault.Stoppage, _ nodes: inout some ClusterNodes
+    ) {
+        // The command `restart` without a node calls this method once for every node. The work
+        // below is O(nodes), so skip it for the nodes that are running.
         guard outages.isStopped(node) else { return }
 
         for index in faults.indices {
-            faults[index].release(node, isDown: isDown, nodeCount: scenario.nodeCount)
+            faults[index].release(node, from: stoppage, nodeCount: scenario.nodeCount)
         }
         faults.removeAll(where: \.isEmpty)
         updateRoutes(of: nodes)
@@ -56,17 +61,17 @@ extension Simulation {
         record(.changed(change))
 
         if current.overlay != previousOverlay {
-            // A batch of relays keeps the links with which it began, so later relays need a new
-            // batch.
+            // The messages of a flood travel in a `RelayBatch`, which keeps the links with which it
+            // began. Close it, so that later messages take the new links.
             relayBatches.close()
             buildLinks()
         }
-        carryOut(change, &nodes)
+        putIntoEffect(change, &nodes)
         adaptRounds(after: previousProtocol)
     }
 
     /// Passes a change of `current` on to the part of the simulation that it concerns.
-    private mutating func carryOut(_ change: LiveChange, _ nodes: inout some ClusterNodes) {
+    private mutating func putIntoEffect(_ change: LiveChange, _ nodes: inout some ClusterNodes) {
         switch change {
         case .overlay, .broadcastProtocol:
             notifyNodes(&nodes)
@@ -76,7 +81,9 @@ extension Simulation {
                 "deliveries are scheduled in one way throughout a run")
             network.model = model
         case .rate, .pace:
-            // The wait for the next operation begins now, with or without a pacer.
+            // Operations are timed by the `pacer` if the new workload has one, and otherwise by
+            // `clients`. For both, the wait for the next operation begins now. A new pacer must
+            // also count the live nodes.
             pacer = ValuePacer(current)
             pacer?.postpone(at: now)
             pacer?.count(outages.states, holdings)
@@ -84,7 +91,7 @@ extension Simulation {
             if phase == .operating && !isOperationOverdue { scheduleOperation() }
         case .nemesis(let nemesis):
             endFaults(&nodes, where: \.isFromNemesis)
-            if phase == .operating { begin(nemesis) }
+            if phase == .operating { startNemesis(nemesis) }
         }
     }
 
@@ -108,13 +115,14 @@ extension Simulation {
         nodes.change(node, to: current.broadcastProtocol, at: now, on: &self)
     }
 
-    /// Starts a nemesis, the source of random faults. The turns of the previous nemesis stay in the
+    /// Starts a nemesis, the source of random faults. Its timelines (schedules of faults) are
+    /// appended to those of the previous nemesis, which are retired: their events stay in the
     /// queue, but have no effect.
-    private mutating func begin(_ nemesis: Nemesis) {
-        let first = timelines.count
-        retiredTimelineCount = first
+    private mutating func startNemesis(_ nemesis: Nemesis) {
+        let firstNew = timelines.count
+        retiredTimelineCount = firstNew
         timelines += NemesisTimeline.timelines(of: nemesis)
-        for timeline in first..<timelines.count {
+        for timeline in firstNew..<timelines.count {
             queue.insert(.fault(.turn(timeline)), at: now)
         }
     }

@@ -17,13 +17,13 @@ extension Simulation {
         dispatch(beginSending(content, from: source, to: destination))
     }
 
-    /// Sends a message over an open stream. A cut stops it and a clog delays it, but it is neither
-    /// lost nor duplicated.
+    /// Sends a message over a reliable connection, like TCP. A cut stops it and a clog delays it,
+    /// but it is neither lost nor duplicated.
     mutating func stream(
         _ content: Message.Content, from source: NodeID, to destination: NodeID
     ) {
         let message = beginSending(content, from: source, to: destination)
-        let departure = network.hasLimits ? now + sendingTime(of: message) : now
+        let departure = network.hasLimits ? now + startTransmission(of: message) : now
         let latency = network.drawLatency(from: source, to: destination)
         let clog = network.impair(from: source, to: destination).delay
         queueUnlessCut(message, due: departure + latency + clog)
@@ -45,7 +45,7 @@ extension Simulation {
 
     /// Puts a message that was just sent on the network.
     mutating func dispatch(_ message: QueuedMessage) {
-        let departure = network.hasLimits ? now + sendingTime(of: message) : now
+        let departure = network.hasLimits ? now + startTransmission(of: message) : now
         guard
             let due = network.dueTime(
                 ofMessageSentAt: departure, from: message.source, to: message.destination)
@@ -55,10 +55,10 @@ extension Simulation {
         enqueue(message, due: due)
     }
 
-    /// Queues `message` behind the bandwidth limit, and returns the time until it has left its
-    /// sender.
+    /// Makes `message` use the limited bandwidth, where it may wait behind earlier messages.
+    /// Returns the delay that this adds.
     @inline(never)
-    private mutating func sendingTime(of message: QueuedMessage) -> TimeSpan {
+    private mutating func startTransmission(of message: QueuedMessage) -> TimeSpan {
         let content = messages.content(message.content)
         let source = message.source
         let destination = message.destination
@@ -91,10 +91,12 @@ extension Simulation {
 
     /// Queues `message`. On an ideal network, a blocked link drops it at the time of sending.
     private mutating func queueUnlessCut(_ message: QueuedMessage, due: Instant) {
-        if isIdeal && !passesCuts(message) { return }
+        if isIdeal && !passCutsOrDrop(message) { return }
 
-        // A user's command may be waiting to drop, delay or duplicate this message.
-        guard let due = network.isIntercepted ? intercept(message, due: due) : due else { return }
+        // A user's command may be waiting to drop, delay or duplicate this message. If it drops or
+        // delays the message, `intercept` takes the message over and returns nil.
+        let dueUnlessTaken = network.isIntercepted ? intercept(message, due: due) : due
+        guard let due = dueUnlessTaken else { return }
         enqueue(message, due: due)
     }
 
@@ -111,12 +113,12 @@ extension Simulation {
 
     /// Delivers a message whose latency is over, unless its link is blocked.
     mutating func arrive(_ message: QueuedMessage, at nodes: inout some ClusterNodes) {
-        if passesCuts(message) { deliver(message, to: &nodes) }
+        if passCutsOrDrop(message) { deliver(message, to: &nodes) }
     }
 
     /// Returns true if the link of `message` is not blocked now, and otherwise drops the message.
     @inline(__always)
-    mutating func passesCuts(_ message: QueuedMessage) -> Bool {
+    mutating func passCutsOrDrop(_ message: QueuedMessage) -> Bool {
         guard network.isCut(from: message.source, to: message.destination) else { return true }
         drop(message, .cut)
         return false
@@ -126,10 +128,11 @@ extension Simulation {
     @inline(__always)
     mutating func deliver(_ message: QueuedMessage, to nodes: inout some ClusterNodes) {
         let receiver = message.destination
-        if outages.isStopped(receiver) { return hold(.message(message)) }
+        if outages.isStopped(receiver) { return handleAtStoppedNode(.message(message)) }
         prepare(receiver, of: &nodes)
 
-        // Nearly all messages carry a single new value.
+        // Nearly all messages carry a single value, which `message` holds itself. Any other content
+        // must be taken out of the store `messages`.
         if let value = message.content.value {
             recordDelivery(of: value, in: message)
             nodes.receive(
@@ -145,8 +148,9 @@ extension Simulation {
 
     /// Handles an item that reaches a stopped node: it waits if the node is paused, and is lost if
     /// the node is down.
-    mutating func hold(_ item: TransitItem) {
-        // On an ideal network, `invoke` schedules no time-out, because a running node replies.
+    mutating func handleAtStoppedNode(_ item: TransitItem) {
+        // On an ideal network, `invoke` has scheduled no time-out for this request, because a
+        // running simulated node is sure to reply. This node is stopped, so schedule it now.
         if isIdeal && !hasRealNodes, case .request(let operation) = item {
             queue.insert(.timeout(operation), at: now + Self.clientTimeout)
         }
@@ -210,7 +214,7 @@ extension Simulation {
     }
 
     /// Delivers an item that has waited for a paused node.
-    mutating func hand(_ item: TransitItem, to nodes: inout some ClusterNodes) {
+    mutating func deliverWaiting(_ item: TransitItem, to nodes: inout some ClusterNodes) {
         switch item {
         case .message(let message): deliver(message, to: &nodes)
         case .request(let operation): serve(operation, &nodes)
@@ -225,8 +229,9 @@ extension Simulation {
     @inline(__always)
     private mutating func takeNext(for node: NodeID, wasIdle: Bool = false) -> Instant? {
         while let entry = inboxes[node.index].take() {
-            if !network.hasFaults || entry.message.isRequest || passesCuts(entry.message) {
-                return arrival(of: entry, wasIdle: wasIdle)
+            // Cuts do not affect the requests of clients.
+            if !network.hasFaults || entry.message.isRequest || passCutsOrDrop(entry.message) {
+                return drawDeliveryTime(of: entry, wasIdle: wasIdle)
             }
         }
         return nil
@@ -234,10 +239,13 @@ extension Simulation {
 
     /// Returns the time at which a node gets the message that its thread takes now.
     ///
-    /// The thread sleeps for whole milliseconds, but for less than the remaining time. After that,
-    /// both the thread and the node are a little late. If the thread does not sleep, the node is
-    /// late only if it `wasIdle`, and only for a message, not for a client's request.
-    private mutating func arrival(of entry: Inbox.Entry, wasIdle: Bool) -> Instant {
+    /// The thread sleeps for the largest whole number of milliseconds that is less than the time
+    /// until the message is due: 99 ms for 100 ms. Then random delays are added:
+    ///
+    /// - After a sleep: the thread's wake-up delay and the node's processing time.
+    /// - Without a sleep, for a message to a thread that `wasIdle`: the node's processing time.
+    /// - Otherwise: none.
+    private mutating func drawDeliveryTime(of entry: Inbox.Entry, wasIdle: Bool) -> Instant {
         let sleepMilliseconds = ((entry.due - now).microseconds - 1) / 1_000
         if sleepMilliseconds > 0 {
             return now + .milliseconds(sleepMilliseconds) + threadDelay() + nodeDelay()

@@ -5,9 +5,13 @@
 /// Instead, `begin` and `endFaults` edit the list `faults`, and `applyFaults` derives from the
 /// whole list the blocked links, the impaired links (loss, duplication, delay) and the states of
 /// the nodes.
+///
+/// Three commands in `Simulation+Commands.swift` edit the list themselves. `partition` removes the
+/// cuts that it replaces, and then calls `begin`. `restart` and `resume` take one node out of its
+/// faults, and then call `applyNodeFaults` directly.
 extension Simulation {
-    /// Schedules the faults of the scenario. Starts are queued before ends, so that back-to-back
-    /// faults leave no gap.
+    /// Schedules the faults of the scenario. All starts are queued before all ends. If one fault
+    /// ends at the instant when another begins, the two then overlap, and leave no gap.
     mutating func scheduleFaults() {
         for (number, fault) in scenario.faults.enumerated() {
             queue.insert(.fault(.beginning(number)), at: .zero + fault.start)
@@ -20,7 +24,7 @@ extension Simulation {
     /// Begins or ends a fault of the schedule or the nemesis, unless the time for operations is
     /// over.
     mutating func handle(_ event: FaultEvent, _ nodes: inout some ClusterNodes) {
-        guard phase == .operating, !isEndOverdue else { return }
+        guard phase == .operating, !isEndOfOperationsOverdue else { return }
         switch event {
         case .beginning(let number):
             begin(scenario.faults[number].fault, cause: .schedule(number), &nodes)
@@ -46,20 +50,22 @@ extension Simulation {
         queue.insert(.fault(.turn(timeline)), at: now + gap)
     }
 
-    /// Stops the clients, and ends all faults, unless there are no final reads or the run
-    /// `keepsFaults`.
+    /// Stops the clients, and begins the recovery, the quiet time before the final reads. All
+    /// faults end, unless there are no final reads or the run `keepsFaults`.
     mutating func endOperations(_ nodes: inout some ClusterNodes) {
         guard scenario.workload.hasFinalReads else { return awaitLastReplies() }
 
         if hasRealNodes {
             // As in Maelstrom, faults end and recovery begins when the last client has its reply or
-            // has timed out.
-            isEndOverdue = clients.openCount > 0
-            if isEndOverdue { return }
+            // has timed out. Until then we return; `continueAfterOperation` queues this event
+            // again.
+            isEndOfOperationsOverdue = clients.openCount > 0
+            if isEndOfOperationsOverdue { return }
             queue.insert(.finalReads, at: now + scenario.recovery)
         }
 
-        // Without a recovery period, the nodes that are down now stay so until the final reads.
+        // Without a recovery period, the nodes that are down now have no time to catch up before
+        // the final reads. Note which nodes they are.
         if scenario.recovery == .zero {
             convergence.lateRestarts = union(of: faults.compactMap(\.killed))
         }
@@ -97,11 +103,12 @@ extension Simulation {
         effort.faultCount += 1
         updateRoutes(of: nodes)
 
-        if changed.contains(where: { $0.cut != nil }) { applyCuts() }
-        if changed.contains(where: { $0.impairment != nil }) { applyImpairments() }
-        if changed.contains(where: { $0.killed != nil || $0.paused != nil }) {
-            applyNodeFaults(&nodes)
-        }
+        let changesCuts = changed.contains { $0.cut != nil }
+        let changesImpairments = changed.contains { $0.impairment != nil }
+        let changesNodes = changed.contains { $0.killed != nil || $0.paused != nil }
+        if changesCuts { applyCuts() }
+        if changesImpairments { applyImpairments() }
+        if changesNodes { applyNodeFaults(&nodes) }
     }
 
     private mutating func applyCuts() {
@@ -109,8 +116,8 @@ extension Simulation {
         guard links != network.blockedLinks else { return }
         connectionVersion += 1
 
-        // The peers of a mesh must later learn that a cut closed their connection, even if it is
-        // over.
+        // In a protocol with a mesh, such as GossipSub, nodes check their connections only now and
+        // then. Remember the old cut, so that they notice it even though it is over by then.
         if current.broadcastProtocol.traits.sending.hasMesh {
             connectionHistory.recordEnd(of: network.blockedLinks, at: connectionVersion)
         }
@@ -143,6 +150,7 @@ extension Simulation {
         }
         if !changes.resumed.isEmpty { resume(changes.resumed, of: &nodes) }
 
+        // The pacer waits for its value to reach all live nodes, so it must count them again.
         pacer?.count(outages.states, holdings)
     }
 
@@ -166,14 +174,15 @@ extension Simulation {
         for item in outages.takeWaiting(for: killed) { lose(item) }
     }
 
-    /// Restarts crashed nodes. They are dormant until something reaches them, or until `dormancy`
-    /// has passed if they have work of their own.
+    /// Restarts crashed nodes. They are *dormant* at first: their code starts only when something
+    /// reaches them. A node with work of its own also starts by itself, after `dormancy`.
     private mutating func restart(_ restarted: NodeSet, of nodes: inout some ClusterNodes) {
         record(.nodes(restarted, .restarted))
         nodes.carryOut(.restarted, of: restarted, in: current)
         dormantNodes = dormantNodes.union(restarted)
 
-        let startsUnprompted = !stores.isEmpty || current.detectsFailures || announcesRestarts
+        let areNodesDurable = !stores.isEmpty
+        let startsUnprompted = areNodesDurable || current.detectsFailures || announcesRestarts
         if startsUnprompted {
             for node in restarted { scheduleAwakening(of: node) }
         }
@@ -194,6 +203,6 @@ extension Simulation {
             nodes.resume(node, on: &self)
             for timer in 0..<timers.count { fire(timer, of: node, of: &nodes) }
         }
-        for item in outages.takeWaiting(for: resumed) { hand(item, to: &nodes) }
+        for item in outages.takeWaiting(for: resumed) { deliverWaiting(item, to: &nodes) }
     }
 }

@@ -2,19 +2,22 @@
 /// message by number, or as the next message on a link.
 ///
 /// The event loop has no check for these commands. A message in flight is taken out of its queue
-/// (`alter`). A command for a later message waits in `pendingCommands`, which makes all messages
-/// take the path of faulty links, where `intercept` sees them.
+/// (`alterMessage`). A command for a later message waits in `pendingCommands`, which sets
+/// `network.hasFaults`. All messages then take the slower path for faulty links, and that path
+/// calls `intercept`.
 extension Simulation {
     /// Applies `command` to its message in flight, or keeps it until the message is sent. Does
     /// nothing if the message has arrived or is lost. O(pending events).
-    mutating func alter(_ command: MessageCommand) {
+    mutating func alterMessage(_ command: MessageCommand) {
         guard !hasRealNodes else { return }
 
-        // A link may carry several messages, and a duplicated message has several copies.
+        // Several messages may match: take the lowest number and, among the copies of a duplicated
+        // message, the copy that is due first.
         let oldest = queuedMessages.filter { command.applies(to: $0.message) }
             .min { ($0.message.number, $0.due) < ($1.message.number, $1.due) }
         guard let oldest else {
-            let mayBeSentLater = (command.number ?? .max) >= messageCount
+            let mayBeSentLater =
+                if let number = command.number { number >= messageCount } else { true }
             if mayBeSentLater { pendingCommands.append(command) }
             return
         }
@@ -53,11 +56,13 @@ extension Simulation {
 
         // Several commands for one link are meant for consecutive messages, so take only the first.
         let firstForLink = pendingCommands.firstIndex {
-            $0.number == nil && $0.applies(to: message)
+            let namesLink = $0.number == nil
+            return namesLink && $0.applies(to: message)
         }
         if let firstForLink { effects.append(pendingCommands.remove(at: firstForLink).effect) }
 
-        // Numbers only rise, so the commands for earlier numbers can be discarded too.
+        // Discard the commands for this number, and for earlier numbers, which will not be sent
+        // again. Commands for a link have no number, and stay.
         pendingCommands.removeAll { ($0.number ?? .max) <= message.number }
         return effects
     }
@@ -106,15 +111,18 @@ extension Simulation {
         rebuildQueue { event, instant in event == .arrival(message) && instant == due }
     }
 
-    /// Removes the first event that matches, by moving all others to a new queue in their order.
-    /// Relay batches are replaced by their messages, so that each message can match.
+    /// Removes the first event that matches. An `EventQueue` cannot remove an event, so all other
+    /// events move to a new queue, in their order. Relay batches are replaced by their messages, so
+    /// that each message can match.
     private mutating func rebuildQueue(without isMatch: (PendingEvent, Instant) -> Bool) {
         relayBatches.close()
         var previous = queue
         queue = EventQueue()
 
         var isRemoved = false
-        func keep(_ event: PendingEvent, at instant: Instant, in queue: inout EventQueue) {
+        func requeueUnlessMatch(
+            _ event: PendingEvent, at instant: Instant, in queue: inout EventQueue
+        ) {
             if !isRemoved && isMatch(event, instant) {
                 isRemoved = true
             } else {
@@ -127,14 +135,14 @@ extension Simulation {
             // queue.
             while relayBatches.arriving.remainingCount > 0, let next = relayBatches.arriving.next()
             {
-                keep(.arrival(next), at: relayBatches.arriving.due, in: &queue)
+                requeueUnlessMatch(.arrival(next), at: relayBatches.arriving.due, in: &queue)
             }
 
             guard let (instant, event) = previous.popNext(until: .distantFuture) else { return }
             if case .relayBatch(let slot) = event {
                 relayBatches.receive(slot)
             } else {
-                keep(event, at: instant, in: &queue)
+                requeueUnlessMatch(event, at: instant, in: &queue)
             }
         }
     }

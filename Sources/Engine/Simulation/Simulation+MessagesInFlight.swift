@@ -1,7 +1,8 @@
 /// The messages in flight, for snapshots, tests for convergence and commands on single messages.
 ///
 /// The simulation keeps no list of them. They are collected on demand from the places where they
-/// wait: the event queue, the relay batches, the inboxes and the backlog of paused nodes.
+/// wait: the event queue, the relay batches (floods that share one event), the inboxes of
+/// Maelstrom's network, and the items that wait for paused nodes.
 extension Simulation {
     /// A message that has been sent, and neither delivered nor dropped.
     struct UndeliveredMessage {
@@ -16,6 +17,9 @@ extension Simulation {
     /// order.
     func messagesInFlight(atMost limit: Int = .max) -> (messages: [Transfer], omittedCount: Int) {
         let queued = queuedMessages
+
+        // Keep every `stride`-th message number. The stride is count / limit, rounded up, and at
+        // least 1.
         let stride = max(0, queued.count - 1) / limit + 1
         let shown = queued.filter { $0.message.number % stride == 0 }.map { entry in
             let message = Message(entry.message, messages.content(entry.message.content))
@@ -24,7 +28,8 @@ extension Simulation {
         return (shown, queued.count - shown.count)
     }
 
-    /// True if a message with values is in flight from a node whose uplink is busy. O(messages).
+    /// True if values are held up by a bandwidth limit: a message with values is in flight, and its
+    /// sender is still uploading. O(messages).
     var hasQueuedValues: Bool {
         guard network.hasLimits else { return false }
 

@@ -5,6 +5,7 @@
 /// through a crash.
 extension Simulation: NodeHost {
     // MARK: Values and settings
+
     var values: ValueSet { holdings.values(at: actingNode) }
 
     var storedValues: [ValueID] { stores.isEmpty ? [] : stores[actingNode.index].values }
@@ -13,6 +14,7 @@ extension Simulation: NodeHost {
         stores.isEmpty ? nil : stores[actingNode.index].sequenceNumbers[value]
     }
 
+    /// Returns true, for "stored". `serve` has already simulated the time that this takes.
     mutating func store(_ value: ValueID, _ request: RequestID) -> Bool {
         if !stores.isEmpty { stores[actingNode.index].append(value) }
         return true
@@ -34,12 +36,14 @@ extension Simulation: NodeHost {
     }
 
     // MARK: Messages, timers and replies
+
     mutating func send(_ content: Message.Content, to destination: NodeID) {
         send(content, from: actingNode, to: destination)
     }
 
     mutating func set(_ timer: Int, at deadline: Instant?) {
         timers[timer, of: actingNode] = deadline
+        // The event for a previous deadline stays in the queue, so `fire` checks `timers` first.
         if let deadline { queue.insert(.timer(actingNode, timer), at: max(now, deadline)) }
     }
 
@@ -48,6 +52,7 @@ extension Simulation: NodeHost {
     mutating func answer(_ request: RequestID) { complete(request, at: actingNode) }
 
     // MARK: Connections and membership
+
     var membership: MembershipSettings { current.membership }
 
     func isConnected(to node: NodeID) -> Bool {
@@ -76,7 +81,8 @@ extension Simulation: NodeHost {
         record(.believed(actingNode, status, of: node))
     }
 
-    // MARK: Protocol files
+    // MARK: Protocol files (protocols written in Python)
+
     /// True if this is a copy of the run in which a `Lookahead` collects the coming events.
     var isLookingAhead: Bool { expectedEvents != nil }
 
@@ -86,6 +92,7 @@ extension Simulation: NodeHost {
     var hasFailed: Bool { failure != nil }
 
     mutating func stop(after failure: ProtocolFailure) {
+        // Let the error message mention that the topology has changed during the run.
         var failure = failure
         let hasNewNeighbors =
             current.overlay != scenario.overlay && !current.broadcastProtocol.fileIgnoresTopology

@@ -5,9 +5,9 @@
 /// starts when something first reaches it (`prepare`), or in some cases after `dormancy`. A durable
 /// node is a node that stores its clients' values in `stores`.
 extension Simulation {
-    /// The time after which a restarted node starts unprompted if it is durable, probes or
-    /// announces its restart. Otherwise its persisted values might never spread, and it might never
-    /// rejoin.
+    /// The time after which a restarted node starts by itself, if it has work of its own: it is
+    /// durable, runs a failure detector, or announces its restart. If nothing ever reached such a
+    /// node, its stored values would not spread, and it would not rejoin the cluster.
     static var dormancy: TimeSpan { .seconds(2) }
 
     /// Makes `node` the acting node. Call this before anything reaches the node. A node that has
@@ -21,7 +21,8 @@ extension Simulation {
     /// Returns `spread` with its origin as a holder, if that is a dormant durable node. Such a node
     /// has yet to load its values, but would return them to the first read.
     func includingStoredCopy(_ spread: ValueSpread) -> ValueSpread {
-        guard !stores.isEmpty, dormantNodes.contains(spread.origin) else { return spread }
+        let areNodesDurable = !stores.isEmpty
+        guard areNodesDurable, dormantNodes.contains(spread.origin) else { return spread }
         var spread = spread
         spread.holders.insert(spread.origin)
         spread.holderCount = spread.holders.count
@@ -53,13 +54,15 @@ extension Simulation {
     private mutating func awaken(_ node: NodeID, of nodes: inout some ClusterNodes) {
         guard dormantNodes.contains(node) else { return }
         dormantNodes.remove(node)
-        if !stores.isEmpty { stores[node.index].recordRestart(at: now) }
+        let isDurable = !stores.isEmpty
+        if isDurable { stores[node.index].recordRestart(at: now) }
         actingNode = node
         nodes.start(node, at: now, on: &self)
     }
 
     /// Fires a timer of `node`, if it is due and the node can act.
     mutating func fire(_ timer: Int, of node: NodeID, of nodes: inout some ClusterNodes) {
+        // A scenario can let one timer, that of memberlist's failure detector, run during a pause.
         let firesDespitePause =
             scenario.membership.timersRunWhilePaused && timer == unpausedTimer
             && outages.states[node.index] == .paused
@@ -73,14 +76,15 @@ extension Simulation {
         nodes.fire(timer, of: node, at: now, on: &self)
     }
 
-    /// Records that `node` got `value` from another node or, if `source` is nil, from a client.
-    /// Returns false if the node already had the value.
+    /// Records that `node` got `value` from `source`, which is nil if a client gave it the value,
+    /// or if the sender is unknown. Returns false if the node already had the value.
     @inline(__always)
     mutating func learn(_ value: ValueID, at node: NodeID, from source: NodeID?) -> Bool {
         guard holdings.insert(value, at: node) else { return false }
         recordLearning(of: value, by: node, from: source)
 
-        // Once the pacer's latest value has reached all live nodes, the next value is due sooner.
+        // A pacer may be waiting for its latest value to spread. Once that value has reached all
+        // live nodes, the next value can be scheduled.
         let hasReachedAll = pacer?.learn(value, at: now) ?? false
         if hasReachedAll, phase == .operating { scheduleOperation() }
         return true

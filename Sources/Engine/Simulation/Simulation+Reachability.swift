@@ -5,8 +5,13 @@
 /// impossible for good, it must end too (`deadEnd`). With `Scenario.judgesLiveNodes`, only the live
 /// nodes need the value. A node is live unless it is down, and running if it is not paused either.
 extension Simulation {
-    /// True if the faults outlast the clients, so that the final reads and the report show the
-    /// cluster as it was when the gossip ended.
+    /// True if the faults stay in force when the clients stop, so that the final reads and the
+    /// report show the cluster as it was when the gossip ended. In a run that is judged by its live
+    /// nodes, that is so in three cases:
+    ///
+    /// - A node is down.
+    /// - Faults have made some node unreachable.
+    /// - The gossip has died out while a node is paused for good.
     var keepsFaults: Bool {
         guard scenario.judgesLiveNodes else { return false }
         if outages.states.contains(.down) || convergence.ending == .unreachable { return true }
@@ -15,7 +20,8 @@ extension Simulation {
 
     /// True if the run is judged by its live nodes, has had a fault, and no fault is due to end.
     var areFaultsFinal: Bool {
-        scenario.judgesLiveNodes && effort.faultCount > 0 && current.nemesis.families.isEmpty
+        let hasHadFault = effort.faultCount > 0
+        return scenario.judgesLiveNodes && hasHadFault && current.nemesis.families.isEmpty
             && faults.allSatisfy(isPermanent)
     }
 
@@ -65,13 +71,15 @@ extension Simulation {
 
     // MARK: Links
 
-    /// True if nodes send only along the links of the topology.
+    /// True if the topology restricts where nodes send: they use only its links, and it is not the
+    /// complete graph (`.total`).
     private var followsLinks: Bool {
-        let spreading = current.broadcastProtocol
-        guard spreading.routing == .given, current.overlay != .total else { return false }
+        let broadcastProtocol = current.broadcastProtocol
+        guard broadcastProtocol.routing == .given, current.overlay != .total else { return false }
 
-        // The repair of losses may contact any node, unless it is restricted to the neighbours.
-        return spreading.gossipsWithNeighbors || !spreading.repairsLosses
+        // A protocol that repairs losses, as by anti-entropy, may contact any node for that, unless
+        // it `gossipsWithNeighbors`.
+        return broadcastProtocol.gossipsWithNeighbors || !broadcastProtocol.repairsLosses
     }
 
     /// Returns true if `isWanted` holds for a running node that `node` may contact.
@@ -94,7 +102,8 @@ extension Simulation {
         let nodes = (0..<scenario.nodeCount).map(NodeID.init)
         let labels = followsLinks ? componentLabels() : sideLabels
 
-        // The labels are below the node count. The second half of `parts` is for the paused nodes.
+        // Nodes with the same label belong together. With n nodes, labels are below n, and a
+        // running node goes into `parts[label]`. Paused node i goes into `parts[n + i]`, alone.
         var parts = [[NodeID]](repeating: [], count: 2 * nodes.count)
         for node in nodes where outages.states[node.index] != .down {
             let isPaused = outages.isStopped(node)
@@ -114,6 +123,7 @@ extension Simulation {
         func root(of node: Int) -> Int {
             var node = node
             while parents[node] != node {
+                // Path halving: skipping a generation shortens later searches.
                 parents[node] = parents[parents[node]]
                 node = parents[node]
             }
@@ -134,14 +144,15 @@ extension Simulation {
 
     // MARK: Values
 
-    /// Returns the ending of a run whose value the faults keep from some live node for good; nil if
-    /// it may still reach another node.
+    /// Returns the ending of a run whose value can get no further because of faults; nil if the
+    /// value may still reach another node, or has reached all live nodes.
     ///
-    /// The value has died out if no node holds it. It is unreachable if its holders cannot pass it
-    /// on.
+    /// The value has died out if no node holds it. The ending is `.unreachable` if its holders
+    /// cannot pass it on. The numbered steps are the ways in which the value may still spread.
     func deadEnd() -> RunEnding? {
         let isBroadcastOpen = clients.extraOperationCount > 0
-        guard scenario.judgesLiveNodes, effort.faultCount > 0, !isBroadcastOpen else { return nil }
+        let hasHadFault = effort.faultCount > 0
+        guard scenario.judgesLiveNodes, hasHadFault, !isBroadcastOpen else { return nil }
 
         let value = ValueID(0)
         let isFinal = areFaultsFinal
@@ -149,7 +160,8 @@ extension Simulation {
 
         // 1. A durable node recovers the value from its store when it starts again.
         let mayNodeStartAgain = !isFinal || !dormantNodes.isEmpty
-        if !stores.isEmpty && mayNodeStartAgain { return nil }
+        let areNodesDurable = !stores.isEmpty
+        if areNodesDurable && mayNodeStartAgain { return nil }
 
         // 2. A holder may pass the value on, now or after a fault has ended.
         if !holders.isEmpty && (!isFinal || canSpread(from: holders)) { return nil }
@@ -164,7 +176,8 @@ extension Simulation {
         if isOnItsWay { return nil }
 
         if holders.isEmpty { return .diedOut }
-        // Once all have the value, the run may still wait for the messages that it costs.
+        // If all live nodes hold the value, this is no dead end. The run may just be waiting for
+        // its last messages, and `testSpread` will end it.
         let liveCount = outages.states.count { $0 != .down }
         return holders.count < liveCount ? .unreachable : nil
     }
@@ -172,12 +185,15 @@ extension Simulation {
     /// Returns true if one of `holders` can push its value to another node, or that node can pull
     /// it.
     private func canSpread(from holders: NodeSet) -> Bool {
-        let spreading = current.broadcastProtocol
-        let mode = spreading.antiEntropy?.mode
-        let pushes = mode != .pull || !spreading.rule.sendsNothing
-        let pulls = mode != .push && spreading.repairsLosses
-        return hasContact(across: holders) { isHolder, hasReply in
-            isHolder ? pushes : (pulls && hasReply)
+        let broadcastProtocol = current.broadcastProtocol
+        let mode = broadcastProtocol.antiEntropy?.mode
+
+        // Holders send the value unless the protocol consists of pulling alone.
+        let pushes = mode != .pull || !broadcastProtocol.rule.sendsNothing
+        // Other nodes can ask for the value if the protocol has a repair that does not only push.
+        let pulls = mode != .push && broadcastProtocol.repairsLosses
+        return hasContact(across: holders) { isHolder, canReply in
+            isHolder ? pushes : (pulls && canReply)
         }
     }
 
@@ -187,21 +203,21 @@ extension Simulation {
     /// two is a holder. `delivers` says whether the protocol then transfers the value, given
     /// whether the sender is the holder, and whether the link back is open for a reply.
     func hasContact(
-        across holders: NodeSet, where delivers: (_ isHolder: Bool, _ hasReply: Bool) -> Bool
+        across holders: NodeSet, where delivers: (_ isHolder: Bool, _ canReply: Bool) -> Bool
     ) -> Bool {
         let running = (0..<scenario.nodeCount).map(NodeID.init).filter { !outages.isStopped($0) }
         guard !running.allSatisfy(holders.contains) else { return false }
 
         return running.contains { node in
             let isHolder = holders.contains(node)
-            // Skip the search if not even a peer that can reply would do.
+            // Skip the search for a peer if the contact would fail even with an open link back.
             guard delivers(isHolder, true) else { return false }
 
             return hasPeer(node) { peer in
                 guard holders.contains(peer) != isHolder, !network.isCut(from: node, to: peer)
                 else { return false }
-                let hasReply = !network.isCut(from: peer, to: node)
-                return delivers(isHolder, hasReply)
+                let canReply = !network.isCut(from: peer, to: node)
+                return delivers(isHolder, canReply)
             }
         }
     }

@@ -1,12 +1,12 @@
 /// The fast path of flooding. A `Relay` stands for all messages by which one node forwards one
-/// value to its neighbours. On an ideal network with equal latencies and no faults, relays travel
-/// in batches (`RelayBatch`), each of which is a single event in the queue.
+/// value to its neighbours. On an ideal network where all messages take the same time and none is
+/// lost, relays travel in batches (`RelayBatch`), each of which is a single event in the queue.
 ///
 /// There are then fewer events, but the messages arrive in exactly the same order. Maelstrom's
 /// network cannot use batches, because its receivers wake after random delays.
 ///
-/// Nearly every event of a flood is a node receiving and relaying a single value. That path
-/// therefore allocates nothing, and changes no reference counts.
+/// Nearly every event of a flood is a node receiving and relaying a single value. That path is
+/// therefore written to avoid allocations and reference counting.
 extension Simulation {
     /// Sends `value` from the acting node to all its neighbours except `source`.
     mutating func relay(_ value: ValueID, excluding source: NodeID?) {
@@ -14,7 +14,8 @@ extension Simulation {
         let (count, digitCount) = links.tally(of: relay.node, excluding: relay.source)
         if count == 0 { return }
 
-        // Record all messages at once. The digits of the node numbers determine their sizes.
+        // Record all messages at once. A message names its nodes in decimal, so its size in bytes
+        // depends on their digits, which `digitCount` sums up.
         if isMeasured {
             let counts = RelayCounts(sentCount: count, digitCount: digitCount)
             measurements.record(counts, of: value, at: now)
@@ -25,17 +26,21 @@ extension Simulation {
             // No message is lost, and all are due at the same time, so they are queued together.
             let needsEachMessage = isObserved || !isMeasured
             if needsEachMessage {
-                forEachMessage(of: relay) { $0.showSending(of: $1, value) }
+                forEachMessage(of: relay) { simulation, message in
+                    simulation.recordSendingInRelay(of: message, value)
+                }
             }
+            // `addToBatch` advances `messageCount` itself.
             if isIdeal { return addToBatch(relay, count, due: now + latency) }
 
+            // On Maelstrom's network, each message goes into the inbox of its receiver.
             let hasIdleReceiver = inboxes.insert(
                 relay, messageCount, over: links, sentAt: now, due: now + latency)
             if hasIdleReceiver { wakeReceivers(of: relay) }
         } else {
-            // Each message has a fate of its own, so it takes the ordinary path.
+            // Latency, loss or faults may differ between the messages, so each is sent on its own.
             forEachMessage(of: relay) { simulation, message in
-                simulation.showSending(of: message, value)
+                simulation.recordSendingInRelay(of: message, value)
                 simulation.dispatch(message)
             }
         }
@@ -74,14 +79,17 @@ extension Simulation {
         messageCount += count
     }
 
+    /// Begins a new batch with `relay`, and queues the event for its arrival.
     @inline(never)
     private mutating func beginRelayBatch(_ relay: Relay, _ count: Int, due: Instant) {
-        // The count includes the batch's own event, which is queued once its slot is known.
+        // The batch remembers the queue's `insertionCount` from just after its own event. That
+        // event needs the slot, and is queued only below, so add one for it.
         let insertionCount = queue.insertionCount + 1
         let slot = relayBatches.begin(
             sentAt: now, due: due, number: messageCount, links: links,
             insertionCount: insertionCount)
         queue.insert(.relayBatch(slot), at: due)
+        // This cannot fail, because the batch was begun for this relay.
         _ = relayBatches.append(
             relay, messageCount: count, due: due, insertionCount: insertionCount)
     }
@@ -95,8 +103,10 @@ extension Simulation {
         arrive(message, at: &nodes)
     }
 
-    /// True if every message of a batch is handled alike: its receiver either learns and relays the
-    /// value, or ignores it.
+    /// True if `flood` may deliver the arriving batch. That method does nothing but let each
+    /// receiver learn and relay the value, and add up counts. So the protocol must be a simple
+    /// flood, all nodes must be running normally, and nothing may need to see single messages:
+    /// neither a buffered trace, the dashboard, a pacer, nor the tracking of duplicated messages.
     var isPlainFlood: Bool {
         isMeasured && !isObserved && pacer == nil && !outages.areAnyStopped && dormantNodes.isEmpty
             && outdatedNodes.isEmpty && current.broadcastProtocol.floodsAtOnce
@@ -110,12 +120,14 @@ extension Simulation {
     /// Observed runs use `deliverNext`, and tests compare the two paths.
     mutating func flood(after latency: TimeSpan) {
         let due = now + latency
-        // The batch travels over the links of its time of sending, which may have changed since.
+        // The topology may have changed since the batch was sent. Its messages arrive over the old
+        // `batchLinks`, and are forwarded over the present `links`.
         let batchLinks = relayBatches.arriving.links
         var number = relayBatches.arriving.number
         eventCount += relayBatches.arriving.remainingCount
 
-        // Consecutive relays of one value share its row of the holdings, and one set of counts.
+        // Consecutive relays often carry the same value. Its `row`, which says which nodes hold it,
+        // is looked up once for all of them, and their `counts` are recorded together.
         var value: ValueID?
         var row = Holdings.Row.none
         var counts = RelayCounts()

@@ -2,17 +2,19 @@
 /// needs.
 struct ConvergenceLog: Sendable {
     /// True if the end of a round is in the event queue.
-    var isScheduled = false
-    /// The monitor of the present protocol; nil if it has none, and for real nodes.
+    var isEndOfRoundQueued = false
+    /// The observer that the present protocol supplies to follow its own progress; nil if it has
+    /// none, and for real nodes.
     var monitor: (any ProtocolMonitor)?
     /// The verdict of the test that ended the run; nil if no test has ended it.
     var ending: RunEnding?
     /// The nodes that were down until the final reads, because there is no recovery period.
     var lateRestarts = NodeSet()
-    /// The time at which the run ended faults because the clients had stopped; nil if it did not.
+    /// The time at which the clients stopped and the run cut short a fault of the schedule or of a
+    /// command; nil if it did not.
     var forcedHealing: Instant?
-    /// The monitor's `nextSample` if the run keeps samples. It is cached, because every step reads
-    /// it.
+    /// The time at which the monitor next looks at the cluster; `.distantFuture` if the run takes
+    /// no samples. It is copied from the monitor, because every step reads it.
     var nextSample = Instant.distantFuture
 }
 
@@ -20,7 +22,8 @@ struct ConvergenceLog: Sendable {
 ///
 /// A run that `endsAtConvergence` has no stream of operations. It broadcasts a single value, and
 /// ends once that has spread or can spread no further (`testSpread`). A protocol with a goal of its
-/// own, such as push-sum's average, gets no value, and its `ProtocolMonitor` decides (`testGoal`).
+/// own, such as computing an average, gets no value, and its `ProtocolMonitor` decides
+/// (`testGoal`).
 ///
 /// A round is the interval at which the protocol gossips. A node is live unless it is down.
 extension Simulation {
@@ -57,18 +60,19 @@ extension Simulation {
 
     /// Schedules a test for the last microsecond of the round, if the run needs tests.
     mutating func scheduleEndOfRound() {
-        guard !convergence.isScheduled, !hasRealNodes else { return }
+        guard !convergence.isEndOfRoundQueued, !hasRealNodes else { return }
         guard scenario.endsAtConvergence || hasOwnGoal else { return }
 
-        convergence.isScheduled = true
-        // In the last microsecond of a round, it is the following round whose end is wanted.
+        convergence.isEndOfRoundQueued = true
+        // Rounds count from 0, so round k ends just before k + 1 round lengths have passed. Adding
+        // a microsecond makes a call at the very end of a round schedule the following round.
         let nextRound = (now + .microseconds(1)).round(of: roundLength) + 1
         queue.insert(.endOfRound, at: .zero + (roundLength * nextRound - .microseconds(1)))
     }
 
     /// Tests for convergence, and then either ends the operations or schedules the next test.
     mutating func endRound(_ nodes: inout some ClusterNodes) {
-        convergence.isScheduled = false
+        convergence.isEndOfRoundQueued = false
         effort.roundCount += 1
 
         // There is no value to test during the warm-up.
@@ -87,15 +91,17 @@ extension Simulation {
 
     // MARK: The monitor
 
-    /// Tells `node` and the monitor of a broadcast by the user. The broadcast that opens a run is
-    /// not reported.
+    /// Tells `node` and the monitor of a broadcast by the user. A broadcast at time zero is the one
+    /// that opens the run, and is not reported.
     mutating func reportManualBroadcast(at node: NodeID, _ nodes: inout some ClusterNodes) {
-        guard now > .zero, !outages.isStopped(node) else { return }
+        let isAfterStart = now > .zero
+        guard isAfterStart, !outages.isStopped(node) else { return }
         nodes.handleManualBroadcast(at: node)
         convergence.monitor?.restart(at: now)
     }
 
-    /// Starts the tests afresh after a switch to another rule.
+    /// Adapts the tests to a change of settings. A protocol with another dissemination rule gets a
+    /// new monitor, and may need tests where the `previous` protocol did not.
     mutating func adaptRounds(after previous: BroadcastProtocol) {
         if current.broadcastProtocol.rule.name != previous.rule.name { adoptMonitor() }
         scheduleEndOfRound()
@@ -107,7 +113,8 @@ extension Simulation {
             hasRealNodes ? nil : current.broadcastProtocol.traits.reporting.monitor
         convergence.monitor?.restart(at: now)
 
-        // Samples are for the dashboard, and for a buffered trace of a protocol file with records.
+        // Samples are taken for the dashboard. They are also taken for a buffered trace if the
+        // protocol is a Python file that declares `records`, quantities of its own.
         let records = current.broadcastProtocol.traits.file?.declarations?.records ?? []
         let tracesRecords = !isMeasured && !records.isEmpty
         let first = (isObserved || tracesRecords) ? convergence.monitor?.nextSample : nil
@@ -139,7 +146,8 @@ extension Simulation {
     ///
     /// The value is complete if all live nodes hold it. The first rule that applies decides:
     ///
-    /// 1. With repair or batches, the run converges as soon as the value is complete.
+    /// 1. If nodes repair losses or send in batches, the run converges as soon as the value is
+    ///    complete, and goes on until then.
     /// 2. If nodes decide when to send, the run goes on while one of them may still do so. As an
     ///    exception, a protocol file (written in Python) converges once the value is complete.
     /// 3. While a node may still retransmit an incomplete value, the run goes on.
@@ -148,31 +156,37 @@ extension Simulation {
     ///    out.
     private func testSpread(among nodes: some ClusterNodes) -> RunEnding? {
         let value = ValueID(0)
-        let spreading = current.broadcastProtocol
+        let broadcastProtocol = current.broadcastProtocol
         let states = outages.states
         let live = (0..<scenario.nodeCount).lazy.filter { states[$0] != .down }
         if scenario.judgesLiveNodes && live.isEmpty { return nil }
         let isComplete = live.allSatisfy { holdings.contains(value, at: NodeID($0)) }
 
-        if spreading.repairsLosses || spreading.batching != .eager {
+        // Rule 1.
+        if broadcastProtocol.repairsLosses || broadcastProtocol.batching != .eager {
             return isComplete ? .converged : nil
         }
 
-        if spreading.traits.sending.decidesWhenToSend,
+        // Rule 2.
+        if broadcastProtocol.traits.sending.decidesWhenToSend,
             live.contains(where: { nodes.all[$0].maySendLater })
         {
-            // Lazy repair ends by itself, and its messages belong to the cost of the value. The
-            // timers of a protocol file may never end, so the run cannot wait for them.
-            let isFile = spreading.traits.file != nil
+            // In a built-in protocol, these later messages (such as lazy repair) end by themselves,
+            // and belong to the cost of the value, so the run waits for them. The timers of a
+            // protocol file may never end.
+            let isFile = broadcastProtocol.traits.file != nil
             return isComplete && isFile ? .converged : nil
         }
 
-        if spreading.repair?.scope == .lostMessages, !isComplete,
+        // Rule 3.
+        let retransmits = broadcastProtocol.repair?.scope == .lostMessages
+        if retransmits, !isComplete,
             live.contains(where: { nodes.all[$0].unsent.contains(value) })
         {
             return nil
         }
 
+        // Rules 4 and 5.
         guard isQuiet(about: value, among: live, of: nodes) else { return nil }
         return isComplete ? .converged : .diedOut
     }
@@ -186,7 +200,8 @@ extension Simulation {
         guard clients.extraOperationCount == 0 else { return false }
 
         let hasRounds = current.broadcastProtocol.rule.roundInterval != nil
-        // A node whose peers have all failed gets no reply, and would never stop.
+        // A node that gossips in rounds may stop only when replies tell it to. If all its peers
+        // have failed for good, no reply comes, and the run must not wait for that node.
         let ignoresFailedPeers = hasRounds && areFaultsFinal
 
         // Between two rounds nothing is in flight, although nodes may have more to send.
@@ -202,8 +217,8 @@ extension Simulation {
 
     /// Returns the monitor's verdict on the protocol's own goal; nil if the run should go on.
     private mutating func testGoal(of nodes: some ClusterNodes) -> RunEnding? {
-        // `monitored` holds a copy of the simulation, so the monitor is changed in a local
-        // variable.
+        // `monitored` reads the whole simulation, including `convergence.monitor`. So the monitor
+        // is changed in a local variable, and then stored back.
         var monitor = convergence.monitor
         let ending = monitor?.endRound(of: monitored(nodes))
         convergence.monitor = monitor

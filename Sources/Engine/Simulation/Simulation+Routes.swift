@@ -3,7 +3,8 @@
 extension Simulation {
     /// Gives the present routes to the record of deliveries, if the run has one.
     mutating func updateRoutes(of nodes: some ClusterNodes) {
-        guard measurements.deliveryLog != nil else { return }
+        let recordsDeliveries = measurements.deliveryLog != nil
+        guard recordsDeliveries else { return }
 
         // A protocol that chooses its own links reports them through its monitor.
         let links = convergence.monitor?.links(in: monitored(nodes)) ?? linksOfTopology
@@ -12,18 +13,21 @@ extension Simulation {
 
     /// The links of the topology that values follow; nil if they may go to any node.
     private var linksOfTopology: [[NodeID]]? {
-        let spreading = current.broadcastProtocol
+        let broadcastProtocol = current.broadcastProtocol
 
-        // For a protocol file that never reads its neighbours, take the links that it has used.
-        if spreading.fileIgnoresTopology {
+        // A protocol file (written in Python) may never read its neighbours. Then take the links
+        // that it has used, unless they already connect every node to every other.
+        if broadcastProtocol.fileIgnoresTopology {
             let usedOverlay = watchLog.usedLinks?.sparseOverlay(at: now)
             return usedOverlay?.neighbors(nodeCount: current.nodeCount)
         }
 
-        guard spreading.routing == .given, current.overlay != .total else { return nil }
+        let followsTopology = broadcastProtocol.routing == .given
+        guard followsTopology, current.overlay != .total else { return nil }
 
-        // The peers in a mesh send to each other, also over a one-way link.
-        let addsWaysBack = spreading.traits.sending.hasMesh && !current.overlay.isUndirected
+        // In a mesh, such as GossipSub's, two peers send to each other even if the topology links
+        // them in only one direction.
+        let addsWaysBack = broadcastProtocol.traits.sending.hasMesh && !current.overlay.isUndirected
         return addsWaysBack ? neighborLists.undirected.map(Array.init) : neighborLists
     }
 }

@@ -41,7 +41,7 @@ extension Simulation {
         }
     }
 
-    /// Records the delivery of a message that carries only the new `value`, as most messages do.
+    /// Records the delivery of a message that carries nothing but `value`, as most messages do.
     @inline(__always)
     mutating func recordDelivery(of value: ValueID, in message: QueuedMessage) {
         digest.addDelivery(
@@ -57,10 +57,13 @@ extension Simulation {
     @inline(never)
     private mutating func watchDelivery(of content: Message.Content, in message: QueuedMessage) {
         watchLog.recordDelivery(of: content, in: message, at: now)
-        // The log attributes the values that the receiver learns next to this message.
+        // The receiver is about to learn the values in this message. Tell the log of deliveries
+        // which message carried them.
         measurements.deliveryLog?.carrier = (message.sentAt, content.kind)
     }
 
+    /// Records that `node` got `value` from `source`, which is nil if a client gave it the value,
+    /// or if the sender is unknown.
     @inline(never)
     mutating func recordLearning(of value: ValueID, by node: NodeID, from source: NodeID?) {
         digest.foldLearning(of: value, by: node, from: source, at: now)
@@ -74,10 +77,11 @@ extension Simulation {
         }
     }
 
-    /// Reports one message of a `Relay` to the consumers that need individual messages. The digest
-    /// and the measurements get the relay as a whole.
+    /// Records the sending of one message of a `Relay` (a value forwarded to all neighbours) in
+    /// `watchLog` or the buffer. The digest and the measurements get the relay as a whole, in
+    /// `relay`.
     @inline(never)
-    mutating func showSending(of message: QueuedMessage, _ value: ValueID) {
+    mutating func recordSendingInRelay(of message: QueuedMessage, _ value: ValueID) {
         if isObserved {
             watchLog.recordSending(of: message, .disseminating(value), at: now)
         } else if !isMeasured {

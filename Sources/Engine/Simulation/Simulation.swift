@@ -8,13 +8,13 @@
 /// `LiveSimulation` with real programs. This file has the state and the event loop; the handlers
 /// are in the extensions, such as `Simulation+Delivery.swift`.
 ///
-/// The network, workload, faults and impairments each have their own random stream, so that
-/// changing one does not affect the others.
+/// The network, the workload, the choice of faults and their effects on messages each have their
+/// own random stream, so that changing one does not shift the random numbers of the others.
 ///
 /// Everything that happens is recorded as a `RunEvent`. This sequence, the trace, is either
-/// measured at once or buffered for another consumer. Only the measuring is compiled into the event
-/// loop. A generic consumer would specialize the loop for each type, and double the engine's build
-/// time.
+/// measured at once or buffered for another consumer. The simulation is not generic over its
+/// consumer, because the event loop would then be compiled once for each type of consumer, which
+/// doubles the engine's build time.
 struct Simulation: Sendable {
     /// The scenario at the start.
     let scenario: Scenario
@@ -28,7 +28,7 @@ struct Simulation: Sendable {
     var queue = EventQueue()
     /// The fingerprint of the trace so far.
     var digest = TraceDigest()
-    /// True if `measurements` receives the trace, and not `events`.
+    /// True if the trace goes into `measurements`; false if it is buffered in `events`.
     var isMeasured: Bool
     var measurements: Measurements
     /// True if the run is shown on the dashboard, so that `watchLog` also receives the trace.
@@ -48,7 +48,8 @@ struct Simulation: Sendable {
     let hasRealNodes: Bool
     /// The queues of the nodes on Maelstrom's network; empty in an ideal network.
     var inboxes: [Inbox]
-    /// The random numbers for the delays of threads and nodes.
+    /// The random numbers for the small delays on Maelstrom's network, where threads wake up late
+    /// and nodes take time to process a message.
     var delayRandom: RandomStream
     /// The contents of the messages in flight.
     var messages = MessageStore()
@@ -56,9 +57,9 @@ struct Simulation: Sendable {
     var requests = Slots<ClientOperation>()
     /// The number of messages sent so far, which is also the number of the next message.
     var messageCount = 0
-    /// The messages that travel together, on an ideal network.
+    /// The messages of floods that share one entry of `queue`, on an ideal network.
     var relayBatches = RelayBatches()
-    /// The commands for messages that have not been sent yet.
+    /// The user's commands to drop, delay or duplicate messages that have not been sent yet.
     var pendingCommands: [MessageCommand] = [] {
         didSet { network.isIntercepted = !pendingCommands.isEmpty }
     }
@@ -70,18 +71,22 @@ struct Simulation: Sendable {
     /// The neighbours of each node; none for real nodes.
     var links = AdjacencyList()
     /// The same links as one array for each node, for snapshots; empty unless the run is observed.
-    /// The lists of an implicit complete graph are empty.
+    /// For a complete graph that is too large to store its links, the lists are empty.
     private(set) var neighborLists: [[NodeID]] = []
     /// A counter that rises when the links, their cuts or the nodes' states may have changed.
     var connectionVersion = 0
-    /// The past crashes and cuts. A cut takes O(nodes), so it is kept only if there is a mesh.
+    /// The past crashes and cuts. Storing a cut takes O(nodes), so cuts are kept only for a
+    /// protocol with a mesh of standing connections, such as GossipSub.
     var connectionHistory = ConnectionHistory()
     var timers: Timers
-    /// The values of clients that each node has stored; empty if nodes are not durable.
+    /// The disks of *durable* nodes, which keep their clients' values through a crash; empty if
+    /// nodes are not durable.
     var stores: [SimulatedStore]
+    /// The nodes that are down or paused.
     var outages: Outages
-    /// The nodes that have restarted and received nothing since. They stay idle, because under
-    /// Maelstrom the other nodes may not be running yet.
+    /// The nodes that have restarted, but whose code has not started yet; see `prepare`. This
+    /// imitates the real node program, which at first waits for input, because under Maelstrom the
+    /// other nodes may not be running yet.
     var dormantNodes = NodeSet() {
         didSet { hasDormantNodes = !dormantNodes.isEmpty }
     }
@@ -93,24 +98,25 @@ struct Simulation: Sendable {
     var actingNode = NodeID(0)
 
     var convergence = ConvergenceLog()
-    /// The mistake in a protocol file that has ended the run.
+    /// The mistake in a protocol file (a protocol written in Python) that has ended the run.
     var failure: ProtocolFailure?
-    /// The events of a protocol file that a `Lookahead` has met; nil in the run itself.
+    /// The coming events of a protocol file. Only the copy of the run that a `Lookahead` makes
+    /// collects them; nil in the run itself.
     var expectedEvents: [ExpectedEvent]?
 
     // MARK: Clients
 
     var clients: Clients
-    /// The time of the next operation. Events for other times are outdated, because the rate has
-    /// changed.
+    /// The time of the next operation. Events cannot be cancelled, so `operate` ignores a queued
+    /// `.operation` with any other time.
     var nextOperation: Instant?
     /// The schedule of values that are sent one at a time; nil if requests come at random times.
     var pacer: ValuePacer?
     /// True if an operation is due, but no client is free.
     var isOperationOverdue = false
     /// True if the time for operations is over, but clients still wait for replies.
-    var isEndOverdue = false
-    /// True if the run ends with the last reply.
+    var isEndOfOperationsOverdue = false
+    /// True if clients begin no further operations, and the run finishes once they are all done.
     var awaitsLastReplies = false
     /// True if clients time out after `clientTimeout`.
     var areClientsTimed = true
@@ -123,7 +129,8 @@ struct Simulation: Sendable {
     var faults: [ActiveFault] = []
     /// The schedules by which the nemesis, the source of random faults, begins and ends them.
     var timelines: [NemesisTimeline]
-    /// The number of leading `timelines` whose nemesis has been replaced. Their events are ignored.
+    /// The number of `timelines`, from the first on, that belong to an earlier nemesis. Their
+    /// queued events are ignored.
     var retiredTimelineCount = 0
 
     // MARK: Work
@@ -133,8 +140,8 @@ struct Simulation: Sendable {
     /// Creates a simulation at time zero, which measures the trace or buffers its events. Call
     /// `start` next.
     ///
-    /// Services are reached over the network like nodes, and are numbered after the nodes. Faults
-    /// do not affect them.
+    /// Services, such as the key-value store `lin-kv`, are reached over the network like nodes, and
+    /// are numbered after the nodes. Faults do not affect them.
     init(
         _ scenario: Scenario, isMeasured: Bool, isObserved: Bool = false, serviceCount: Int = 0,
         hasRealNodes: Bool = false
@@ -173,7 +180,8 @@ struct Simulation: Sendable {
 
         measurements.periods.begin(scenario)
         watchLog.scenario = scenario
-        // The topology says nothing about such a protocol file, so record the links that it uses.
+        // If a protocol file never reads its neighbours, the topology does not show where its
+        // messages go. Record the links that it uses, so that the dashboard can draw those.
         if isObserved, scenario.broadcastProtocol.fileIgnoresTopology,
             scenario.nodeCount <= UsedLinks.maxNodes
         {
@@ -215,6 +223,7 @@ struct Simulation: Sendable {
         for timeline in timelines.indices { queue.insert(.fault(.turn(timeline)), at: .zero) }
         if let timeLimit = scenario.workload.timeLimit {
             queue.insert(.endOfOperations, at: .zero + timeLimit)
+            // With real nodes, `endOperations` queues the final reads, once all replies are in.
             if scenario.workload.hasFinalReads && !hasRealNodes {
                 queue.insert(.finalReads, at: .zero + timeLimit + scenario.recovery)
             }
@@ -231,14 +240,15 @@ struct Simulation: Sendable {
     /// Handles the next event if it is due at `limit` or before. Returns false if there is none.
     ///
     /// A `RelayBatch` is one entry of the queue, but holds many messages. It becomes the arriving
-    /// batch, whose messages are delivered one per step before the queue is read again. If `floods`
-    /// is true and the run `isPlainFlood`, a single step may deliver them all. They still count as
-    /// several events.
+    /// batch, whose messages are delivered one per step before the queue is read again. If
+    /// `allowsFastFlood` is true and the run `isPlainFlood`, a single step may deliver them all.
+    /// Each message still adds one to `eventCount`.
     @inline(__always)
     mutating func step(
-        until limit: Instant, floods: Bool = false, _ nodes: inout some ClusterNodes
+        until limit: Instant, allowsFastFlood: Bool = false, _ nodes: inout some ClusterNodes
     ) -> Bool {
-        if relayBatches.arriving.remainingCount == 0 {
+        let isBatchArriving = relayBatches.arriving.remainingCount != 0
+        if !isBatchArriving {
             guard let (instant, event) = queue.popNext(until: limit) else { return false }
             guard case .relayBatch(let slot) = event else {
                 now = instant
@@ -252,7 +262,7 @@ struct Simulation: Sendable {
         // A batch is arriving, since this step or since an earlier step.
         guard relayBatches.arriving.due <= limit else { return false }
         now = relayBatches.arriving.due
-        if floods, isPlainFlood, let latency = network.uniformLatency {
+        if allowsFastFlood, isPlainFlood, let latency = network.uniformLatency {
             flood(after: latency)
         } else {
             deliverNext(to: &nodes)
@@ -260,6 +270,7 @@ struct Simulation: Sendable {
         return true
     }
 
+    /// Passes `event` to its handler. A relay batch never gets here, because `step` unpacks it.
     @inline(__always)
     private mutating func handle(_ event: PendingEvent, _ nodes: inout some ClusterNodes) {
         switch event {
