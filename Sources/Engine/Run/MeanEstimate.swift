@@ -63,18 +63,26 @@ public struct MeanEstimate: Hashable, Sendable {
     /// confidence interval of the median.
     ///
     /// Each element is below the true median with probability 1/2, so the number of such elements
-    /// is binomial. The loop adds up its lower tail until that exceeds 2.5 %. Above 1,074 elements
-    /// the chances underflow to 0, and the interval shrinks to the middle elements.
+    /// is binomial. The loop adds up its lower tail until that exceeds 2.5 %.
     private static func countOutsideMedianInterval(sampleSize: Int) -> Int {
         var rank = 0
-        // The chances that exactly `rank`, and at most `rank`, elements are below the median.
-        var chanceOfRank = pow2(-sampleSize)
-        var chanceUpToRank = chanceOfRank
-        while chanceUpToRank <= 0.025, rank < sampleSize / 2 {
+        // The chances that exactly `rank`, and at most `rank`, elements are below the median. They
+        // start at 2^-sampleSize, which may be too small for a `Double`, so their unit is 2^scale.
+        var chanceOfRank = 1.0
+        var chanceUpToRank = 1.0
+        var scale = -sampleSize
+
+        while chanceUpToRank * pow2(scale) <= 0.025, rank < sampleSize / 2 {
             rank += 1
             // From one binomial coefficient to the next: C(n, k) = C(n, k - 1) × (n - k + 1) / k.
             chanceOfRank *= Double(sampleSize - rank + 1) / Double(rank)
             chanceUpToRank += chanceOfRank
+
+            // Move the growth into the unit, so that the numbers cannot overflow.
+            let growth = chanceUpToRank.exponent
+            chanceOfRank /= pow2(growth)
+            chanceUpToRank /= pow2(growth)
+            scale += growth
         }
 
         // If k elements are skipped, the true median lies below the interval whenever at most k

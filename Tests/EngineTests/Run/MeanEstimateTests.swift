@@ -96,6 +96,13 @@ struct MeanEstimateTests {
         #expect(estimate.interval == Double(low)...Double(high))
     }
 
+    /// From 1,075 elements on, 2^-count is too small for a `Double`. The places are exact sums.
+    @Test(arguments: [(1_074, 504, 569), (1_075, 504, 570), (10_000, 4_901, 5_098)])
+    func `the interval of a median holds for large samples`(count: Int, low: Int, high: Int) {
+        let estimate = MeanEstimate(medianOf: (0..<count).map(Double.init))
+        #expect(estimate.interval == Double(low)...Double(high))
+    }
+
     @Test func `one value that never arrives does not move the median`() {
         let sample = [1, 2, 3, 4, 5, 6, 7, 8, 9, .infinity]
         #expect(MeanEstimate(medianOf: sample).interval == 2...9)
