@@ -11,6 +11,8 @@ import Engine
 ///     asked for nothing          nil
 ///     switched following on      moves on with the focus    false
 ///     picked a certain value     stays that value           true
+///
+/// `DashboardState` calls `moveFocus`, and then copies the focus to an unpinned `followedValue`.
 struct Selection: Hashable {
     /// A drag with the mouse. All members are nil while the button is up.
     struct Drag: Hashable {
@@ -153,39 +155,51 @@ struct Selection: Hashable {
         in context: ActionContext, at speed: Speed, after previous: Demonstration?
     ) {
         let cluster = context.cluster
-        let snapshot = cluster.snapshot
 
         // 1. There is no focus while playback is too fast for the eye, except in a lesson and in
         // the final picture of a run. Nor is there one while a demonstration waits for its value.
-        let needsValue = context.mode.traits.isNarrated || snapshot.phase == .finished
+        let needsValue = context.mode.traits.isNarrated || cluster.snapshot.phase == .finished
         let isAwaitingValue = cluster.awaitedValue != nil
         guard speed.isWatchable || needsValue, !isAwaitingValue else {
             focus = nil
             return
         }
 
-        // 2. A demonstration's value holds the focus while the cluster repairs a partition.
-        // Otherwise it takes the focus only while it is recent.
+        // 2. A demonstration's value has priority.
         if let demonstration = cluster.demonstration,
-            let spread = snapshot.spread(of: demonstration.value)
+            let spread = cluster.snapshot.spread(of: demonstration.value)
         {
+            // It holds the focus for as long as the cluster repairs a partition.
             if demonstration.isBeingRepaired {
                 focus = spread.value
                 return
             }
-            let mayTakeFocus = demonstration != previous || focus == nil
-            let age = snapshot.now - max(demonstration.start, spread.acceptedAt)
-            if mayTakeFocus && age < Demonstration.timeout { focus = spread.value }
+
+            // Otherwise it takes the focus only while it is recent. It displaces another value
+            // only in an update in which the demonstration has changed.
+            let begunAt = max(demonstration.start, spread.acceptedAt)
+            let isRecent = cluster.snapshot.now - begunAt < Demonstration.timeout
+            let hasChanged = demonstration != previous
+            if isRecent && (focus == nil || hasChanged) { focus = spread.value }
         }
 
-        // 3. `Focus` decides whether to stay with the value or to move on to a newer value. The
-        // demonstration and the arrivals count only if they are about the value in focus.
+        // 3. The usual rule applies to whichever value is now in focus.
+        moveOnIfDue(in: cluster, at: speed)
+    }
+
+    /// Moves the focus on to a newer value once the present one has been shown for long enough.
+    /// `Focus` has the rule for that, and gets the facts about the present value from here.
+    private mutating func moveOnIfDue(in cluster: ClusterState, at speed: Speed) {
+        // The cluster's demonstration and arrivals count only if they are about the value in focus.
         let demonstration = cluster.demonstration?.value == focus ? cluster.demonstration : nil
-        let path = cluster.details.arrivals?.value == focus ? cluster.details.arrivals : nil
+        let history = cluster.details.arrivals?.value == focus ? cluster.details.arrivals : nil
+
         let readingTime = demonstration?.readingTime ?? Self.usualReadingTime
+        let stayWhenComplete = speed.clusterTime(of: readingTime)
+        let timeOfCommand = demonstration?.start
         let rule = Focus(
-            snapshot: snapshot, lastArrival: path?.arrivals.last?.at,
-            rest: speed.clusterTime(of: readingTime), asked: demonstration?.start)
+            snapshot: cluster.snapshot, lastArrival: history?.arrivals.last?.at,
+            rest: stayWhenComplete, asked: timeOfCommand)
         focus = rule.following(focus)
     }
 }

@@ -13,42 +13,57 @@ extension ChangeSummary {
     ) {
         let snapshot = commands.snapshot
         let trade = BatchingTrade(comparison, measure: measure, snapshot: snapshot)
-        titles = [trade.title]
+        let costBars = addCostBars(of: comparison, trade, in: snapshot.scenario)
+        let outcome = Self.outcome(of: trade, by: costBars)
 
-        // The bars. They need the result of the control run, which repeats the same values with the
-        // old interval.
-        var hasSavedNothing = false
-        let isCompared = comparison.sides != nil
-        if isCompared, let controlled = comparison.result, !trade.haveBurstsEnded {
-            let names = comparison.change.difference.names.map(\.short)
-            let pair = Self.costBars(controlled.costs, named: names, in: snapshot.scenario)
-            bars = pair.both
-            headings = Self.costHeadings(in: snapshot.scenario)
-            let areCostsKnown = controlled.costs != nil
-            if areCostsKnown {
-                result = (pair.changed.number, "messages, not \(pair.baseline.number)")
-            }
-
-            // Judge the batches by the bars, unless both bars are empty, as for a single node, or
-            // another setting may have caused their difference.
-            let hasMessages = pair.both.contains { $0.length > 0 }
-            if hasMessages, !trade.hasOtherChanges {
-                if Self.showsSaving(pair, on: trade.longerSide) {
-                    let subject = trade.hasUnbatchedSide ? "batches" : "longer batches"
-                    titles = ["\(subject) save messages"]
-                } else {
-                    hasSavedNothing = true
-                }
-            }
-        }
+        // The title.
+        let subject = trade.hasUnbatchedSide ? "batches" : "longer batches"
+        titles = [outcome == .saving ? "\(subject) save messages" : trade.title]
 
         // The first sentence: the gain, or why the bars show none.
-        reason = hasSavedNothing ? trade.lackOfGain : trade.gain
+        let statesGain = outcome != .noSaving
+        reason = statesGain ? trade.gain : trade.lackOfGain
 
         // The second sentence: what the user must do to get a comparison, or else the price.
         let step = comparison.requiredStep(
             to: ["see the effect of batches", "compare"], with: commands)
-        consequence = step.isEmpty ? trade.price(followsGain: !hasSavedNothing) : step
+        consequence = step.isEmpty ? trade.price(followsGain: statesGain) : step
+    }
+
+    /// Adds the bars for the messages of both sides, with their heading and the main figure, and
+    /// returns them. Returns nil, and adds nothing, if there is nothing to compare.
+    private mutating func addCostBars(
+        of comparison: Comparison, _ trade: BatchingTrade, in scenario: Scenario
+    ) -> Pair<Bar>? {
+        // The costs come from the control run, which repeats the same values with the old interval.
+        let isComparisonFair = comparison.sides != nil
+        guard isComparisonFair, let controlRun = comparison.result, !trade.haveBurstsEnded else {
+            return nil
+        }
+
+        let names = comparison.change.difference.names.map(\.short)
+        let pair = Self.costBars(controlRun.costs, named: names, in: scenario)
+        bars = pair.both
+        headings = Self.costHeadings(in: scenario)
+        let areCostsKnown = controlRun.costs != nil
+        if areCostsKnown { result = (pair.changed.number, "messages, not \(pair.baseline.number)") }
+        return pair
+    }
+
+    /// The effect of the longer interval on the number of messages, according to the bars.
+    private enum BatchingOutcome {
+        case saving
+        case noSaving
+        case unknown
+    }
+
+    /// Returns what the `bars` say about the batches. They say nothing if both are empty, as for a
+    /// single node, or if another setting may have caused their difference.
+    private static func outcome(of trade: BatchingTrade, by bars: Pair<Bar>?) -> BatchingOutcome {
+        guard let bars else { return .unknown }
+        let hasMessages = bars.both.contains { $0.length > 0 }
+        guard hasMessages, !trade.hasOtherChanges else { return .unknown }
+        return showsSaving(bars, on: trade.longerSide) ? .saving : .noSaving
     }
 
     /// Returns true if the bar of `side` is the shorter one, and by enough that the numbers beside
@@ -62,7 +77,7 @@ extension ChangeSummary {
     /// Returns a bar for the messages of each side; empty bars while the `costs` are unknown.
     ///
     /// The bars count messages per value. In the scenario of a Fly.io challenge, they count
-    /// messages per client operation, as the challenge's limits do.
+    /// messages per client operation, as the challenge's limits do, and always have a decimal.
     private static func costBars(
         _ costs: Pair<SpreadingCost>?, named names: Pair<String>, in scenario: Scenario
     ) -> Pair<Bar> {

@@ -14,8 +14,8 @@ extension ChangeSummary {
         in context: ActionContext
     ) {
         let snapshot = shown.cluster.snapshot
-        guard let sinceCut = comparison.sides?.changed else { return }
-        let duration = snapshot.now - sinceCut.period.start
+        guard let valuesSinceCut = comparison.valuesSinceCut else { return }
+        let duration = snapshot.now - valuesSinceCut.period.start
         let state = snapshot.isPartitioned ? "partitioned" : "cut one way"
         titles = ["\(state) for \(duration.inSeconds.withOneDecimal) s"]
 
@@ -27,10 +27,12 @@ extension ChangeSummary {
         let sides = PartitionSides(snapshot, map: map, origin: spread?.origin ?? NodeID(0))
         reason = Self.effectOfCut(between: sides, in: snapshot)
 
-        let areValuesHeldUp =
-            sinceCut.backlog.isDisturbed
+        // A remedy is needed if a delivery will be late or will never happen, or if a value is
+        // *stranded*: the protocol's ordinary dissemination has failed to bring it to some node.
+        let needsRemedy =
+            valuesSinceCut.backlog.isDisturbed
             || snapshot.valueStates.incomplete.contains(where: \.state.isStranded)
-        if areValuesHeldUp { consequence = Self.remedy(in: context) }
+        if needsRemedy { consequence = Self.remedy(in: context) }
 
         // Each bar is the share of a side's live nodes that have the value.
         guard let spread else { return }
@@ -72,6 +74,8 @@ extension ChangeSummary {
         ]
     }
 
+    // MARK: Surprising bars
+
     /// Returns the sentence that explains unexpected bars; nil if there is nothing to explain.
     ///
     /// The user expects a value to reach all nodes on the side of its origin, `sides.home`, and no
@@ -84,9 +88,6 @@ extension ChangeSummary {
         let isOneWayCut = snapshot.openDirection != nil
         guard !isOneWayCut else { return nil }
 
-        // The arrays of `shown` have an entry for each cluster of a race; `snapshot` is the first.
-        let firstCluster = 0
-
         // A node counts as reached if it has the value, or if a message is bringing it.
         let progress = snapshot.valueStates.incomplete.first { $0.value == spread.value }
         let reached = spread.holders.union(progress?.receivers ?? NodeSet())
@@ -94,39 +95,55 @@ extension ChangeSummary {
         // 1. The value has reached the far side, because it did not start after the cut.
         let hasReachedFarSide = !sides.far.nodes.intersection(reached).isEmpty
         if spread.acceptedAt <= cutTime, hasReachedFarSide {
-            if let path = shown.arrivals[firstCluster] {
-                let hadCrossedBeforeCut = path.arrivals.contains {
-                    $0.at <= cutTime && sides.far.nodes.contains($0.node)
-                }
-                if !hadCrossedBeforeCut {
-                    return [
-                        "The cut drops new messages, but a message already under way still arrives.",
-                        "A message already under way still arrives.",
-                    ]
-                }
-            }
-            return [
-                "Value \(spread.value) was broadcast before the cut, so it got across.",
-                "Value \(spread.value) is older than the cut.",
-            ]
+            return explainCrossing(of: spread.value, to: sides.far, cutAt: cutTime, of: shown)
         }
 
         // 2. A flood has missed nodes on the origin's own side, and only the cut can be to blame.
-        let missedCount =
-            sides.home.nodes.count - sides.home.nodes.intersection(spread.holders).count
+        let isStranded = progress?.state.isStranded ?? false
+        let hasFloodFailed = isStranded && snapshot.scenario.broadcastProtocol.rule.floods
         let isCutTheOnlyFault = snapshot.faults.count == 1 && snapshot.scenario.network.loss == 0
-        let hasFloodFailed = progress?.state.isStranded ?? false
-        guard missedCount > 0, hasFloodFailed, isCutTheOnlyFault,
-            spread.acceptedAt >= cutTime, snapshot.scenario.broadcastProtocol.rule.floods
-        else { return nil }
+        let isCutToBlame = isCutTheOnlyFault && spread.acceptedAt >= cutTime
+        guard hasFloodFailed, isCutToBlame else { return nil }
+        return explainMisses(of: spread, on: sides.home, of: shown)
+    }
+
+    /// Returns the sentence on how a `value` from before the cut has reached the `far` side.
+    private static func explainCrossing(
+        of value: ValueID, to far: PartitionSides.Side, cutAt cutTime: Instant, of shown: ShownValue
+    ) -> [String] {
+        let underWay = [
+            "The cut drops new messages, but a message already under way still arrives.",
+            "A message already under way still arrives.",
+        ]
+        let olderThanCut = [
+            "Value \(value) was broadcast before the cut, so it got across.",
+            "Value \(value) is older than the cut.",
+        ]
+
+        guard let arrivals = shown.mainArrivals?.arrivals else { return olderThanCut }
+        let hadCrossedBeforeCut = arrivals.contains {
+            $0.at <= cutTime && far.nodes.contains($0.node)
+        }
+        return hadCrossedBeforeCut ? olderThanCut : underWay
+    }
+
+    /// Returns the sentence on the nodes of the `home` side that a flood has missed; nil if it has
+    /// missed none.
+    private static func explainMisses(
+        of spread: ValueSpread, on home: PartitionSides.Side, of shown: ShownValue
+    ) -> [String]? {
+        let missedCount = home.nodes.count - home.nodes.intersection(spread.holders).count
+        guard missedCount > 0 else { return nil }
 
         // If a repair has already brought the value to some of the missed nodes, `missedCount` is
         // only the rest, so the sentence says "still".
-        let isPartlyRepaired = shown.arrivalMaps[firstCluster]?.isRepaired ?? false
+        let isPartlyRepaired = shown.mainArrivalMap?.isRepaired ?? false
         let misses = isPartlyRepaired ? "still misses" : "also misses"
         let fact = "The flood \(misses) \(missedCount.grouped("node")) on the origin's side"
         return ["\(fact), because all paths there cross the cut.", "\(fact)."]
     }
+
+    // MARK: The remedy
 
     /// Returns the sentence on what will become of the missing values after the healing; empty if
     /// that is not known for this protocol.
@@ -160,4 +177,15 @@ extension ChangeSummary {
             "Fix it with \(command)",
         ]
     }
+}
+
+extension Comparison {
+    /// The measurements since the cut, which are the changed side of a partition's comparison.
+    fileprivate var valuesSinceCut: ComparedValues? { sides?.changed }
+}
+
+// The arrays of `ShownValue` have an entry for the main cluster, and then one for each rival.
+extension ShownValue {
+    fileprivate var mainArrivals: ValueArrivals? { arrivals[0] }
+    fileprivate var mainArrivalMap: ArrivalMap? { arrivalMaps[0] }
 }

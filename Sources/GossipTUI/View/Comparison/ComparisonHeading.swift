@@ -10,8 +10,13 @@ import Text
 /// Both parts come in several lengths, longest first. The figures choose their length first, and
 /// the name takes what is left.
 ///
-/// A *sample* is one latency of the histogram. A sample that has not arrived yet is *pending*. It
-/// is *held up* if a fault has delayed or prevented it, and then counts in an extra column.
+/// A *sample* is one latency of the histogram. A sample that is still on its way is *pending*. A
+/// sample that a fault has affected is *held up*, counts in an extra column, and is of one of
+/// three kinds:
+///
+///     late                            it has arrived, after a delay
+///     blocked, overdue, unfinished    it is delayed, and has not arrived yet
+///     missing                         it will never arrive
 struct ComparisonHeading {
     /// The `baseline`, without the user's change, or the `changed` side.
     let side: ComparisonSide
@@ -37,6 +42,8 @@ struct ComparisonHeading {
         let figureColumns = columns - shortestName.columns - gap
         let figure = figures.first { $0.columns <= figureColumns } ?? figures.last ?? .empty
 
+        // A name is chosen if it leaves two blanks before the figures. If none does, the shortest
+        // name is cut to leave one.
         let nameColumns = max(0, columns - figure.columns - 1)
         let name =
             names.first { $0.columns < nameColumns } ?? shortestName.shortened(to: nameColumns)
@@ -48,41 +55,56 @@ struct ComparisonHeading {
 
     /// The names of the side, longest first.
     var names: [String] {
-        let fromOrigin = compared.origin.map { " from \(snapshot.names[$0])" }
+        if isAboutPartition { return partitionNames }
 
-        // A *control run* repeats the values with the old setting, but only up to a limit.
+        // A *control run* repeats the same values with the old setting.
         let hasControlRun = comparison.result != nil
-        let omitsLaterValues = comparison.result?.isFull ?? false
-        let values = (omitsLaterValues ? "first " : "") + compared.valueCount.grouped("value")
+        return side == .baseline && hasControlRun ? controlRunNames : settingNames
+    }
 
-        // A side of a partition: `since the cut, 3 values`.
-        if isAboutPartition {
-            let plain = namesAroundCut
-            guard compared.valueCount > 0, !compared.includesEarlierValues else { return plain }
-            let longest = plain[0]
-            guard let fromOrigin else { return ["\(longest), \(values)"] + plain }
-            return ["\(longest), \(values)\(fromOrigin)", "\(longest),\(fromOrigin)"] + plain
-        }
+    /// The names of a side of a partition, such as `since the cut, 3 values`.
+    private var partitionNames: [String] {
+        let plain = namesAroundCut
 
-        // The control run: `the same values on the grid`.
+        // The values are not counted if some held up samples belong to earlier values.
+        guard compared.valueCount > 0, !compared.includesEarlierValues else { return plain }
+        let longest = plain[0]
+        let values = countedValues
+        guard let fromOrigin else { return ["\(longest), \(values)"] + plain }
+        return ["\(longest), \(values)\(fromOrigin)", "\(longest),\(fromOrigin)"] + plain
+    }
+
+    /// The names of the control run, such as `the same values on the grid`.
+    private var controlRunNames: [String] {
         let name = comparison.change.difference.names[side]
-        if side == .baseline && hasControlRun {
-            let same = compared.valueCount == 1 ? "same value" : "same values"
-            return [
-                "the \(same) \(name.phrase)", "\(same) \(name.phrase)", "\(same), \(name.long)",
-                "\(same), \(name.short)", "same, \(name.short)", name.short,
-            ]
-        }
+        let same = compared.valueCount == 1 ? "same value" : "same values"
+        return [
+            "the \(same) \(name.phrase)", "\(same) \(name.phrase)", "\(same), \(name.long)",
+            "\(same), \(name.short)", "same, \(name.short)", name.short,
+        ]
+    }
 
-        // Any other side: `heap, 1 value from n0`.
+    /// The names of a side by its setting, such as `heap, 1 value from n0`.
+    private var settingNames: [String] {
+        let name = comparison.change.difference.names[side]
         let plain = [name.long, name.short]
         guard compared.valueCount > 0 else { return plain }
+        let values = countedValues
         guard let fromOrigin else { return plain.map { "\($0), \(values)" } + plain }
         return [
             "\(name.long), \(values)\(fromOrigin)", "\(name.long),\(fromOrigin)",
             "\(name.short),\(fromOrigin)", "\(name.short)\(fromOrigin)",
         ]
     }
+
+    /// `3 values`; with `first` before it if the control run has reached its limit of values.
+    private var countedValues: String {
+        let omitsLaterValues = comparison.result?.isFull ?? false
+        return (omitsLaterValues ? "first " : "") + compared.valueCount.grouped("value")
+    }
+
+    /// ` from n0`, with its leading blank; nil unless the side has exactly one value.
+    private var fromOrigin: String? { compared.origin.map { " from \(snapshot.names[$0])" } }
 
     /// The names of the time before or since a cut, with any setting that has changed since it.
     private var namesAroundCut: [String] {
@@ -101,13 +123,7 @@ struct ComparisonHeading {
     /// The figures of the side, longest first: its times if they are known, and a note on the
     /// samples that are pending or held up.
     var figures: [StyledText] {
-        // The times usually leave out late samples. But late samples are the very effect of a
-        // partition, so the times since a cut include them. The maximum is then known only once
-        // nothing is held up any more.
-        let includesLate = isAboutPartition && side == .changed && compared.isHeldUp
-        let hasMaximum = includesLate ? !compared.backlog.isDisturbed : compared.hasFinishedValue
-        let latencies = includesLate ? compared.period.latencies(measure) : compared.timely(measure)
-        let times = hasMaximum && latencies.count > 0 ? times(of: latencies) : []
+        let times = finishedLatencies.map { self.times(of: $0) } ?? []
 
         // No times yet: only a note.
         let notes = heldUpNotes
@@ -123,11 +139,32 @@ struct ComparisonHeading {
 
         // Times with a note. A plus sign says that the held up samples are not part of the times.
         // The shortest form has only their number, which the label of the extra column explains.
-        let separator = includesLate ? ", " : " + "
+        let separator = timesIncludeLateSamples ? ", " : " + "
         let bareCount = StyledText(compared.heldUpCount(measure).grouped, .lagging)
         let forms =
             times.flatMap { time in notes.map { [time, $0] } } + [[shortestTime, bareCount]]
         return forms.map { .joining($0, by: separator) }
+    }
+
+    /// True if the times cover late samples too. They usually do not, but since a cut, late samples
+    /// are the very effect to be shown.
+    private var timesIncludeLateSamples: Bool {
+        isAboutPartition && side == .changed && compared.isHeldUp
+    }
+
+    /// The latencies from which the times are taken; nil while their maximum would be too low, or
+    /// if there are none.
+    private var finishedLatencies: LatencyHistogram? {
+        let latencies: LatencyHistogram
+        if timesIncludeLateSamples {
+            let awaitsAffectedSamples = compared.backlog.isDisturbed
+            guard !awaitsAffectedSamples else { return nil }
+            latencies = compared.period.latencies(measure)
+        } else {
+            guard compared.hasFinishedValue else { return nil }
+            latencies = compared.timely(measure)
+        }
+        return latencies.count > 0 ? latencies : nil
     }
 
     /// Returns the note on the samples that have yet to arrive, such as `3 pending`. Beside a
