@@ -2,16 +2,16 @@ import Engine
 
 /// One side of a comparison: some broadcast values, and how fast they have spread.
 ///
-/// The values come from one of two sources. A `ControlledResult` has the same values twice: from
-/// the live run, and from a *control run* that repeats them with the old setting. Without a control
-/// run, they are taken from a *period* of the live run, which is a span with unchanged settings.
+/// A *period* is a part of a run, with the values that were broadcast in it and their latencies.
+/// Each side is a `Selection` of the values of one period.
 ///
-/// A *delivery* is the arrival of one value at one node. Each delivery is in one of three groups:
+/// A *delivery* is the arrival of one value at one node. Each delivery is in one of these groups:
 ///
-/// - *timely*: it has happened, and no fault has delayed it;
-/// - *late*: it has happened, but a fault has delayed it;
-/// - in the `backlog`: it has not happened yet. There it is either under way, or `heldUp` by a
-///   fault so that it will be late, or `missing` because it will never happen.
+///     it has happened   timely             no fault has delayed it
+///                       late               a fault has delayed it
+///     it has not        backlog.pending    it is under way
+///                       backlog.heldUp     a fault holds it up, so it will be late
+///                       backlog.missing    it will never happen
 struct ComparedValues: Hashable {
     /// The values of a period that are compared.
     enum Selection {
@@ -19,8 +19,8 @@ struct ComparedValues: Hashable {
         case all
         /// The values that have met no fault, to show the usual latency.
         case undisturbed
-        /// The undisturbed values that a control run repeats with the old setting, to show the
-        /// effect of a setting.
+        /// The undisturbed values that were simulated twice, with an old and a new setting, to show
+        /// the effect of that setting. The period comes from a `ControlledResult`.
         case paired
     }
 
@@ -33,13 +33,12 @@ struct ComparedValues: Hashable {
     let omittedCount: Int
     /// The node at which the only value began; nil unless there is exactly one value.
     let origin: NodeID?
-    /// The latencies of the deliveries that were not late.
+    /// The latencies of the timely deliveries of the selected values.
     let deliveries: LatencyHistogram
     /// The deliveries that have not happened yet.
     var backlog: Backlog
-    /// False if the backlog may never arrive. For a period, that is the case with real nodes or a
-    /// protocol file, whose next steps we cannot know. For `.paired`, it is the case once a value
-    /// is held up.
+    /// True if we can tell that the deliveries that are held up will still happen. We cannot with
+    /// real nodes, for example, whose next steps are unknown.
     let isForeseeable: Bool
     /// True if a fault that holds deliveries up still lasts.
     let isBlocked: Bool
@@ -54,14 +53,18 @@ struct ComparedValues: Hashable {
     /// True if enough values have finished spreading for a maximum latency to be shown. While the
     /// first value is still on its way, the longest latency so far would be too low.
     var hasFinishedValue: Bool {
-        // The two sides of a pair must cover the same values, so all values must have finished.
-        if selection == .paired { return valueCount > 0 && backlog.spreadingCount == 0 }
-
-        // A value that a fault has stopped is no longer spreading, but has not finished either. So
-        // look for a value that has reached every node in time.
-        if selection == .all, isHeldUp { return period.timely.propagation.count > 0 }
-
-        return valueCount > backlog.spreadingCount
+        switch selection {
+        case .paired:
+            // The two sides of a pair must cover the same values, so none may still be spreading.
+            return valueCount > 0 && backlog.spreadingCount == 0
+        case .all where isHeldUp:
+            // A value that a fault has stopped is no longer spreading, but has not finished either.
+            // So look for a value that has reached every node in time.
+            return period.timely.propagation.count > 0
+        case .all, .undisturbed:
+            // One value that is no longer spreading is enough.
+            return valueCount > backlog.spreadingCount
+        }
     }
 
     /// The word for the deliveries that a fault has held up, and that have not happened.
@@ -71,6 +74,9 @@ struct ComparedValues: Hashable {
     }
 
     /// Returns the latencies that are not late.
+    ///
+    /// `.lastNode` and `.stable` have one sample for each value that was timely at every node. Such
+    /// a value has met no fault, so these samples need no selecting, and come from the period.
     func timely(_ measure: LatencyMeasure) -> LatencyHistogram {
         switch measure {
         case .delivery: deliveries
@@ -94,7 +100,8 @@ struct ComparedValues: Hashable {
         return completeValueCount - period.timely.propagation.count
     }
 
-    /// Returns the number of samples that are late, held up or missing.
+    /// Returns the number of samples that are late, held up or missing. The screen calls all three
+    /// groups together "held up".
     func heldUpCount(_ measure: LatencyMeasure) -> Int {
         lateCount(measure) + backlog.heldUp[measure] + backlog.missing[measure]
     }

@@ -43,17 +43,12 @@ struct Parameter: Hashable {
             steppable.filter { $0.name == "topology" } + steppable.filter { $0.name != "topology" }
 
         // `Setting.all` is in the order in which settings are saved, where newer settings follow
-        // the seed, whatever their group. The menu keeps each group together, so it moves such a
-        // setting up to the end of its group.
-        var ordered: [Setting] = []
-        for setting in topologyFirst {
-            let followsSeed = ordered.last?.name == "seed"
-            if followsSeed, let endOfGroup = ordered.lastIndex(where: { $0.group == setting.group })
-            {
-                ordered.insert(setting, at: endOfGroup + 1)
-            } else {
-                ordered.append(setting)
-            }
+        // the seed, whatever their group. Move each of those up to the end of its group.
+        let seedIndex = topologyFirst.firstIndex { $0.name == "seed" } ?? topologyFirst.count
+        var ordered = Array(topologyFirst.prefix(seedIndex + 1))
+        for newer in topologyFirst.dropFirst(seedIndex + 1) {
+            let lastOfGroup = ordered.lastIndex { $0.group == newer.group } ?? ordered.count - 1
+            ordered.insert(newer, at: lastOfGroup + 1)
         }
         return ordered
     }

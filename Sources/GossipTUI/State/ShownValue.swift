@@ -19,8 +19,9 @@ struct ShownValue {
     private var snapshot: ClusterSnapshot { cluster.snapshot }
     /// The shown value.
     private var value: ValueID? { selection.value }
-    /// True if the user has selected the shown value.
-    private var isSelectedByUser: Bool { selection.followedValue != nil }
+    /// The value that the user has selected; nil if the dashboard chooses the shown value.
+    private var selectedValue: ValueID? { selection.followedValue }
+    private var isSelectedByUser: Bool { selectedValue != nil }
 
     /// The time of the last change of topology, protocol, network or rate.
     private var lastSettingsChange: Instant { snapshot.statistics.since }
@@ -29,29 +30,35 @@ struct ShownValue {
     /// selected value that no node has accepted has no holders.
     func spread(in cluster: ClusterSnapshot) -> ValueSpread? {
         if let spread = cluster.spread(of: value) { return spread }
-        guard let selected = selection.followedValue else { return nil }
+        guard let selectedValue else { return nil }
         return ValueSpread(
-            value: selected, origin: selection.node, acceptedAt: cluster.now, holders: NodeSet())
+            value: selectedValue, origin: selection.node, acceptedAt: cluster.now,
+            holders: NodeSet())
     }
 
+    // MARK: The values for results
+
     /// The shown value if it has reached every node, or else the latest such value before it; nil
-    /// if there is none. A recent value from before the last change of settings counts only if the
-    /// user has selected it.
+    /// if there is none. The search among the newest values skips those that are outdated.
     var finishedValue: ValueID? {
         guard let value else { return nil }
-        let liveCount = snapshot.liveCount
 
-        // A value that is older than all recent values has no earlier value to fall back on.
-        guard snapshot.recentValues.contains(where: { $0.value == value }) else {
+        // The snapshot lists only the newest values. An older one has none to fall back on.
+        let isListed = snapshot.recentValues.contains { $0.value == value }
+        guard isListed else {
             let holderCount = snapshot.spread(of: value)?.holderCount ?? 0
-            return holderCount >= liveCount ? value : nil
+            return holderCount >= snapshot.liveCount ? value : nil
         }
 
+        let liveCount = snapshot.liveCount
         return snapshot.recentValues.last { candidate in
-            guard candidate.value <= value, candidate.holderCount >= liveCount else { return false }
-            let isSelected = candidate.value == selection.followedValue
-            return isSelected || candidate.acceptedAt >= lastSettingsChange
+            candidate.value <= value && candidate.holderCount >= liveCount && !isOutdated(candidate)
         }?.value
+    }
+
+    /// Returns true if a value began under earlier settings, unless the user has selected it.
+    private func isOutdated(_ spread: ValueSpread) -> Bool {
+        spread.value != selectedValue && spread.acceptedAt < lastSettingsChange
     }
 
     /// The value whose hops to its last node are listed; nil while the first value is spreading.
@@ -68,6 +75,8 @@ struct ShownValue {
         if hasNoFinishedValue, snapshot.valueStates.state(of: slowest).isUnderWay { return nil }
         return slowest
     }
+
+    // MARK: The shown value on the map
 
     /// The arrivals of the shown value in each cluster; nil where they are unknown.
     var arrivals: [ValueArrivals?] {
@@ -93,7 +102,8 @@ struct ShownValue {
             guard let path = paths[side] else { return nil }
 
             // The map marks the arrivals by anti-entropy as repairs. They are not repairs if the
-            // protocol has no other way to spread values, or if it works towards a goal instead.
+            // protocol has no other way to spread values, or if its `goal` is a result such as
+            // push-sum's average.
             let spreading = snapshot.scenario.broadcastProtocol
             let forwardsValues = !spreading.rule.sendsNothing && spreading.rule.traits.goal == nil
             return ArrivalMap(
@@ -107,9 +117,9 @@ struct ShownValue {
     private func colorScale(for paths: [ValueArrivals?]) -> TimeSpan {
         let hasRivals = paths.count > 1
         let expectedTimes = zip(cluster.snapshots, paths).map { snapshot, path in
-            // A hop count of 0 leaves the estimate of the hops to `expectedTime`.
-            let hopCount = path.map { snapshot.eccentricity(of: $0.origin) } ?? 0
-            let time = snapshot.scenario.expectedTime(stepCount: hopCount)
+            // `expectedTime` makes its own estimate of the hops, which `stepCount` can only raise.
+            let hopsToFarthestNode = path.map { snapshot.eccentricity(of: $0.origin) } ?? 0
+            let time = snapshot.scenario.expectedTime(stepCount: hopsToFarthestNode)
             // Among several clusters, also allow for one that spreads values in rounds of gossip.
             return hasRivals ? max(time, snapshot.scenario.gossipTime) : time
         }

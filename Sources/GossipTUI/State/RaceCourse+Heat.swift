@@ -1,0 +1,143 @@
+import Engine
+
+extension RaceCourse {
+    /// One value of a race, and its spread through all clusters. A *side* is a cluster's index.
+    ///
+    /// The value has one `Run` in each cluster. A run *finishes* when all live nodes have the
+    /// value, or *stops* if the value is no longer on its way to those that lack it.
+    struct Heat: Hashable {
+        let value: ValueID
+        let origin: NodeID
+        let start: Instant
+        /// Entry i is the spread through cluster i.
+        private(set) var runs: [Run]
+        /// The time at which a fault began or ended while the value spread; nil if none did.
+        private var interruption: Instant?
+
+        /// Creates a heat that is not measured yet, with the origin and the start of `path`.
+        init(of value: ValueID, along path: ValueArrivals, clusterCount: Int) {
+            self.value = value
+            origin = path.origin
+            start = path.acceptedAt
+            runs = Array(repeating: Run(), count: clusterCount)
+        }
+
+        /// True if the value has finished in every cluster.
+        var isOver: Bool { runs.allSatisfy(\.isFinished) }
+
+        /// True if a fault began or ended while the value spread. The result would then depend on
+        /// the timing of the fault, so the heat is not counted, and its origin gets another turn.
+        var isInterrupted: Bool { interruption != nil }
+
+        /// True if the value has finished or stopped in every cluster, without an interruption.
+        var isScored: Bool { !isInterrupted && runs.allSatisfy { $0.isFinished || $0.hasStopped } }
+
+        /// The time of the latest arrival in any cluster.
+        var latest: Instant { start + runs.map(\.timeToLatestArrival).reduce(.zero, max) }
+
+        /// Returns true unless the heat was over before `now`. After a rewind, a heat that is over
+        /// may have arrivals later than `now`, and must be measured again.
+        func mayChange(at now: Instant) -> Bool { !isOver || latest >= now }
+    }
+}
+
+// MARK: Following the clusters
+
+extension RaceCourse.Heat {
+    /// The later events of the race that limit which faults can interrupt a heat. Each is
+    /// `distantFuture` until it has happened.
+    struct Horizon {
+        let nextHeatStart: Instant
+        /// The end of the heat's *lap*, in which each running node is the origin once.
+        let lapEnd: Instant
+    }
+
+    /// Measures the runs again, and looks for an interruption by one of the `faults`. `arrivals`
+    /// returns the path of a value on one side.
+    mutating func update(
+        from clusters: [ClusterSnapshot], faults: [FaultLog.Period], within horizon: Horizon,
+        _ arrivals: (Int, ValueID) -> ValueArrivals?
+    ) {
+        let wasAlreadyScored = isScored
+        measureRuns(in: clusters, arrivals)
+
+        // The log of faults forgets old faults, so a known interruption might not be found again.
+        // Keep it, unless a rewind has gone back to before it.
+        if let interruption, interruption <= clusters[0].now { return }
+
+        // A new fault does not take back a score. But the end of a fault does, because it may let
+        // a stopped value go on.
+        let byNewFault = wasAlreadyScored ? [] : interruptingStarts(of: faults, within: horizon)
+        let byEndOfFault = interruptingEnds(of: faults, within: horizon)
+        interruption = (byNewFault + byEndOfFault).min()
+    }
+
+    /// Updates the run in each cluster that knows the arrivals of the value.
+    private mutating func measureRuns(
+        in clusters: [ClusterSnapshot], _ arrivals: (Int, ValueID) -> ValueArrivals?
+    ) {
+        for side in clusters.indices {
+            guard let path = arrivals(side, value) else { continue }
+            var run = RaceCourse.Run.measure(
+                value, along: path, in: clusters[side], previous: runs[side])
+            if run.isFinished, let length = clusters.commonRound {
+                let finish = path.acceptedAt + run.timeToLatestArrival
+                run.roundCount = path.round(at: finish, length: length)
+            }
+            runs[side] = run
+        }
+    }
+
+    /// Returns the times at which faults began during the heat.
+    private func interruptingStarts(
+        of faults: [FaultLog.Period], within horizon: Horizon
+    ) -> [Instant] {
+        // A value that has stopped may never finish, and any later fault would interrupt its heat.
+        // Count a new fault only until the latest arrival or the next heat, whichever is later.
+        let deadline = max(latest, horizon.nextHeatStart)
+        return faults.map(\.start).filter { $0 < deadline && isOpen(at: $0, within: horizon) }
+    }
+
+    /// Returns the times during the heat at which faults ended that had begun by its start.
+    private func interruptingEnds(
+        of faults: [FaultLog.Period], within horizon: Horizon
+    ) -> [Instant] {
+        let faultsAtStart = faults.filter { $0.start <= start }
+        return faultsAtStart.map(\.end).filter { isOpen(at: $0, within: horizon) }
+    }
+
+    /// Returns true if the heat had started before `time`, was not over before it, and its lap had
+    /// not ended.
+    private func isOpen(at time: Instant, within horizon: Horizon) -> Bool {
+        guard start < time, time < horizon.lapEnd else { return false }
+        return !isOver || time <= latest
+    }
+}
+
+// MARK: The result
+
+extension RaceCourse.Heat {
+    /// Returns the clusters that were first, within the margin of a tie; empty if that is not
+    /// decided yet, or if the heat was interrupted.
+    func leaders(at now: Instant) -> [Int] {
+        guard !isInterrupted, let best = runs.compactMap(\.time).min() else { return [] }
+
+        // A cluster that has not finished will need at least the time that has passed so far.
+        let candidates = runs.indices.filter { side in
+            guard !runs[side].hasStopped else { return false }
+            let time = runs[side].time ?? max(now - start, runs[side].timeToLatestArrival)
+            return time <= best || RaceCourse.areTied(time, best)
+        }
+
+        // The result is not decided while an unfinished cluster may still tie.
+        let isDecided = candidates.allSatisfy { runs[$0].isFinished }
+        return isDecided ? candidates : []
+    }
+
+    /// Returns the result; nil if the heat has no `leaders`.
+    func outcome(at now: Instant) -> RaceCourse.Outcome? {
+        let leaders = leaders(at: now)
+        guard let leader = leaders.first else { return nil }
+        return leaders.count > 1 ? .tie : .first(leader)
+    }
+}
