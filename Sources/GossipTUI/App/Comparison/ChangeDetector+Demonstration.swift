@@ -51,13 +51,12 @@ extension ChangeDetector {
             return repairDemonstration(of: healing, with: value, at: start)
 
         case .partition, .batching, .settings:
-            var shown = latestBroadcast ?? firstValue(since: start, from: nil)
+            guard var shown = latestBroadcast else { return firstValue(since: start, from: nil) }
 
-            // Playback pauses only for a broadcast command that came with a partition, and not for
-            // a value that the clients happened to send. Only the former has an `origin`.
-            let isFromCommand = shown.origin != nil
+            // Playback pauses for a broadcast that came with a partition. That value has filled its
+            // side of the partition once it stops spreading.
             let beganWithChange = shown.start == start
-            if change.isAboutPartition, isFromCommand, beganWithChange {
+            if change.isAboutPartition, beganWithChange {
                 shown.readingTime = Demonstration.partitionReadingTime
                 shown.hasFilledItsSide = shown.value.map(hasStoppedSpreading) ?? false
             }
@@ -74,11 +73,13 @@ extension ChangeDetector {
         run.backlog(of: value.index..<value.index + 1, in: snapshot).spreadingCount == 0
     }
 
+    // MARK: The repair after a healing
+
     /// Returns the demonstration of the repair after a healing, which follows `value`.
     ///
-    /// It counts as being repaired until all nodes agree, which means that they have the same
-    /// values. If clients send one value at a time, that includes the later value that is spreading
-    /// when the old values become complete:
+    /// The repair lasts while *old* values, from before the healing, are under way. If the clients
+    /// send one value at a time, it also waits until the *later* values are complete, and then for
+    /// a `margin` in which their redundant copies arrive:
     ///
     ///     ────┬─────────────┬───────────────────┬─────────────────┬────▶ simulated time
     ///       start       repairEnd           agreement    agreement + margin
@@ -88,31 +89,45 @@ extension ChangeDetector {
         of healing: LatestChange.Healing, with value: ValueID, at start: Instant
     ) -> Demonstration {
         var shown = Demonstration(
-            start: start, value: value, readingTime: Demonstration.partitionReadingTime,
-            isBeingRepaired: healing.pending.incomplete.contains(where: \.state.isUnderWay))
+            start: start, value: value, readingTime: Demonstration.partitionReadingTime)
 
-        // The rest applies once the values from before the healing are complete.
-        guard healing.pending.incomplete.isEmpty, let repairEnd = healing.latestCompletion else {
+        let oldValues = healing.pending.incomplete
+        guard oldValues.isEmpty else {
+            shown.isBeingRepaired = oldValues.contains(where: \.state.isUnderWay)
             return shown
         }
-        // The margin lets a value's redundant copies arrive. It exists only if the clients send one
-        // value at a time.
-        guard let margin = snapshot.settlingTime else { return shown }
 
+        // There is a `settlingTime` only if the clients send one value at a time.
+        guard let repairEnd = healing.latestCompletion, let margin = snapshot.settlingTime else {
+            return shown
+        }
+
+        if let agreement = agreementTime(healedAt: start, repairEnd: repairEnd, margin: margin) {
+            shown.agreement = agreement
+            shown.isBeingRepaired = snapshot.now <= agreement + margin
+        } else {
+            shown.isBeingRepaired = true
+        }
+        return shown
+    }
+
+    /// Returns the time of the last arrival of the values that began between `start` and
+    /// `repairEnd + margin`, but at least `repairEnd`. Returns nil while one of them is under way.
+    private func agreementTime(healedAt start: Instant, repairEnd: Instant, margin: TimeSpan)
+        -> Instant?
+    {
         let laterValues = snapshot.recentValues.filter {
             $0.acceptedAt >= start && $0.acceptedAt <= repairEnd + margin
         }.map(\.value)
         if laterValues.contains(where: { snapshot.valueStates.state(of: $0).isUnderWay }) {
-            shown.isBeingRepaired = true
-            return shown
+            return nil
         }
 
         let lastArrivals = laterValues.compactMap { run.arrivals(of: $0)?.arrivals.last?.at }
-        let agreement = lastArrivals.reduce(repairEnd, max)
-        shown.agreement = agreement
-        shown.isBeingRepaired = snapshot.now <= agreement + margin
-        return shown
+        return lastArrivals.reduce(repairEnd, max)
     }
+
+    // MARK: Broadcasts
 
     /// The demonstration of the run's first value; nil unless that value starts in the corner of a
     /// grid, plays in slow motion, and no other command has followed.
@@ -142,8 +157,9 @@ extension ChangeDetector {
                 continue
             }
             let start = entry.moment.instant
-            // While the clock is paused, a node can get several values at the same instant. Take
-            // the value that belongs to the last of these broadcasts.
+
+            // While the clock is paused, the user can repeat a broadcast at the same instant. After
+            // three such commands, `entry` is the third, and so its value is the node's third.
             let repeatCount = commands.count {
                 $0.moment.instant == start && $0.liveCommand == entry.liveCommand
             }

@@ -49,8 +49,8 @@ struct ChangeDetector {
         let isBeingRepaired = demonstration?.isBeingRepaired ?? false
         let compared = changeToCompare(after: latest, isBeingRepaired: isBeingRepaired)
 
-        // `compared` differs from `latest` if a setting is compared after a partition. Closing the
-        // partition's comparison also closes that of the setting.
+        // The user may have closed the comparison. Closing that of a partition (`latest`) also
+        // closes that of a setting which follows the partition on the screen (`compared`).
         if let closedID = cluster.comparisons.facts.closedChange,
             closedID == compared?.id || closedID == latest?.id
         {
@@ -79,33 +79,43 @@ struct ChangeDetector {
     {
         if survey.latest.subject == .settings { return latest }
 
-        let isSettingDue = !isBeingRepaired && isSettingFromFaultDue(after: latest)
-        if isSettingDue, let setting = changeOfSettings { return setting }
+        // The latest change is a fault, or the end of a fault.
+        if !isBeingRepaired, let setting = survey.setting {
+            let isSettingDue: Bool
+            if let partition = latest {
+                isSettingDue = wasMadeDuringCut(setting) && hasRecovered(from: partition)
+            } else {
+                // If no fault has begun since the setting, the latest change is the end of a fault
+                // from before the setting.
+                isSettingDue = !survey.hasFaultSinceSetting
+            }
+            if isSettingDue, let change = changeOfSettings { return change }
+        }
 
         return isPlainPlayground ? latest : nil
     }
 
-    /// Returns true if a setting was changed during a fault that is now over, so that it is time to
-    /// compare that setting. `partition` is the latest change if that is a cut or its healing.
-    private func isSettingFromFaultDue(after partition: LatestChange?) -> Bool {
-        guard let setting = survey.setting else { return false }
+    /// Returns true if the latest cut had already begun when `setting` was changed.
+    private func wasMadeDuringCut(_ setting: SettingChange) -> Bool {
+        guard let cutTime = run.recovery?.periods.changed.start else { return false }
 
-        // A command has begun or ended a fault since the setting. If none has begun a fault, then
-        // the setting was changed during the fault that has now ended.
-        let faultBeganBeforeSetting = !survey.hasFaultSinceSetting
-        guard let partition else { return faultBeganBeforeSetting }
-
-        // A partition keeps the screen until it has healed, its old values have stopped moving, and
-        // a new value has begun.
-        guard let healing = partition.healing, let recovery = run.recovery,
-            let valueCountAtHealing = recovery.valueCount
-        else { return false }
-        let cutTime = recovery.periods.changed.start
-        let wasDuringCut = faultBeganBeforeSetting || setting.start > cutTime
-        let isRepairOver = healing.pending.incomplete.allSatisfy(\.state.hasStopped)
-        let hasValueSinceHealing = snapshot.valueCount > valueCountAtHealing
-        return wasDuringCut && isRepairOver && hasValueSinceHealing
+        // At the same instant, the order of the commands decides.
+        return setting.start > cutTime || !survey.hasFaultSinceSetting
     }
+
+    /// Returns true if `partition` has healed, its old values have stopped moving, and a new value
+    /// has begun.
+    private func hasRecovered(from partition: LatestChange) -> Bool {
+        guard let healing = partition.healing, let valueCountAtHealing else { return false }
+
+        let haveOldValuesStopped = healing.pending.incomplete.allSatisfy(\.state.hasStopped)
+        let hasNewValue = snapshot.valueCount > valueCountAtHealing
+        return haveOldValuesStopped && hasNewValue
+    }
+
+    /// The number of values that had begun when the latest partition healed; nil if it has not
+    /// healed, or if there was none.
+    private var valueCountAtHealing: Int? { run.recovery?.valueCount }
 
     /// True if the protocol does other work than spreading values, such as detecting failures or
     /// computing an average.
@@ -151,12 +161,7 @@ struct ChangeDetector {
     /// Returns the kind of a change of settings, which decides what the summary beside the map
     /// explains. If several settings differ, batching comes first, and then the topology.
     private func kind(of difference: ScenarioDifference) -> LatestChange.Kind {
-        let protocols = difference.scenarios.map(\.broadcastProtocol)
-        // The batch interval differs under the same rule, which can also do without batches.
-        let hasOtherInterval =
-            protocols.differs { $0.batching.interval } && !protocols.differs { $0.rule }
-            && !protocols.changed.traits.sending.alwaysBatches
-        if hasOtherInterval, isPlainPlayground { return .batching }
+        if comparesBatchIntervals(difference), isPlainPlayground { return .batching }
 
         if difference.changesTopology,
             let topologies = state.exploration.topologies.comparison(
@@ -165,6 +170,15 @@ struct ChangeDetector {
             return .topology(topologies)
         }
         return .settings
+    }
+
+    /// Returns true if the two sides spread values by the same rule, but with different batch
+    /// intervals. A rule that sends only on a timer does not count.
+    private func comparesBatchIntervals(_ difference: ScenarioDifference) -> Bool {
+        let protocols = difference.scenarios.map(\.broadcastProtocol)
+        let hasOtherInterval = protocols.differs { $0.batching.interval }
+        let hasSameRule = !protocols.differs { $0.rule }
+        return hasOtherInterval && hasSameRule && !protocols.changed.traits.sending.alwaysBatches
     }
 
     // MARK: Partitions
@@ -178,13 +192,15 @@ struct ChangeDetector {
 
         // Without a partition, all nodes are on side 0.
         let isPartitioned = snapshot.sides.contains(1)
+        // A `heal` that comes after the cut has ended is not its healing.
+        let hasCutLastedUntilCommand = cut.period.end >= commandTime
 
         let kind: LatestChange.Kind
         let start: Instant
         if isPartitioned {
             kind = .partition
             start = cut.period.start
-        } else if let valueCountAtHealing = recovery.valueCount, cut.period.end >= commandTime {
+        } else if let valueCountAtHealing, hasCutLastedUntilCommand {
             kind = .healing(healing(recovery, valueCountAtHealing: valueCountAtHealing))
             start = cut.period.end
         } else {

@@ -80,8 +80,8 @@ struct CommandSurvey {
     ) {
         let previous = scenario
 
-        // A change counts as a setting if it is not about the clients' load, and if it begins a new
-        // period, which means that the statistics start again.
+        // A change counts as a setting if it makes the statistics start again (`beginsPeriod`), and
+        // is not about the clients' load. Adding anti-entropy as a repair does not count.
         var changesSetting = false
         for change in group.compactMap(\.liveCommand.change) {
             if !change.changesLoad, change.beginsPeriod(in: scenario) { changesSetting = true }
@@ -100,13 +100,18 @@ struct CommandSurvey {
         }
 
         // The group has changed no setting, but it may end the comparison of the earlier setting.
-        // That happens if the two sides would now differ in more than their labels say.
-        let hasNewLoad = scenario.workload != previous.workload && scenario.workload.rate > 0
+        let hasActiveClients = scenario.workload.rate > 0
+        let hasNewLoad = hasActiveClients && scenario.workload != previous.workload
         if hasNewLoad { setting = nil }
+        if startsAntiEntropy, !givesBothSidesAntiEntropy(in: scenario) { setting = nil }
+    }
 
-        if startsAntiEntropy, let earlier = setting {
-            let bothSidesGetAntiEntropy = earlier.difference(in: scenario).addsRepair
-            if !bothSidesGetAntiEntropy { setting = nil }
-        }
+    /// Returns true if the comparison of `setting` can go on, now that `scenario` has anti-entropy.
+    ///
+    /// Its two sides are `scenario`, and a baseline in which the setting is undone. If the new
+    /// anti-entropy counts as a repair (`addsRepair`), the baseline gets it too.
+    private func givesBothSidesAntiEntropy(in scenario: Scenario) -> Bool {
+        guard let setting else { return false }
+        return setting.difference(in: scenario).addsRepair
     }
 }

@@ -13,18 +13,24 @@ extension ComparedValues {
         _ snapshot: ClusterSnapshot
     ) {
         let values = period.values.clamped(to: 0..<snapshot.valueCount)
-        let selectsAll = selection == .all
-        let undisturbed = selectsAll ? nil : run.undisturbedValues(of: period, in: snapshot)
-        let valueCount = undisturbed?.count ?? values.count
 
-        // The origin is reported only if a single value is selected.
-        var origin: NodeID?
-        if valueCount == 1 {
-            // If the period has more values, the selected one is its only undisturbed value. Once
-            // that is complete, the period records it as its slowest timely value.
-            let index = values.count == 1 ? values.first : period.timely.slowest?.value.index
-            if let index { origin = run.spreads(of: index..<index + 1).first?.origin }
+        let valueCount: Int
+        let deliveries: LatencyHistogram
+        let backlog: Backlog
+        if selection == .all {
+            valueCount = values.count
+            // A side's `deliveries` are the timely ones. The period counts the late ones apart.
+            deliveries = period.timely.deliveries
+            backlog = run.backlog(of: values, in: snapshot)
+        } else {
+            let undisturbed = run.undisturbedValues(of: period, in: snapshot)
+            valueCount = undisturbed.count
+            deliveries = undisturbed.deliveries
+            backlog = undisturbed.backlog
         }
+
+        let origin =
+            valueCount == 1 ? Self.originOfSingleValue(among: values, of: period, in: run) : nil
 
         // Real nodes and protocol files do not tell what they will send next, so their backlog may
         // never arrive.
@@ -32,10 +38,22 @@ extension ComparedValues {
 
         self.init(
             period: period, selection: selection, valueCount: valueCount,
-            omittedCount: values.count - valueCount, origin: origin,
-            deliveries: undisturbed?.deliveries ?? period.timely.deliveries,
-            backlog: undisturbed?.backlog ?? run.backlog(of: values, in: snapshot),
-            isForeseeable: isForeseeable, isBlocked: selectsAll && snapshot.blocksDeliveries)
+            omittedCount: values.count - valueCount, origin: origin, deliveries: deliveries,
+            backlog: backlog, isForeseeable: isForeseeable,
+            isBlocked: selection == .all && snapshot.blocksDeliveries)
+    }
+
+    /// Returns the origin of the only selected value among the `values` of `period`; nil if it is
+    /// not known.
+    private static func originOfSingleValue(
+        among values: Range<Int>, of period: RunPeriod, in run: WatchedRun
+    ) -> NodeID? {
+        if values.count == 1 { return run.spreads(of: values).first?.origin }
+
+        // The selected value is the only undisturbed one. The period does not list such values, but
+        // it records the slowest complete one, which can only be this value.
+        guard let index = period.timely.slowest?.value.index else { return nil }
+        return run.spreads(of: index..<index + 1).first?.origin
     }
 
     /// Measures the values since a cut, and what the cut has held up of earlier values.
@@ -54,6 +72,7 @@ extension ComparedValues {
     /// Takes one `side` of the `result` of a controlled experiment, which has spread the same
     /// values with and without a change.
     init(_ side: ControlledResult.Figures, of result: ControlledResult) {
+        // The backlog may never arrive once a value is held up.
         let hasStalledValue = side.backlog.heldUp.values != 0
         self.init(
             period: side.period, selection: .paired, valueCount: result.values.count,

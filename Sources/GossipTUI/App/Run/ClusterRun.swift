@@ -15,8 +15,8 @@ struct ClusterRun: Sendable {
     private static let minRecentValueCount = 64
 
     private(set) var history: RunHistory
-    /// The real nodes, which are programs under test; nil for a simulated cluster. `nodes` is short
-    /// for `realCluster?.nodes`.
+    /// The real nodes, which are programs under test; nil for a simulated cluster. The file of
+    /// `RealCluster` adds shorthands for them, such as `nodes` and `isPaced`.
     @Indirect var realCluster: RealCluster?
     /// The commands of a lesson or a race.
     private var script = ScriptedCommands()
@@ -164,34 +164,30 @@ struct ClusterRun: Sendable {
     mutating func advance(to instant: Instant) { script.advance(&history, to: instant) }
 
     /// Runs towards `waypoint` while `shouldContinue` returns true. A waypoint is a time limit, and
-    /// may have a *milestone*: an event that ends the step earlier. The result is:
+    /// may have a *milestone*: an event that ends the step earlier.
     ///
-    /// * nil if the step is still under way, so that the caller must call again;
-    /// * true if the milestone has occurred, or if a step without a milestone has ended;
-    /// * false if the step has ended without its milestone.
+    /// Returns nil while the step is under way; then false if it has missed its milestone, and
+    /// otherwise true.
     mutating func advance(to waypoint: Waypoint, while shouldContinue: (_ now: Instant) -> Bool)
         -> Bool?
     {
-        let outcome = stepper.advance(
+        var progress = stepper.advance(
             &history, to: waypoint, following: script, while: shouldContinue)
-
-        let hasFoundMilestone = waypoint.milestone != nil && outcome == true
-        if hasFoundMilestone { return true }
 
         // The stepper stops at the end of what real nodes have recorded. If they run at the speed
         // of the screen, they can run the remaining time themselves, so the step is not over.
-        if isPaced, now < waypoint.limit { return nil }
-        return outcome
+        if progress == .ranOut, isPaced, now < waypoint.limit { progress = .underWay }
+        return progress.hasReached(waypoint)
     }
 
     /// Makes real nodes run to `waypoint`. The result is that of `advance(to:while:)`.
     mutating func runNodes(to waypoint: Waypoint) -> Bool? {
         // After the milestone, the nodes run on for the time in which one wave of messages arrives.
         let rest = history.waveSpan
-        guard let hasFoundMilestone = realCluster?.run(to: waypoint, rest: rest) else { return nil }
+        guard let progress = realCluster?.run(to: waypoint, rest: rest) else { return nil }
 
-        if hasFoundMilestone { stepper.noteArrival(at: waypoint, now: now) }
-        return hasFoundMilestone || waypoint.milestone == nil
+        if progress == .foundMilestone { stepper.noteArrival(at: waypoint, now: now) }
+        return progress.hasReached(waypoint)
     }
 
     /// Adds the new events of real nodes to the history, and returns descriptions of their new
@@ -259,27 +255,33 @@ struct ClusterRun: Sendable {
     /// false if the message was sent and arrived at time zero.
     private mutating func alterInPast(_ record: MessageRecord, with command: MessageCommand) -> Bool
     {
-        var branchTime = record.sentAt
-        var commandsToRepeat: [RunHistory.Entry] = []
-
-        // A message without latency is never seen in flight, so the command must come a microsecond
-        // before it is sent. Branching there loses the commands at the time of the sending. They
-        // may have caused the message, so they are repeated.
-        let hadNoLatency = record.endedAt == record.sentAt
-        if hadNoLatency {
-            guard record.sentAt > .zero else { return false }
-            branchTime = record.sentAt - .microseconds(1)
-            commandsToRepeat = history.entries.filter { $0.moment.instant == record.sentAt }
+        let sentAt = record.sentAt
+        let hadLatency = record.endedAt != sentAt
+        if hadLatency {
+            branch(at: sentAt, with: command, thenAdvanceTo: sentAt)
+            return true
         }
 
-        seek(to: branchTime)
-        apply(.message(command))
-        history.advance(to: record.sentAt)
+        // A message without latency is never seen in flight, so the command must come a microsecond
+        // before it is sent.
+        guard sentAt > .zero else { return false }
+        let commandsAtSending = history.entries.filter { $0.moment.instant == sentAt }
+        branch(at: sentAt - .microseconds(1), with: command, thenAdvanceTo: sentAt)
 
-        // Repeat the commands, and process the events that they cause at the same instant.
-        for entry in commandsToRepeat { history.apply(entry.liveCommand) }
-        history.advance(to: record.sentAt)
+        // Branching has discarded those commands, but they may have caused the message. Repeat
+        // them, and process the events that they cause at the same instant.
+        for entry in commandsAtSending { history.apply(entry.liveCommand) }
+        history.advance(to: sentAt)
         return true
+    }
+
+    /// Goes back to `instant`, replaces the rest of the run with `command`, and runs to `end`.
+    private mutating func branch(
+        at instant: Instant, with command: MessageCommand, thenAdvanceTo end: Instant
+    ) {
+        seek(to: instant)
+        apply(.message(command))
+        history.advance(to: end)
     }
 
     /// Broadcasts a value for a race. It does not count as a user command.

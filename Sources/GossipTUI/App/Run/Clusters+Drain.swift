@@ -42,6 +42,25 @@ struct DrainedClusters {
     }
 }
 
+extension ClusterSnapshot {
+    /// True if some value is on its way without needing a repair. A drain waits for such values,
+    /// and not for the incomplete values that are stranded.
+    var isSpreading: Bool {
+        valueStates.incomplete.contains { $0.state.isUnderWay && !$0.state.isStranded }
+    }
+
+    /// True if a node is paused while a running node lacks a recent value. The paused node might
+    /// pass that value on when it resumes; this does not check whether it has the value.
+    fileprivate var waitsForPausedNode: Bool {
+        guard nodeStates.contains(.paused) else { return false }
+
+        return nodeStates.indices.contains { index in
+            nodeStates[index] == .running
+                && recentValues.contains { !$0.holders.contains(NodeID(index)) }
+        }
+    }
+}
+
 extension Clusters {
     /// The things that draining has done, apart from advancing the time.
     struct DrainResult {
@@ -80,6 +99,7 @@ extension Clusters {
         let isIdle = snapshot.valueStates.incomplete.isEmpty && !awaitsRequest(in: snapshot)
         if isIdle { return successWithoutCommands }
 
+        // A large cluster is not run on. It counts as drained if no value is spreading now.
         guard snapshot.scenario.nodeCount <= Self.maxDrainedNodeCount else {
             return snapshot.isSpreading ? nil : successWithoutCommands
         }
@@ -139,35 +159,23 @@ extension RunHistory {
     /// The recorded commands that restart the clients, if the user has rewound into a drain;
     /// otherwise empty. A new command there replaces the rest of the run, so these commands must be
     /// repeated, or the clients would stay silent.
+    ///
+    ///     ────┬────────────┬─────────────┬────▶ simulated time
+    ///       rate 0    moment shown    `nextCommands`: topology heap, rate 100
     var pendingResumption: [LiveCommand] {
-        let later = entries.dropFirst(appliedEntries.count)
         let hasStoppedClients = appliedEntries.last?.liveCommand == .change(.rate(0))
-        guard hasStoppedClients, let end = later.first?.moment else { return [] }
+        let later = entries.dropFirst(appliedEntries.count)
+        guard hasStoppedClients, let next = later.first else { return [] }
 
-        // A drain ends with its change, followed by the load at the same instant. If the load comes
-        // first, the clients were simply stopped and started again, and this is no drain.
-        let commands = later.prefix { $0.moment.instant == end.instant }.map(\.liveCommand)
-        guard let firstCommand = commands.first, !firstCommand.changesLoad else { return [] }
-        return commands.filter(\.changesLoad)
+        // A drain ends with its change first. If a new load comes first, the clients were simply
+        // stopped and started again, and this is no drain.
+        guard !next.liveCommand.changesLoad else { return [] }
+
+        let nextCommands = later.prefix { $0.moment.instant == next.moment.instant }
+        return nextCommands.map(\.liveCommand).filter(\.changesLoad)
     }
 }
 
 extension LiveCommand {
     fileprivate var changesLoad: Bool { change?.changesLoad ?? false }
-}
-
-extension ClusterSnapshot {
-    /// True if some value is on its way without needing a repair.
-    var isSpreading: Bool {
-        valueStates.incomplete.contains { $0.state.isUnderWay && !$0.state.isStranded }
-    }
-
-    /// True if a running node lacks a value that a paused node may still pass on.
-    fileprivate var waitsForPausedNode: Bool {
-        nodeStates.contains(.paused)
-            && nodeStates.indices.contains { index in
-                nodeStates[index] == .running
-                    && recentValues.contains { !$0.holders.contains(NodeID(index)) }
-            }
-    }
 }

@@ -40,37 +40,6 @@ struct Clusters: Sendable {
     /// The mistake in a protocol file that has stopped a cluster, and so all others.
     var failure: ProtocolFailure? { first.failure ?? rivals.lazy.compactMap(\.failure).first }
 
-    /// Repeats runs with new versions of their protocol files, and returns to the same moment, or
-    /// to an earlier failure. Ends early if `isCancelled` returns true.
-    ///
-    /// `files` has an entry for each cluster, in the order of `all`. A cluster is not repeated if
-    /// its entry is nil, or is the version that it already runs.
-    mutating func replay(with files: [ProtocolFile?], unless isCancelled: () -> Bool) {
-        var wanted = now
-        if failure != nil, let unreachedMoment { wanted = max(wanted, unreachedMoment) }
-        var reachable = wanted
-
-        var remainingFiles = files[...]
-        changeAll { run in
-            guard let entry = remainingFiles.popFirst(), let file = entry, file != run.protocolFile
-            else { return }
-            run.replay(with: file, unless: isCancelled)
-            if run.failure != nil { reachable = min(reachable, run.now) }
-        }
-        guard !isCancelled() else { return }
-
-        seek(to: reachable)
-        trial = nil
-        unreachedMoment = reachable < wanted ? wanted : nil
-        hideEarlierRunsInRace()
-    }
-
-    /// Discards the runs that a rewrite of the past has replaced, if this is a race. Its charts
-    /// show the rivals instead of an earlier run.
-    private mutating func hideEarlierRunsInRace() {
-        if !rivals.isEmpty { changeAll { $0.hideEarlierRun() } }
-    }
-
     /// The timeline up to the latest moment of any cluster, with the marks of the first.
     var timeline: Timeline {
         var line = first.timeline
@@ -84,11 +53,10 @@ struct Clusters: Sendable {
     // MARK: Time
 
     /// Runs towards `waypoint` while `shouldContinue` returns true. A waypoint is a time limit, and
-    /// may also wait for an event. The result is:
+    /// may have a *milestone*: an event that ends the step earlier.
     ///
-    /// * nil if the step is still under way, so that the caller must call again;
-    /// * false if the step has ended without the awaited event;
-    /// * true if it has ended in any other way, including a failure of a protocol file.
+    /// Returns nil while the step is under way; then false if it has missed its milestone, and
+    /// otherwise true. After a failure of a protocol file, it returns true.
     ///
     /// The first cluster that is still running is the *leader*, whose events end a step. The other
     /// clusters follow it to the same time.
@@ -187,6 +155,55 @@ struct Clusters: Sendable {
         // The clients of a race are silent, but already have the schedule of one value at a time.
         // Any rate above zero starts them.
         first.apply(.change(.rate(Scenario.opening.workload.rate)))
+    }
+
+    // MARK: Replaying
+
+    /// Repeats runs with new versions of their protocol files, and returns to the same moment, or
+    /// to an earlier failure. Ends early if `isCancelled` returns true.
+    ///
+    /// `files` has an entry for each cluster, in the order of `all`. A cluster is not repeated if
+    /// its entry is nil, or is the version that it already runs.
+    mutating func replay(with files: [ProtocolFile?], unless isCancelled: () -> Bool) {
+        // If a failure has kept the previous replay from its moment, aim for that moment again.
+        var wanted = now
+        if failure != nil, let unreachedMoment { wanted = max(wanted, unreachedMoment) }
+
+        let failureTimes = replayEach(with: files, unless: isCancelled)
+        guard !isCancelled() else { return }
+
+        if let failureTime = failureTimes.min(), failureTime < wanted {
+            seek(to: failureTime)
+            unreachedMoment = wanted
+        } else {
+            seek(to: wanted)
+            unreachedMoment = nil
+        }
+        trial = nil
+        hideEarlierRunsInRace()
+    }
+
+    /// Repeats each run that has a new version in `files`. Returns the times of their failures.
+    private mutating func replayEach(with files: [ProtocolFile?], unless isCancelled: () -> Bool)
+        -> [Instant]
+    {
+        var failureTimes: [Instant] = []
+        var index = 0
+        changeAll { run in
+            defer { index += 1 }
+            guard index < files.count, let file = files[index], file != run.protocolFile else {
+                return
+            }
+            run.replay(with: file, unless: isCancelled)
+            if run.failure != nil { failureTimes.append(run.now) }
+        }
+        return failureTimes
+    }
+
+    /// Discards the runs that a rewrite of the past has replaced, if this is a race. Its charts
+    /// show the rivals instead of an earlier run.
+    private mutating func hideEarlierRunsInRace() {
+        if !rivals.isEmpty { changeAll { $0.hideEarlierRun() } }
     }
 }
 

@@ -26,18 +26,20 @@ struct RealCluster: Sendable {
     /// Makes the nodes take a step to `waypoint`: to its time limit or, if its milestone event
     /// comes first, until `rest` after that event.
     ///
-    /// The first call begins the step, and later calls with the same waypoint poll it. Returns nil
-    /// while the step is under way; then true if the event occurred, and false if it did not.
-    mutating func run(to waypoint: Waypoint, rest: TimeSpan) -> Bool? {
+    /// The first call begins the step, and later calls with the same waypoint poll it.
+    mutating func run(to waypoint: Waypoint, rest: TimeSpan) -> StepProgress {
         let hasBegun = waypoint == stepTarget
-        if hasBegun { return nodes.hasReachedStep }
+        if hasBegun {
+            guard let hasFoundMilestone = nodes.hasReachedStep else { return .underWay }
+            return hasFoundMilestone ? .foundMilestone : .ranOut
+        }
 
         stepTarget = waypoint
         let hasValues = nodes.recording.hasValues
         nodes.beginStep(until: waypoint.limit, rest: rest) {
             waypoint.milestone?.isReached(by: $0, hasValues: hasValues) ?? false
         }
-        return nil
+        return .underWay
     }
 
     /// Adds the new events of the nodes to `history`, and returns descriptions of the new mistakes

@@ -23,15 +23,11 @@ struct Stepper: Sendable {
 
     // MARK: Forward
 
-    /// Runs `history` towards `waypoint`, while `shouldContinue` returns true. The result is:
-    ///
-    /// * nil if the step is still under way, so that the caller must call again;
-    /// * true if the milestone has occurred, or if a step without a milestone has ended;
-    /// * false if the step has ended without its milestone.
+    /// Runs `history` towards `waypoint`, while `shouldContinue` returns true.
     mutating func advance(
         _ history: inout RunHistory, to waypoint: Waypoint, following script: ScriptedCommands,
         while shouldContinue: (_ now: Instant) -> Bool
-    ) -> Bool? {
+    ) -> StepProgress {
         // Real nodes cannot be run ahead of their recording.
         let end =
             history.run.hasRealNodes ? min(waypoint.limit, history.end.instant) : waypoint.limit
@@ -41,7 +37,7 @@ struct Stepper: Sendable {
             if let milestone = waypoint.milestone {
                 if Self.step(&history, to: milestone, until: limit, following: script) {
                     noteArrival(at: waypoint, now: history.run.now)
-                    return true
+                    return .foundMilestone
                 }
             } else {
                 script.advance(&history, to: limit)
@@ -49,13 +45,11 @@ struct Stepper: Sendable {
 
             guard shouldContinue(history.run.now) else {
                 slice = max(Self.shortestSlice, .microseconds(slice.microseconds / 4))
-                return nil
+                return .underWay
             }
             slice = min(Self.longestSlice, slice * 2)
         }
-
-        let hasMissedMilestone = waypoint.milestone != nil
-        return !hasMissedMilestone
+        return .ranOut
     }
 
     /// Records that a wave step has reached `waypoint`, so that a step back returns to its start.
