@@ -22,9 +22,28 @@ extension OriginPlot {
 
             /// Returns the number of bins from the bin of `length` to the last bin, inclusive.
             func binCount(from length: Int64) -> Int { Int((top - length) / step) + 1 }
+
+            /// Returns the lengths at which the last `count` bins end, ascending.
+            func ends(ofLast count: Int) -> [Int64] {
+                (0..<count).reversed().map { stepsBelowTop in top - Int64(stepsBelowTop) * step }
+            }
         }
 
-        /// The words at the start of an axis that is not exact.
+        /// The horizontal space, which the names of the topologies and the bins share.
+        private struct Space {
+            /// The width of the column of names, including the blank after it.
+            let nameColumns: Int
+            /// The columns for all bins, each with the blank after it.
+            let roomForBins: Int
+
+            init(columns: Int, longestName: Int) {
+                nameColumns = longestName + 1
+                // The blank after the last bin may lie outside the plot, which gains a column.
+                roomForBins = columns - nameColumns + 1
+            }
+        }
+
+        /// The words at the start of an axis that is not exact. They stand above the names.
         private static let upTo = "up to"
         /// The width beyond which a bin does not grow to fill spare room.
         private static let maxStretchedBinColumns = 14
@@ -53,41 +72,35 @@ extension OriginPlot {
                 return max(scale.number(binning.top).columns, countColumns) + 1
             }
 
-            // 1. Try the exact axis. Its step is the largest that makes every length end a bin.
-            let exactStep = lengths.reduce(0) { Self.greatestCommonDivisor($0, longest - $1) }
-            var binning = Binning(top: longest, step: max(1, exactStep))
-            let maxExactBins = (columns - longestName) / minColumnsPerBin(of: binning)
+            // 1. Try the exact axis.
+            var binning = Self.exactBinning(of: lengths, longest: longest)
+            var space = Space(columns: columns, longestName: longestName)
+            let maxExactBins = space.roomForBins / minColumnsPerBin(of: binning)
             let isExact = binning.binCount(from: shortest) <= maxExactBins
 
-            // The blank after the last bin may lie outside the plot, which gains a column.
-            let prefix = isExact ? "" : Self.upTo
-            let nameColumns = max(longestName, prefix.columns) + 1
-            let room = columns - nameColumns + 1
-
-            // 2. Otherwise, take the smallest round step whose bins fit.
+            // 2. If it does not fit, make room for "up to", and take the smallest round step whose
+            //    bins fit.
             if !isExact {
+                space = Space(columns: columns, longestName: max(longestName, Self.upTo.columns))
                 for step in Int64.roundNumbers {
                     let longestRoundedUp = (longest + step - 1) / step * step
                     binning = Binning(top: longestRoundedUp, step: step)
-                    let maxBins = max(1, room / minColumnsPerBin(of: binning))
+                    let maxBins = max(1, space.roomForBins / minColumnsPerBin(of: binning))
                     if binning.binCount(from: shortest) <= maxBins { break }
                 }
             }
 
-            // 3. Stretch the bins over the room, and label them from the shortest to the longest.
-            let binCount = binning.binCount(from: shortest)
-            let stretchedColumns = min(room / binCount, Self.maxStretchedBinColumns)
-            let binColumns = max(minColumnsPerBin(of: binning), stretchedColumns)
-            var line = prefix.padded(to: nameColumns)
-            for stepsBelowTop in (0..<binCount).reversed() {
-                let end = binning.top - Int64(stepsBelowTop) * binning.step
+            // 3. Stretch the bins over the space, and label them.
+            self.binning = binning
+            nameColumns = space.nameColumns
+            binCount = binning.binCount(from: shortest)
+            let stretchedColumns = min(space.roomForBins / binCount, Self.maxStretchedBinColumns)
+            binColumns = max(minColumnsPerBin(of: binning), stretchedColumns)
+
+            var line = (isExact ? "" : Self.upTo).padded(to: nameColumns)
+            for end in binning.ends(ofLast: binCount) {
                 line += scale.number(end).padded(to: binColumns)
             }
-
-            self.binning = binning
-            self.binCount = binCount
-            self.binColumns = binColumns
-            self.nameColumns = nameColumns
             self.line = line.trimmingTrailingBlanks
         }
 
@@ -95,6 +108,13 @@ extension OriginPlot {
         func binIndex(of length: Int64) -> Int { binCount - binning.binCount(from: length) }
 
         func firstColumn(ofBin index: Int) -> Int { nameColumns + index * binColumns }
+
+        /// Returns the binning with the largest step at which each of the `lengths` ends a bin. For
+        /// 400, 600 and 1,000, the step is 200.
+        private static func exactBinning(of lengths: [Int64], longest: Int64) -> Binning {
+            let step = lengths.reduce(0) { greatestCommonDivisor($0, longest - $1) }
+            return Binning(top: longest, step: max(1, step))
+        }
 
         private static func greatestCommonDivisor(_ one: Int64, _ other: Int64) -> Int64 {
             other == 0 ? one : greatestCommonDivisor(other, one % other)

@@ -34,6 +34,7 @@ extension ScenarioDifference {
         Self.cache.value(for: self) {
             let differing = settings
             let parts = Pair { side in labelParts(for: differing, on: side) }
+            // A different rule counts once, because the settings that select it are details.
             let independentCount = differing.count { !isDetail($0, among: differing) }
             let differsInSeveralSettings = independentCount + (hasOtherRule ? 1 : 0) > 1
 
@@ -55,27 +56,55 @@ extension ScenarioDifference {
     /// Returns the parts of the label of `side`: its topology, its rule, and its values of the
     /// `differing` settings.
     private func labelParts(for differing: [Setting], on side: ComparisonSide) -> [SettingName] {
+        var parts: [SettingName] = []
+        var alreadyNamed = ["topology"]
+        if changesTopology { parts.append(topologyName(on: side)) }
+
         let scenario = scenarios[side]
-        let topologyPart = changesTopology ? [topologyName(on: side)] : []
+        if hasOtherRule {
+            // Nodes that only gossip have a rule that sends nothing, which is not worth naming.
+            let rule = scenario.broadcastProtocol.rule
+            if !rule.sendsNothing { parts.append(SettingName(rule.name)) }
+            // These two settings select a built-in rule and a protocol file.
+            alreadyNamed += ["dissemination", "protocol"]
 
-        // Nodes that only gossip have a rule that sends nothing, which is not worth naming.
-        let rule = scenario.broadcastProtocol.rule
-        let rulePart = hasOtherRule && !rule.sendsNothing ? [SettingName(rule.name)] : []
-
-        let afterRule = hasOtherRule ? settingsAfterRule(on: side) : []
-        let alreadyNamed =
-            ["topology"] + (hasOtherRule ? ["dissemination", "protocol"] + afterRule : [])
-        var remaining = settingsWorthNaming(among: differing, on: side, except: alreadyNamed)
-
-        // A setting without a value, as in `no bandwidth limit`, is named only if the label would
-        // otherwise be empty.
-        let isOnlyPart = remaining.count == 1 && !changesTopology && !hasOtherRule
-        if !isOnlyPart { remaining.removeAll { $0.value(scenario) == .absent } }
-
-        let valueParts = (afterRule.compactMap(Setting.named) + remaining).map {
-            SettingName(of: $0, in: scenario, isOnlyPart: isOnlyPart)
+            let batchesAndGossip = batchAndGossipSettings(on: side)
+            parts += batchesAndGossip.compactMap(Setting.named).map {
+                SettingName(of: $0, in: scenario, isOnlyPart: false)
+            }
+            alreadyNamed += batchesAndGossip
         }
-        return topologyPart + rulePart + valueParts
+
+        let others = settingsWorthNaming(among: differing, on: side, except: alreadyNamed)
+        if others.count == 1, !changesTopology, !hasOtherRule {
+            return [SettingName(of: others[0], in: scenario, isOnlyPart: true)]
+        }
+        // Here, settings without a value, such as `no bandwidth limit`, are left out.
+        let withValues = others.filter { $0.value(scenario) != .absent }
+        return parts + withValues.map { SettingName(of: $0, in: scenario, isOnlyPart: false) }
+    }
+
+    /// Returns the title of a side's topology or, if both have the same title, `old links` or
+    /// `new links`.
+    private func topologyName(on side: ComparisonSide) -> SettingName {
+        guard scenarios.differs(in: \.overlay.title) else {
+            return SettingName("\(side.oldOrNew) links", article: "the ")
+        }
+        let overlay = scenarios[side].overlay
+        return SettingName(
+            long: overlay.title, short: overlay.title, phrase: "on \(overlay.nameInSentence)")
+    }
+
+    /// Returns the settings that a label names after the rule, even if they have their defaults:
+    /// the side's batches and its gossip, unless the other side has the same. Nodes that only
+    /// gossip always have their gossip named, in place of a rule.
+    private func batchAndGossipSettings(on side: ComparisonSide) -> [String] {
+        let protocols = scenarios.map(\.broadcastProtocol)
+        let own = protocols[side]
+        let hasOwnBatches = own.batching != .eager && protocols.differs { $0.batching.interval }
+        let hasOwnGossip = own.antiEntropy != nil && protocols.differs { $0.antiEntropy }
+        return (hasOwnBatches ? ["batch-interval"] : [])
+            + (hasOwnGossip || own.rule.sendsNothing ? ["gossip-mode"] : [])
     }
 
     /// Returns the `differing` settings, without those that are `alreadyNamed`, those that have an
@@ -84,6 +113,7 @@ extension ScenarioDifference {
         among differing: [Setting], on side: ComparisonSide, except alreadyNamed: [String]
     ) -> [Setting] {
         let scenario = scenarios[side]
+        // The implied settings are those of the protocol that have their defaults.
         let namesAtDefault = scenario.impliedSettings.map(\.name)
         return differing.filter { setting in
             let affectsOnlyOtherSide =
@@ -106,33 +136,11 @@ extension ScenarioDifference {
         return hasOtherRule || scenarios.differs(in: setting.isActive)
             || differing.contains { $0.name == setting.leader }
     }
-
-    /// Returns the title of a side's topology or, if both have the same title, `old links` or
-    /// `new links`.
-    private func topologyName(on side: ComparisonSide) -> SettingName {
-        guard scenarios.differs(in: \.overlay.title) else {
-            return SettingName("\(side.oldOrNew) links", article: "the ")
-        }
-        let overlay = scenarios[side].overlay
-        return SettingName(
-            long: overlay.title, short: overlay.title, phrase: "on \(overlay.nameInSentence)")
-    }
-
-    /// Returns the settings that a label names after the rule, even if they have their defaults:
-    /// the side's batches and its gossip, unless the other side has the same. Nodes that only
-    /// gossip always have their gossip named, in place of a rule.
-    private func settingsAfterRule(on side: ComparisonSide) -> [String] {
-        let protocols = scenarios.map(\.broadcastProtocol)
-        let own = protocols[side]
-        let hasOwnBatches = own.batching != .eager && protocols.differs { $0.batching.interval }
-        let hasOwnGossip = own.antiEntropy != nil && protocols.differs { $0.antiEntropy }
-        return (hasOwnBatches ? ["batch-interval"] : [])
-            + (hasOwnGossip || own.rule.sendsNothing ? ["gossip-mode"] : [])
-    }
 }
 
 extension SettingName {
     /// Creates a name whose phrase is "with", the `article` and the name: `with the old links`.
+    /// Without a `short` form, the name serves as that too.
     fileprivate init(_ name: String, short: String? = nil, article: String = "") {
         self.init(long: name, short: short ?? name, phrase: "with \(article)\(name)")
     }
@@ -176,7 +184,8 @@ extension SettingName {
             // In a short label such as `heap, 3`, the reader could not tell what the 3 counts.
             let isBareNumber = Double(value) != nil
             let needsLabel = isBareNumber && !isOnlyPart
-            self.init("\(label) \(value)", short: needsLabel ? nil : value)
+            let labelled = "\(label) \(value)"
+            self.init(labelled, short: needsLabel ? labelled : value)
         }
     }
 }

@@ -5,15 +5,15 @@ import Text
 /// The table of the topologies that the user has tried, and why one beats the other.
 ///
 /// ```
-///   topology  links  diameter  worst latency  messages  latency
-///   grid         40    8 hops         800 ms        56  ■■■■■■■■
-/// › heap         48    5 hops         500 ms     49-50  ■■■■■
+///   topology  links  diameter   worst  messages  latency
+///   grid         40    8 hops  800 ms        56  ■■■■■■■■
+/// › heap         48    5 hops  500 ms     49-50  ■■■■■
 /// heap beats grid: no node is more than 5 hops from another, …
 /// ```
 ///
 /// The figures are not measured, but computed from each graph for a flood from its worst origin,
 /// the node from which a value takes longest. The *verdict* is the sentence below the table.
-/// `›` marks the present topology.
+/// `›` marks the present topology, and the bars show the column `worst`, the worst latency.
 struct TopologiesPane: Pane {
     let table: TopologyTable
     let snapshot: ClusterSnapshot
@@ -67,9 +67,10 @@ struct TopologiesPane: Pane {
 
     /// Returns the rows for the heading, the table and the verdict; 0 if there is no table.
     static func rows(for table: TopologyTable) -> Int {
-        table.isShown ? 1 + table.rows.count + verdictRows : 0
+        table.isShown ? headingRows + table.rows.count + verdictRows : 0
     }
 
+    private static let headingRows = 1
     /// The rows that are reserved for the verdict.
     private static let verdictRows = 3
     /// The rows of the heading and of the two compared topologies.
@@ -82,25 +83,41 @@ struct TopologiesPane: Pane {
             return canvas.write("The topologies that you try are compared here.", wrappedIn: area)
         }
 
-        // The heading and the two compared rows have priority. Then comes the verdict, and the
-        // other rows take what is left.
-        let tableRows = min(
-            1 + table.rows.count, max(Self.minTableRows, area.rows - Self.verdictRows))
-        let verdictRoom = max(1, area.rows - tableRows)
-        let verdict =
-            verdicts.map { $0.wrapped(to: area.columns, style: .metric) }
-            .first { $0.count <= verdictRoom } ?? []
-
-        let rowsAboveVerdict = area.rows - verdict.count
-        let shown = shownRows(count: max(1, rowsAboveVerdict - 1))
-        var text = linesWithBars(of: shown, columns: area.columns, rows: rowsAboveVerdict)
-        if text.count + verdict.count < area.rows { text.append(.empty) }
+        // The table gets the rows that the verdict leaves.
+        let verdict = verdictLines(in: area)
+        let tableHeight = area.rows - verdict.count
+        let shown = shownTopologies(count: max(1, tableHeight - Self.headingRows))
+        var text = linesWithBars(of: shown, columns: area.columns, height: tableHeight)
+        if text.count < tableHeight { text.append(.empty) }
         canvas.write(text + verdict, in: area)
     }
 
-    /// Returns the heading and the `shown` rows. Each row has its bar beside it or else below it,
+    /// Returns the longest verdict that fits below the table; empty if none does.
+    ///
+    /// In a low pane, the table gives up rows to the verdict, but keeps its `minTableRows`.
+    private func verdictLines(in area: Rect) -> [StyledText] {
+        let wholeTableHeight = Self.headingRows + table.rows.count
+        let maxTableHeight = max(Self.minTableRows, area.rows - Self.verdictRows)
+        let room = max(1, area.rows - min(wholeTableHeight, maxTableHeight))
+        let wordings = verdicts.map { $0.wrapped(to: area.columns, style: .metric) }
+        return wordings.first { $0.count <= room } ?? []
+    }
+
+    /// Returns the indices of the `count` topologies to show, ascending. The two compared
+    /// topologies are chosen first, and then the others from the end of the table.
+    private func shownTopologies(count: Int) -> [Int] {
+        let baseline = comparison?.graphs.baseline
+        let previous = table.rows.firstIndex { $0.overlay == baseline?.overlay }
+        let compared = [table.current, previous].compactMap(\.self)
+        let others = table.rows.indices.reversed().filter { !compared.contains($0) }
+        return (compared + others).prefix(count).sorted()
+    }
+
+    // MARK: The bars
+
+    /// Returns the heading and the `shown` topologies. Each has its bar beside it or else below it,
     /// if there is room for either.
-    private func linesWithBars(of shown: [Int], columns: Int, rows: Int) -> [StyledText] {
+    private func linesWithBars(of shown: [Int], columns: Int, height: Int) -> [StyledText] {
         let (heading, lines) = tableLines(of: shown, within: columns)
         let indent = StyledText.label("  ")
 
@@ -115,23 +132,13 @@ struct TopologiesPane: Pane {
             return text
         }
 
-        let hasRoomForBarsBelow = rows >= 1 + 2 * shown.count
+        let hasRoomForBarsBelow = height >= Self.headingRows + 2 * shown.count
         guard hasRoomForBarsBelow else { return [heading] + lines }
         var text = [heading]
         for (index, line) in zip(shown, lines) {
             text += [line, indent + bar(index, cells: heading.columns - indent.columns)]
         }
         return text
-    }
-
-    /// Returns the indices of the `count` topologies to show, ascending. The two compared
-    /// topologies are chosen first, and then the others from the end of the table.
-    private func shownRows(count: Int) -> [Int] {
-        let baseline = comparison?.graphs.baseline
-        let previous = table.rows.firstIndex { $0.overlay == baseline?.overlay }
-        let compared = [table.current, previous].compactMap(\.self)
-        let others = table.rows.indices.reversed().filter { !compared.contains($0) }
-        return (compared + others).prefix(count).sorted()
     }
 
     /// Returns the bar of a row's worst latency. The slowest topology's bar fills all `cells`.
@@ -141,6 +148,8 @@ struct TopologiesPane: Pane {
         let count = max(1, Int((Double(cells) * times[index] / longest).rounded()))
         return .sign("■", index == table.current ? .bar : .comparison, count: count)
     }
+
+    // MARK: The text of the table
 
     /// A way to write the table.
     private struct Form {

@@ -13,20 +13,18 @@ import Text
 /// ```
 ///
 /// Both usually state facts of the graphs; the bars give the times and decide which side was
-/// faster. If
-/// gossip or a fault has distorted the times, the summary uses `gossipRemark`, or `missedNodes` and
-/// `causeOfMisses`. Each sentence is a list of wordings, longest first, which is empty if the
-/// sentence does not apply.
+/// faster. If gossip or a fault has distorted the times, the summary uses the sentences in
+/// `TopologyExplanation+Gossip.swift` or `TopologyExplanation+Faults.swift`. Each sentence is a
+/// list of wordings, longest first, which is empty if the sentence does not apply.
 ///
 /// The *winner* and the *loser* in this file are those by the graphs alone, as `TopologyComparison`
-/// ranks them. An *origin* is the node at which a value starts. A *shortcut* is a delivery that
-/// gossip made before the protocol's usual forwarding did.
+/// ranks them. An *origin* is the node at which a value starts.
 struct TopologyExplanation {
     /// The two graphs, with the floods that were computed for them.
     private let topologies: TopologyComparison
     /// The change of settings, with the values that were measured on both sides.
-    private let comparison: Comparison
-    @Indirect private var snapshot: ClusterSnapshot
+    let comparison: Comparison
+    @Indirect var snapshot: ClusterSnapshot
 
     init(_ topologies: TopologyComparison, of comparison: Comparison, in snapshot: ClusterSnapshot)
     {
@@ -35,14 +33,14 @@ struct TopologyExplanation {
         self.snapshot = snapshot
     }
 
-    private var scenario: Scenario { snapshot.scenario }
-    private var graphs: Pair<TopologyTable.Row> { topologies.graphs }
-    private var verdict: TopologyVerdict {
+    var scenario: Scenario { snapshot.scenario }
+    var graphs: Pair<TopologyTable.Row> { topologies.graphs }
+    var verdict: TopologyVerdict {
         TopologyVerdict(comparison: topologies, snapshot: snapshot)
     }
 
     /// The names within a sentence: `the grid`.
-    private var names: Pair<String> { graphs.map(\.overlay.nameInSentence) }
+    var names: Pair<String> { graphs.map(\.overlay.nameInSentence) }
     /// The bare names, for short wordings: `grid`.
     private var titles: Pair<String> { graphs.map(\.overlay.title) }
 
@@ -52,9 +50,9 @@ struct TopologyExplanation {
     }
 
     /// True if both sides flood and differ only in their links, so that the graphs decide.
-    private var isDecidedByGraphs: Bool { verdict.isAboutFlood && !hasOtherSettings }
+    var isDecidedByGraphs: Bool { verdict.isAboutFlood && !hasOtherSettings }
 
-    // MARK: The graphs
+    // MARK: The first sentence
 
     /// The first sentence. It gives the `hopsFromOrigin` if those apply, and otherwise the
     /// `longestDistances`.
@@ -130,6 +128,8 @@ struct TopologyExplanation {
         return sentences + ["Max hops: \(counts.baseline), \(counts.changed)."]
     }
 
+    // MARK: The second sentence
+
     /// The second sentence: the first of these facts that applies.
     var consequence: [String] {
         let facts = [
@@ -181,6 +181,7 @@ struct TopologyExplanation {
     /// The reason for the heap's short paths.
     private var heapDoubling: [String] {
         let heapWins = topologies.winner.overlay == .heap && !topologies.isTie
+        // `origin` is the node at which the dashboard broadcasts a value to show the difference.
         let canShowDifference = topologies.origin != nil
         guard heapWins, canShowDifference, verdict.countsHops else { return [] }
 
@@ -203,126 +204,9 @@ struct TopologyExplanation {
 
     /// Returns the slowest flood in `graph` from the origins of the measured values; nil if a large
     /// graph was not searched from any of them.
-    private func slowestFlood(in graph: TopologyTable.Row) -> FloodProfile.Flood? {
+    func slowestFlood(in graph: TopologyTable.Row) -> FloodProfile.Flood? {
         guard let origins = comparison.result?.origins else { return nil }
         let floods = graph.profile.floods.filter { origins.contains($0.origin) }
         return floods.max { $0.length < $1.length }
-    }
-
-    // MARK: Gossip
-
-    /// Returns a remark if gossip has made a side's time longer or shorter than its links explain.
-    /// `maxima` are the times of the two bars: the longest latency on each side, by `measure`.
-    func gossipRemark(on maxima: Pair<TimeSpan>, _ measure: LatencyMeasure) -> [String] {
-        guard let figures = comparison.result?.sides else { return [] }
-        let times = maxima.map { "\($0.wholeMilliseconds) ms" }
-
-        let spedUpSides = figures.sides(where: \.hasShortcut).filter {
-            isTooFast($0, among: maxima, measure)
-        }
-        // On these sides, the slowest value had to wait until gossip brought it to its last node.
-        let delayedSides = figures.sides(where: \.isSlowestByGossip).filter {
-            !spedUpSides.contains($0)
-        }
-
-        // A delay is reported only if a fault explains it. Of two delayed sides, take the slower.
-        if let faultClause, let side = delayedSides.max(by: { maxima[$0] < maxima[$1] }) {
-            let fact = "The \(times[side]) on \(names[side]) includes a wait for gossip"
-            return ["\(fact), because \(faultClause).", "\(fact)."]
-        }
-
-        guard let side = spedUpSides.first else { return [] }
-        guard spedUpSides.count == 1 else {
-            return [
-                "The \(times.baseline) and the \(times.changed) are luck: gossip found shortcuts.",
-                "Both are luck: gossip found shortcuts.",
-            ]
-        }
-        return [
-            "The \(times[side]) on \(names[side]) is luck: gossip found a shortcut.",
-            "\(times[side]) is luck: gossip found a shortcut.",
-        ]
-    }
-
-    /// Returns true if the side with the longer paths has won or tied, and has had a shortcut.
-    func isDecidedByGossip(_ maxima: Pair<TimeSpan>) -> Bool {
-        guard let figures = comparison.result?.sides else { return false }
-        return figures.sides(where: \.hasShortcut).contains { shouldHaveLost($0, among: maxima) }
-    }
-
-    /// Returns true if the maximum of a `side` is lower than its hops suggest.
-    private func isTooFast(
-        _ side: ComparisonSide, among maxima: Pair<TimeSpan>, _ measure: LatencyMeasure
-    ) -> Bool {
-        if shouldHaveLost(side, among: maxima) { return true }
-        guard isDecidedByGraphs, let flood = slowestFlood(in: graphs[side]) else { return false }
-
-        // The product of hops and latency is a lower bound only if each hop takes the same time. It
-        // does not bound a stable latency either, which is estimated from the clients' reads.
-        let latency = scenario.network.latency
-        let hasLowerBound =
-            verdict.countsHops && latency.distribution == .constant && measure != .stable
-        return hasLowerBound && maxima[side] < latency.mean * Int64(flood.hopCount)
-    }
-
-    /// Returns true if a `side` has the longer path, but not the longer time.
-    private func shouldHaveLost(_ side: ComparisonSide, among maxima: Pair<TimeSpan>) -> Bool {
-        let other = side.opposite
-        guard isDecidedByGraphs, !hasFault, let floods = graphs.mapBoth(slowestFlood),
-            floods[side].length > floods[other].length
-        else { return false }
-        return maxima[side] < maxima[other] || RaceCourse.areTied(maxima[side], maxima[other])
-    }
-
-    // MARK: Faults
-
-    /// True if a node was down while the values spread, or if the network loses messages.
-    private var hasFault: Bool { faultClause != nil }
-
-    /// The fault as a clause that can follow "because"; nil if there is none.
-    private var faultClause: String? {
-        if let downNodesClause { return downNodesClause }
-        return scenario.network.loss > 0 ? "messages get lost" : nil
-    }
-
-    /// `n3 is down`; nil unless a node was down while the values spread.
-    private var downNodesClause: String? {
-        guard comparison.result?.hasDownNodes == true else { return nil }
-        let down = Array(snapshot.downNodes)
-        return switch down.count {
-        case 0: "a node was down"
-        case 1: "\(snapshot.names[down[0]]) is down"
-        default: "\(down.count.grouped) nodes are down"
-        }
-    }
-
-    /// A warning that values may not take the shortest paths, because a node was down.
-    private var detour: [String] {
-        guard let downNodesClause else { return [] }
-        return [
-            "Values may need a detour, because \(downNodesClause).", "Also, \(downNodesClause).",
-        ]
-    }
-
-    /// Returns the sentence for a comparison in which values have not reached every node, on one
-    /// side or on both.
-    func missedNodes(of sides: Pair<ComparedValues>) -> [String] {
-        let failing = sides.sides(where: \.backlog.isDisturbed)
-        guard failing.count == 1, let side = failing.first else {
-            return ["On both topologies, some nodes lack values.", "Some nodes lack values."]
-        }
-        let count = sides[side].heldUpCount(.lastNode)
-        let fact = "\(count.grouped("value has", plural: "values have")) not reached every node."
-        return ["On \(names[side]), \(fact)", "Some nodes lack values."]
-    }
-
-    /// The reason why some nodes lack values; empty if it is not known.
-    var causeOfMisses: [String] {
-        let areBothConnected = graphs.both.allSatisfy { $0.profile.diameter != nil }
-        guard areBothConnected else { return verdict.result }
-        guard let faultClause, !scenario.broadcastProtocol.repairsLosses else { return [] }
-        return [
-            "That is because \(faultClause), and gossip is off.", "That is because \(faultClause).",
-        ]
     }
 }

@@ -46,24 +46,27 @@ struct LessonLayout: Hashable {
         let hasGoalPane = hasGoal && isLargeScreen
         let hasGoalInText = hasGoal && !isLargeScreen
 
-        // The text ends above the footer. A text with the goal begins in the row of the gap, so it
-        // needs one row less below the gap.
+        // From the bottom up: the footer, the text, and the gap. A text with the goal also takes
+        // the row of the gap, and more rows if its puzzle needs them.
         let footerRow = rows - 1
-        var rowsBelowGap = Chapter.textRows
+        var rowsForGapAndText = 1 + Chapter.textRows
         if hasGoalInText {
             let scoreAndMovesRows = 2
             let puzzleRows = Chapter.taskRows + conditionCount + scoreAndMovesRows
-            rowsBelowGap = max(rowsBelowGap, puzzleRows - 1)
+            rowsForGapAndText = max(rowsForGapAndText, puzzleRows)
         }
-        let gapRow = max(0, footerRow - rowsBelowGap - 1)
-        let textRow = hasGoalInText ? max(1, gapRow) : gapRow + 1
+        let bodyEndRow = max(0, footerRow - rowsForGapAndText)
+        let gapRows = hasGoalInText ? 0 : 1
+        // Even on a very low screen, the text leaves row 0 to the title.
+        let textRow = max(1, bodyEndRow + gapRows)
         let textColumns = max(1, min(columns - 2 * Self.textMargin, Self.maxTextColumns))
         text = Rect(
             column: (columns - textColumns) / 2, row: textRow, columns: textColumns,
             rows: max(0, footerRow - textRow))
 
-        // The banner, the picture and the goal share the rows between the remark and the gap.
-        let body = Rect(row: Self.topRows, columns: columns, rows: max(0, gapRow - Self.topRows))
+        // The banner, the picture and the goal share the body: the remaining rows below the remark.
+        let body = Rect(
+            row: Self.topRows, columns: columns, rows: max(0, bodyEndRow - Self.topRows))
         banner =
             LargeText.isOn(in: state)
             ? body.highest(LessonBanner(shown: shown, columns: columns).rows) : nil
@@ -100,7 +103,8 @@ extension ScreenLayout {
         let (map, side) = LessonLayout.halves(of: body, hasSide: sidePane != nil || view.hasCurves)
 
         // A lesson does not draw the map's frame. The frame therefore reaches one row above and
-        // below the map's area, so that its unseen edges take no rows from the picture.
+        // below the map's area, so that its unseen edges take no rows from the picture. At the
+        // sides, it leaves a margin of one column.
         let frame = Rect(
             column: map.column + 1, row: map.row - 1, columns: max(0, map.columns - 2),
             rows: map.rows + 2)

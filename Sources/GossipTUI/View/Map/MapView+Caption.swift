@@ -36,53 +36,54 @@ extension MapView {
         if !traits.withholdsAnswer, let repair = pane.repairCaption(within: columns) {
             return repair
         }
-        let caption = valueCaption(of: pane, state, in: layout, givesResult: givesResult)
-        return caption.text(within: columns)
+        return valueCaption(of: pane, state, in: layout).text(within: columns)
     }
 
     /// Returns the caption about the progress of the value in focus.
     private static func valueCaption(
-        of pane: ClusterPane, _ state: DashboardState, in layout: ScreenLayout, givesResult: Bool
+        of pane: ClusterPane, _ state: DashboardState, in layout: ScreenLayout
     ) -> ClusterCaption {
         let snapshot = pane.snapshot
         let traits = state.run.mode.traits
-        let value = pane.focus?.value
-        // Unless the user has chosen a value, the dashboard picks the focus.
-        let isChosenByUser = state.run.selection.followedValue != nil
-        let hasReachedAll = pane.focus.map { $0.holderCount >= snapshot.liveCount } ?? false
-
-        // The histogram may show stable latencies, which are estimated from the clients' reads. The
-        // true time of a value differs from them, and would look like a contradiction.
-        let wouldContradict = !isChosenByUser && state.latencyMeasure == .stable
-        let offersLatency =
-            hasReachedAll && !wouldContradict && !pathPaneShowsTime(of: value, state, in: layout)
-        // The caption writes the latency only if the pane of statistics does not have it already.
-        let writesLatency =
-            givesResult || (hasReachedAll && !headline(of: state).isTime(of: value))
         var caption = ClusterCaption(
             snapshot: snapshot, focus: pane.focus,
-            latency: offersLatency ? timeToLastNode(in: pane) : nil,
-            isRepaired: pane.arrivalMap?.isRepaired ?? false, hasTime: writesLatency)
-
-        // The statistics begin anew at each change of settings. If the value finished before that,
-        // the caption can add "before the last change".
-        let lastArrival = pane.arrivals?.arrivals.last?.at ?? .distantFuture
-        let precedesChange = lastArrival < snapshot.statistics.since
-        let isHistogramEmpty = snapshot.statistics.deliveries.count == 0
-        caption.isFromEarlierSettings = precedesChange && (isChosenByUser || isHistogramEmpty)
+            latency: statesLatency(of: pane, state, in: layout) ? timeToLastNode(in: pane) : nil,
+            isRepaired: pane.arrivalMap?.isRepaired ?? false)
+        caption.isFromEarlierSettings = mentionsLastChange(in: pane, state)
         caption.explainsObstacle = !traits.withholdsAnswer
 
         // Outside a lesson, count down to the next value once this value has stopped moving.
-        let isMoving = value.map { snapshot.valueStates.state(of: $0).isMoving } ?? false
+        let isMoving = pane.focus.map { snapshot.valueStates.state(of: $0.value).isMoving } ?? false
         if !traits.isNarrated, !isMoving {
             caption.nextValueTime = state.run.cluster.details.nextValueTime
         }
         return caption
     }
 
+    /// Returns true if the caption should state the time that the value in focus took to reach all
+    /// live nodes.
+    private static func statesLatency(
+        of pane: ClusterPane, _ state: DashboardState, in layout: ScreenLayout
+    ) -> Bool {
+        guard let focus = pane.focus, focus.holderCount >= pane.snapshot.liveCount else {
+            return false
+        }
+
+        // The histogram may show stable latencies, which are estimated from the clients' reads. The
+        // true time of a value would seem to contradict them, so it is then stated only for a value
+        // that the user has chosen.
+        let isChosenByUser = state.run.selection.followedValue != nil
+        if !isChosenByUser, state.latencyMeasure == .stable { return false }
+
+        // The caption does not repeat a time that a pane shows.
+        if pathPaneShowsTime(of: focus.value, state, in: layout) { return false }
+        let isInHeadline = layout.shows(.statistics) && headline(of: state).isTime(of: focus.value)
+        return !isInHeadline
+    }
+
     /// Returns true if the screen has a pane with the path of `value` to its last node.
     private static func pathPaneShowsTime(
-        of value: ValueID?, _ state: DashboardState, in layout: ScreenLayout
+        of value: ValueID, _ state: DashboardState, in layout: ScreenLayout
     ) -> Bool {
         guard layout.shows(.path), let path = state.run.cluster.details.path else { return false }
         // If the user has chosen a node, the path leads there instead.
@@ -98,5 +99,18 @@ extension MapView {
         let endsInFirstArrival =
             pane.snapshot.firstArrivals(among: path).arrivals.last == path.arrivals.last
         return endsInFirstArrival ? pane.snapshot.nominalDuration(of: path) : nil
+    }
+
+    /// Returns true if the caption should add "before the last change", because the value in focus
+    /// finished before the statistics began anew at a change of settings.
+    private static func mentionsLastChange(in pane: ClusterPane, _ state: DashboardState) -> Bool {
+        let statistics = pane.snapshot.statistics
+        guard let lastArrival = pane.arrivals?.arrivals.last, lastArrival.at < statistics.since
+        else { return false }
+
+        // Once the new statistics have a delivery, only a value that the user has chosen gets the
+        // remark.
+        let isChosenByUser = state.run.selection.followedValue != nil
+        return isChosenByUser || statistics.deliveries.count == 0
     }
 }

@@ -10,16 +10,23 @@ import Engine
 extension MapView {
     /// Returns a cluster's map, without the user's selection. Side 0 is the first cluster, and the
     /// sides from 1 are its rivals in a race or a lesson.
+    ///
+    /// Unlike `mainMap`, it does not mark the *outdated* nodes, which lack a value that is held up
+    /// or has stopped spreading.
     static func map(of state: DashboardState, side: Int = 0) -> ClusterPane {
+        var pane = basicMap(of: state, side: side)
+        pane.snapshot.outdatedNodes = NodeSet()
+        return pane
+    }
+
+    /// Returns the part that `map` and `mainMap` have in common.
+    private static func basicMap(of state: DashboardState, side: Int) -> ClusterPane {
         let cluster = state.run.cluster
         let shown = state.run.shownValue
         let snapshot = side == 0 ? cluster.snapshot : cluster.rivals[side - 1]
 
         var pane = ClusterPane(
             snapshot: snapshot, glyphs: state.glyphs, focus: shown.spread(in: snapshot))
-        // Outdated nodes lack a value that is held up or has stopped spreading. Only `mainMap`
-        // reports them.
-        pane.snapshot.outdatedNodes = NodeSet()
         pane.hasRivals = !cluster.rivals.isEmpty
 
         // The nodes are coloured by the time at which the value arrived, or in a large tree by hop.
@@ -32,8 +39,7 @@ extension MapView {
         }
 
         // A message that arrives within one frame of the screen may never be seen in flight. The
-        // map
-        // draws a trail along its link instead.
+        // map draws a trail along its link instead. `frameTime` is the simulated time of a frame.
         let frameTime = state.run.clock.pictureSpeed.trailTimes.frame
         pane.hasFastLinks = snapshot.scenario.network.meanLatencies.upperBound < frameTime
         pane.trails = cluster.details.trails(inCluster: side)
@@ -60,21 +66,23 @@ extension MapView {
     static func mainMap(of state: DashboardState, in layout: ScreenLayout?) -> ClusterPane {
         let run = state.run
         let details = run.cluster.details
-        var pane = map(of: state)
-        // `map(of:)` has cleared the outdated nodes, which the main map shows.
-        pane.snapshot = run.cluster.snapshot
+        var pane = basicMap(of: state, side: 0)
 
         // A value that the user has just asked for takes the focus even before a node accepts it.
         // The fetched arrivals may then still be those of another value.
         pane.focus = run.cluster.awaitedValue ?? pane.focus
         let areArrivalsOfFocus = details.arrivals?.value == pane.focus?.value
         pane.arrivals = areArrivalsOfFocus ? details.arrivals : nil
+        // The map may draw the tree of links over which the value reached the nodes.
         pane.followed = run.shownValue.drawnPath
 
-        // The marks for faults, and the animation after a change of topology.
+        // The marks for faults: messages that the network has just lost, messages that the moves of
+        // a puzzle drop, and real nodes that misbehave.
         pane.losses = details.losses
         pane.drops = run.mode.traits.drops
         pane.misbehaving = run.cluster.realNodes?.misbehaving ?? NodeSet()
+
+        // The animation after a change of topology.
         pane.transition = run.views.transition
 
         // The selection always has a `node`, but maps normally show it only once it is marked. A
@@ -122,10 +130,10 @@ extension MapView {
         pane: SpreadPane, area: Rect
     )] {
         // The area with the fewest rows sets the scale.
-        let commonLines = areas.map(\.rows).min() ?? .max
+        let fewestRows = areas.map(\.rows).min() ?? .max
         return zip(spreads(of: state), areas).map { pane, area in
             var pane = pane
-            pane.commonLines = commonLines
+            pane.commonLines = fewestRows
             return (pane, area)
         }
     }

@@ -54,14 +54,21 @@ struct MetricsPane: Pane {
             if wrapped.count <= area.rows - lines.count - reservedRows { lines += wrapped }
         }
         canvas.write(lines, in: area)
+        canvas.write(cost, in: costArea(lineCount: cost.count, below: lines.count, in: area))
+    }
 
-        // The cost does not follow the notes directly, but ends in a fixed row, one row lower than
-        // in the example above. It moves down if the notes need more rows, and up if the pane is
-        // lower.
-        let usualEndRow = Self.rows + 1
-        let costRows = min(cost.count, area.rows - lines.count)
-        let usedArea = area.highest(max(usualEndRow, lines.count + costRows))
-        canvas.write(cost, in: usedArea.lowest(max(0, costRows)))
+    /// Returns the place for the cost's lines, below the `usedRows` at the top of `area`.
+    ///
+    /// The cost ends in a fixed row, which leaves room for large digits and two lines of notes. It
+    /// moves down if the notes need more rows, and up if the pane ends before that row.
+    private func costArea(lineCount: Int, below usedRows: Int, in area: Rect) -> Rect {
+        let freeRows = max(0, area.rows - usedRows)
+        let costRows = min(lineCount, freeRows)
+
+        let secondNoteRows = 1
+        let usualEndRow = Self.rows + secondNoteRows
+        let endRow = min(max(usualEndRow, usedRows + costRows), area.rows)
+        return area.highest(endRow).lowest(costRows)
     }
 
     /// Returns the result in large digits if they fit, or else in one line; empty if there is none.
@@ -80,7 +87,7 @@ struct MetricsPane: Pane {
 
     /// The line with the cost, and wordings for a line of detail below it, of which the first that
     /// fits is shown.
-    private typealias CostText = (total: StyledText, details: [String])
+    private typealias CostText = (line: StyledText, details: [String])
 
     /// Returns the line with the cost, and a second line with a detail if one fits. The cost is
     /// that of a value, except in the challenges of the Maelstrom test bench, which limit the
@@ -97,9 +104,9 @@ struct MetricsPane: Pane {
                 valueCost
             }
         guard let detail = cost.details.first(where: { $0.columns <= columns }) else {
-            return [cost.total]
+            return [cost.line]
         }
-        return [cost.total, .label(detail)]
+        return [cost.line, .label(detail)]
     }
 
     /// The messages per operation, with the limits of the challenges.
@@ -147,13 +154,14 @@ struct MetricsPane: Pane {
     private var valueCost: CostText {
         // These figures are nil until the first value has finished spreading.
         guard let cost = snapshot.statistics.valueCost,
-            let mean = snapshot.settled(.messagesPerValue), let counts = snapshot.outcomesPerValue()
+            let mean = snapshot.settled(.messagesPerValue),
+            let outcomes = snapshot.outcomesPerValue()
         else { return (.label("messages per value: –"), []) }
-        let count = Int(mean.rounded())
-        let total =
+        let messageCount = Int(mean.rounded())
+        let line =
             StyledText.metric(mean.whole)
-            + .label(count == 1 ? " message per value" : " messages per value")
-        guard snapshot.areOutcomesKnown else { return (total, []) }
+            + .label(messageCount == 1 ? " message per value" : " messages per value")
+        guard snapshot.areOutcomesKnown else { return (line, []) }
 
         let valuesPerBatch = cost.newValuesPerUsefulMessage
         let sendsBatches = snapshot.scenario.broadcastProtocol.batching != .eager
@@ -163,14 +171,14 @@ struct MetricsPane: Pane {
                 "a useful batch has \(sizeToOneDecimal) new values",
                 "\(sizeToOneDecimal) new values per batch",
             ]
-            return (total, details)
+            return (line, details)
         }
 
         let usefulWords = ["useful (first to arrive)", "useful (new)", "useful"]
-        let lines = otherOutcomes(of: counts, among: count).flatMap { others in
-            usefulWords.map { "\(counts[.useful].grouped) \($0), \(others)" }
+        let details = otherOutcomes(of: outcomes, among: messageCount).flatMap { others in
+            usefulWords.map { "\(outcomes[.useful].grouped) \($0), \(others)" }
         }
-        return (total, lines)
+        return (line, details)
     }
 
     /// Returns wordings for the messages among `total` that are not useful, longest first: every

@@ -1,0 +1,76 @@
+import Drawing
+import Engine
+import Text
+
+/// The sentences for measured times that gossip has distorted.
+///
+/// Gossip can make a side faster than its graph explains, by a *shortcut*: a delivery that gossip
+/// made before the protocol's usual forwarding did. And after a fault, a value may be slower,
+/// because it has to wait for gossip.
+///
+/// `maxima` are the times of the summary's two bars: the longest latency on each side.
+extension TopologyExplanation {
+    /// Returns true if the side with the longer paths has won or tied, and has had a shortcut.
+    func isDecidedByGossip(_ maxima: Pair<TimeSpan>) -> Bool {
+        guard let figures = comparison.result?.sides else { return false }
+        return figures.sides(where: \.hasShortcut).contains { shouldHaveLost($0, among: maxima) }
+    }
+
+    /// Returns true if a `side` has the longer path, but not the longer time.
+    private func shouldHaveLost(_ side: ComparisonSide, among maxima: Pair<TimeSpan>) -> Bool {
+        let other = side.opposite
+        guard isDecidedByGraphs, !hasFault, let floods = graphs.mapBoth(slowestFlood),
+            floods[side].length > floods[other].length
+        else { return false }
+        return maxima[side] < maxima[other] || RaceCourse.areTied(maxima[side], maxima[other])
+    }
+
+    /// Returns a remark if gossip has made a side's time longer or shorter than its links explain.
+    /// `measure` is the kind of latency in `maxima`.
+    func gossipRemark(on maxima: Pair<TimeSpan>, _ measure: LatencyMeasure) -> [String] {
+        guard let figures = comparison.result?.sides else { return [] }
+        let times = maxima.map { "\($0.wholeMilliseconds) ms" }
+
+        let spedUpSides = figures.sides(where: \.hasShortcut).filter {
+            isTooFast($0, among: maxima, measure)
+        }
+        // On these sides, the slowest value had to wait until gossip brought it to its last node.
+        let delayedSides = figures.sides(where: \.isSlowestByGossip).filter {
+            !spedUpSides.contains($0)
+        }
+
+        // A delay is reported only if a fault explains it. Of two delayed sides, take the slower.
+        if let faultClause, let side = delayedSides.max(by: { maxima[$0] < maxima[$1] }) {
+            let fact = "The \(times[side]) on \(names[side]) includes a wait for gossip"
+            return ["\(fact), because \(faultClause).", "\(fact)."]
+        }
+
+        guard let side = spedUpSides.first else { return [] }
+        guard spedUpSides.count == 1 else {
+            return [
+                "The \(times.baseline) and the \(times.changed) are luck: gossip found shortcuts.",
+                "Both are luck: gossip found shortcuts.",
+            ]
+        }
+        return [
+            "The \(times[side]) on \(names[side]) is luck: gossip found a shortcut.",
+            "\(times[side]) is luck: gossip found a shortcut.",
+        ]
+    }
+
+    /// Returns true if the maximum of a `side` is lower than its hops suggest: if it should have
+    /// lost, or if it took less time than its hops need at the latency of a link.
+    private func isTooFast(
+        _ side: ComparisonSide, among maxima: Pair<TimeSpan>, _ measure: LatencyMeasure
+    ) -> Bool {
+        if shouldHaveLost(side, among: maxima) { return true }
+        guard isDecidedByGraphs, let flood = slowestFlood(in: graphs[side]) else { return false }
+
+        // The product of hops and latency is a lower bound only if each hop takes the same time. It
+        // does not bound a stable latency either, which is estimated from the clients' reads.
+        let latency = scenario.network.latency
+        let hasLowerBound =
+            verdict.countsHops && latency.distribution == .constant && measure != .stable
+        return hasLowerBound && maxima[side] < latency.mean * Int64(flood.hopCount)
+    }
+}
