@@ -44,8 +44,8 @@ extension DefaultScenario {
             throw ValidationError(ScenarioOptions.message(for: error))
         }
 
-        // Mark the settings as not typed by the user. Only typed settings may start a protocol
-        // file, which is a program.
+        // `typed(false)` marks the settings as read from a file. Such settings may not start a
+        // protocol file, which is a program.
         let settings = options.given.typed(false)
         scenario = try settings.interactiveScenario(base: Self.standard.scenario)
         // A preset plays in real time, and the opening scenario in slow motion.
@@ -59,19 +59,19 @@ extension DefaultScenario {
     ///
     /// `scenario` is the result of `scenario(with:)` for the command line's `options`.
     func defersAntiEntropy(in scenario: Scenario, with options: ScenarioOptions) -> Bool {
-        let isChosenByUser = fileChoosesAntiEntropy || options.choosesAntiEntropy
-        if isChosenByUser { return false }
+        if fileChoosesAntiEntropy || options.choosesAntiEntropy { return false }
 
         let traits = scenario.broadcastProtocol.traits
         let isChosenByProtocol = traits.tuning.hasOwnDefaults || traits.recovery.isBuiltIn
         if isChosenByProtocol || scenario.needsAntiEntropy { return false }
 
-        // If the protocol has no fan-out of its own, `--fanout` may mean the fan-out of
-        // anti-entropy, which is a choice too.
-        let protocolHasFanout = scenario.broadcastProtocol.rule.fanout != nil
-        let mayHaveChosenGossipFanout =
-            options.given.contains(Setting.fanout.name) && !protocolHasFanout
-        return !mayHaveChosenGossipFanout
+        // `--fanout` sets the protocol's own fan-out. If the protocol has none, it may mean the
+        // fan-out of anti-entropy, and so counts as the user's choice.
+        if options.given.contains(Setting.fanout.name) {
+            let protocolHasOwnFanout = scenario.broadcastProtocol.rule.fanout != nil
+            return protocolHasOwnFanout
+        }
+        return true
     }
 
     /// Returns the default scenario, changed by the command line's `options`. A preset among the
@@ -82,15 +82,18 @@ extension DefaultScenario {
         do {
             return try options.given.interactiveScenario(base: scenario)
         } catch {
-            // Find out what is to blame. If the options are also wrong on top of `standard`, this
-            // line throws their error as it is.
-            _ = try options.scenario(base: Self.standard.scenario)
+            try Self.checkWithoutFile(options)
 
-            // The options only conflict with the configuration file, so the error mentions it.
+            // The options are valid by themselves, so they conflict with the configuration file.
             throw ValidationError(
                 "\(error) The rest of the scenario is the configuration file's: '--no-config' and "
                     + "'--preset' leave it out.")
         }
+    }
+
+    /// Throws the error that `options` would cause even without a configuration file, if any.
+    private static func checkWithoutFile(_ options: ScenarioOptions) throws {
+        _ = try options.scenario(base: standard.scenario)
     }
 }
 

@@ -35,12 +35,12 @@ extension ScreenSVG {
             return group(texts.sorted().joined(), in: frames)
         }
 
-        let width = size.columns * Self.cell.width + 2 * Self.margin
-        let height = size.rows * Self.cell.height + 2 * Self.margin
+        let width = size.columns * Self.cellSize.width + 2 * Self.margin
+        let height = size.rows * Self.cellSize.height + 2 * Self.margin
         return """
             <svg xmlns="http://www.w3.org/2000/svg" \
             viewBox="\(-Self.margin) \(-Self.margin) \(width) \(height)" width="\(width)" \
-            height="\(height)" fill="\(Self.plainTextColor)" stroke-width="\(Self.cell.height)" \
+            height="\(height)" fill="\(Self.plainTextColor)" stroke-width="\(Self.cellSize.height)" \
             shape-rendering="crispEdges" \
             font-size="\(Self.fontSize)" \
             font-family="DejaVu Sans Mono, Menlo, Consolas, monospace">

@@ -18,7 +18,7 @@ import Text
 /// 2. It becomes the latest frame, `latestCanvas`.
 /// 3. When a later frame changes one of its cells, the old character moves to `pastLayers`.
 ///
-/// `ScreenSVG+Document.swift` turns the layers into text.
+/// `ScreenSVG+Layer.swift` defines the layers, and `ScreenSVG+Document.swift` turns them into text.
 struct ScreenSVG {
     /// The start of our own pictures, in which `%` stands for a number. It tells them from the
     /// user's other files, which an export must not overwrite.
@@ -29,15 +29,15 @@ struct ScreenSVG {
             """)
 
     /// The size of a cell, in pixels.
-    static let cell = (width: 9, height: 17)
+    static let cellSize = (width: 9, height: 17)
 
     /// The usual time between two frames, in seconds.
     private static let frameSeconds = 0.1
     /// The time after which the next frame is due. It is slightly shorter than `frameSeconds`, so
     /// that a rounding error does not drop a screen that comes exactly on time.
     private static let frameDueSeconds = frameSeconds * 0.99
-    /// A pending screen that has been on display for longer than this becomes a frame, even if no
-    /// frame was due or the budget is used up.
+    /// A screen that stays unreplaced for longer than this becomes a frame, even if no frame was
+    /// due or the budget is used up.
     private static let longScreenSeconds = 0.5
     /// The budget for the size of the document, per second of the animation. It lets fifteen
     /// seconds fit into 1 MB. Screens are dropped while the document is over budget.
@@ -74,17 +74,14 @@ struct ScreenSVG {
         size = (canvas.columns, canvas.rows)
     }
 
-    /// Adds a later screen. It becomes a frame at once if a frame is due and the budget allows it.
+    /// Adds a later screen. `time` is in seconds.
     mutating func add(_ canvas: Canvas, in theme: Theme, at time: Double) {
+        // A screen that is still pending is dropped, unless it has lasted long.
         if let pending, time - pending.time > Self.longScreenSeconds { commitPendingScreen() }
-        pending = (canvas, theme, time)
 
-        let isFrameDue = time - times[times.count - 1] > Self.frameDueSeconds
-        // `byteCount` leaves out two frames that the document will have too: the latest frame, and
-        // the pending screen. Reserve an estimate for each.
-        let reservedBytes = 2 * latestFrameBytes
-        let budget = Self.bytesPerSecond * (time - times[0]) - Double(reservedBytes)
-        if isFrameDue && Double(byteCount) <= budget { commitPendingScreen() }
+        // The new screen becomes a frame at once if it may, and otherwise stays pending.
+        pending = (canvas, theme, time)
+        if isFrameDue(at: time) && isWithinBudget(at: time) { commitPendingScreen() }
     }
 
     /// The document, with the pending screen as its last frame.
@@ -92,6 +89,20 @@ struct ScreenSVG {
         var whole = self
         whole.commitPendingScreen()
         return whole.document(of: whole.allLayers)
+    }
+
+    // MARK: Frames
+
+    private func isFrameDue(at time: Double) -> Bool {
+        time - times[times.count - 1] > Self.frameDueSeconds
+    }
+
+    private func isWithinBudget(at time: Double) -> Bool {
+        // `byteCount` leaves out two frames that the document will have too: the latest frame, and
+        // the pending screen. Reserve an estimate for each.
+        let reservedBytes = 2 * latestFrameBytes
+        let budget = Self.bytesPerSecond * (time - times[0]) - Double(reservedBytes)
+        return Double(byteCount) <= budget
     }
 
     /// Makes `pending` the latest frame, unless it looks the same as that frame.
@@ -103,25 +114,12 @@ struct ScreenSVG {
             || next.rows != latestCanvas.rows
         guard replacesAllCells || next != latestCanvas else { return }
 
-        // Move the characters that the new frame replaces to the past layers. The dictionary is
-        // swapped out of `self` meanwhile, to avoid copying it for each character.
         let newFrame = times.count
         let bytesBefore = byteCount
-        var layers: [LayerKey: Layer] = [:]
-        swap(&layers, &pastLayers)
-        for row in 0..<latestCanvas.rows {
-            guard replacesAllCells || next.row(row) != latestCanvas.row(row) else { continue }
-            for column in 0..<latestCanvas.columns {
-                let isReplaced = replacesAllCells || next[column, row] != latestCanvas[column, row]
-                guard isReplaced else { continue }
-                byteCount += addCell(column, row, until: newFrame, to: &layers)
-                firstFrames[row * latestCanvas.columns + column] = newFrame
-            }
-        }
-        swap(&layers, &pastLayers)
+        retireCells(replacedBy: next, all: replacesAllCells, at: newFrame)
         latestFrameBytes = byteCount - bytesBefore
 
-        // Begin the new frame.
+        // The new frame may have another number of cells.
         if replacesAllCells {
             firstFrames = Array(repeating: newFrame, count: next.columns * next.rows)
         }
@@ -130,6 +128,25 @@ struct ScreenSVG {
         times.append(time)
         size = (max(size.columns, next.columns), max(size.rows, next.rows))
     }
+
+    /// Moves the cells of `latestCanvas` that differ in `next`, or `all` cells, to `pastLayers`.
+    /// `newFrame` is the number of the frame that will show `next`.
+    private mutating func retireCells(replacedBy next: Canvas, all: Bool, at newFrame: Int) {
+        // The dictionary is swapped out of `self` meanwhile, to avoid copying it for each cell.
+        var layers: [LayerKey: Layer] = [:]
+        swap(&layers, &pastLayers)
+        for row in 0..<latestCanvas.rows {
+            guard all || next.row(row) != latestCanvas.row(row) else { continue }
+            for column in 0..<latestCanvas.columns {
+                guard all || next[column, row] != latestCanvas[column, row] else { continue }
+                byteCount += addCell(column, row, until: newFrame, to: &layers)
+                firstFrames[row * latestCanvas.columns + column] = newFrame
+            }
+        }
+        swap(&layers, &pastLayers)
+    }
+
+    // MARK: Layers from cells
 
     /// The past layers, and the characters of the latest frame, which stay until the end.
     private var allLayers: [LayerKey: Layer] {
@@ -172,67 +189,6 @@ struct ScreenSVG {
         }
 
         return (layers[key]?.byteCount ?? 0) - bytesBefore
-    }
-}
-
-// MARK: Layers
-
-extension ScreenSVG {
-    /// The first frame that shows a character, and the first frame that no longer shows it.
-    struct FrameRange: Hashable {
-        let first: Int
-        let end: Int
-    }
-
-    /// The properties that all characters of a layer share.
-    struct LayerKey: Hashable {
-        let frames: FrameRange
-        let look: Appearance
-    }
-
-    /// Characters that appear and disappear together, and have the same colours and attributes.
-    struct Layer {
-        /// The characters, in pieces that each become one text element.
-        private(set) var runs: [TextRun] = []
-        /// The backgrounds of the cells, as an SVG path of horizontal lines that are as thick as a
-        /// cell. For the first two cells of the screen, it is `M0 8.5h9h9`.
-        private(set) var backgroundPath = ""
-        /// The cell after the last cell of that path.
-        private var backgroundEnd: Point?
-        /// The approximate size of the runs, and of the elements around them.
-        private var textBytes = Layer.overheadBytes
-
-        /// An estimate of the size of the elements around a layer, such as its animation.
-        private static let overheadBytes = 130
-
-        var byteCount: Int { textBytes + backgroundPath.utf8.count }
-
-        /// Adds a character to the last run if possible, and otherwise as a new run.
-        mutating func add(_ glyph: Unicode.Scalar, at place: Point, isUnderlined: Bool) {
-            if let last = runs.indices.last {
-                let bytesBefore = runs[last].byteCount
-                // An underlined run may have no gap, or the gap would be underlined too.
-                if runs[last].append(glyph, at: place, allowsGap: !isUnderlined) {
-                    textBytes += runs[last].byteCount - bytesBefore
-                    return
-                }
-            }
-
-            runs.append(TextRun(glyph, at: place))
-            textBytes += runs[runs.count - 1].byteCount
-        }
-
-        /// Extends `backgroundPath` with a line (`h`) across the cell at `place`. Unless the path
-        /// already ends at that cell, it first moves there (`M`).
-        mutating func addBackground(at place: Point) {
-            if backgroundEnd != place {
-                // The height of a cell is odd, so its middle is half a pixel further down.
-                let middle = place.row * cell.height + cell.height / 2
-                backgroundPath += "M\(place.column * cell.width) \(middle).5"
-            }
-            backgroundPath += "h\(cell.width)"
-            backgroundEnd = Point(column: place.column + 1, row: place.row)
-        }
     }
 }
 

@@ -70,7 +70,7 @@ struct TextRun {
 
     /// Returns the element. Each of its further `attributes` begins with a space.
     func element(with attributes: String = "") -> String {
-        let cell = ScreenSVG.cell
+        let cell = ScreenSVG.cellSize
         let x = start.column * cell.width
         let y = start.row * cell.height + Self.baseline
         let length = hasTextLength ? #" textLength="\#(cellCount * cell.width)""# : ""

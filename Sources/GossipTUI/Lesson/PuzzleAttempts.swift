@@ -23,9 +23,12 @@ struct PuzzleAttempts: Hashable {
     /// Creates the attempts with which the puzzle of `chapter` opens; nil if the chapter is no
     /// puzzle.
     ///
-    /// The current attempt is the `given` attempt or, if that is nil, the attempt that `record` has
-    /// stored. If neither exists, or the puzzle does not allow those moves, it has no moves. Moves
-    /// whose grade is in `known` or in `result` are not run again.
+    /// - Parameters:
+    ///   - result: The results of running the chapter in advance.
+    ///   - given: The attempt to begin with; nil for the attempt in `record`.
+    ///   - record: The user's stored progress, with the last attempt and the best solution.
+    ///   - known: Grades whose moves need not be run again.
+    ///   - budget: The limit on the work of simulating the moves.
     init?(
         at chapter: Chapter, _ result: ChapterResult, from given: Attempt?,
         _ record: LearnerProgress.Record, known: [Grade], within budget: WorkBudget
@@ -34,19 +37,23 @@ struct PuzzleAttempts: Hashable {
         guard let gradeWithoutMoves = result.start else { return nil }
         let known = known + [gradeWithoutMoves, result.sample].compactMap(\.self)
 
-        // Grade the attempt and the stored best solution in parallel, or once if they are the same.
-        // Either way, the first grade is that of the attempt, and the last that of the solution.
-        let moves = given?.line ?? record.attempt
-        let movesToGrade: [String?] = moves == record.best ? [moves] : [moves, record.best]
-        let grades = movesToGrade.concurrentMap(chunkSize: 1) {
+        let grades = Self.grades(ofAttempt: given?.line ?? record.attempt, best: record.best) {
             Grade.of($0, in: chapter, known: known, within: budget)
         }
-        let attempt = grades[0]
-        let storedBest = grades[grades.count - 1]
 
-        // The puzzle may have changed since the best solution was stored.
-        let isStillSolution = storedBest?.isSolved ?? false
-        self.init(attempt ?? gradeWithoutMoves, best: isStillSolution ? storedBest : nil)
+        // Without a playable attempt, begin with no moves. The stored best solution may no longer
+        // be a solution, if the puzzle has changed.
+        let isStillSolution = grades.best?.isSolved ?? false
+        self.init(grades.attempt ?? gradeWithoutMoves, best: isStillSolution ? grades.best : nil)
+    }
+
+    /// Applies `grade` to two lines of moves in parallel, or only once if they are the same.
+    private static func grades(
+        ofAttempt attempt: String?, best: String?, by grade: @Sendable (String?) -> Grade?
+    ) -> (attempt: Grade?, best: Grade?) {
+        let lines: [String?] = attempt == best ? [attempt] : [attempt, best]
+        let grades = lines.concurrentMap(chunkSize: 1) { grade($0) }
+        return (attempt: grades[0], best: attempt == best ? grades[0] : grades[1])
     }
 
     /// Makes `grade` the current attempt, and keeps the previous attempt for `undo`.

@@ -6,12 +6,18 @@ import Formats
 /// It cannot be an ordinary subcommand. The argument parser lets the parent command take its
 /// options first, so the subcommand would never get an option that `gossip-tui` has too, such as
 /// `--speed`. Instead, `GossipTUI.main` looks at the first argument, and runs the command as a root
-/// command of its own. In the parent's list of subcommands, a `MisplacedCommand` takes its place.
+/// command of its own.
+///
+/// The parser therefore meets such a command in three roles:
+///
+///     role                                     type               name
+///     the root command that runs               the command        gossip-tui race
+///     a subcommand in the parent's help        MisplacedCommand   race
+///     a subcommand in generated documentation  the command        race
 protocol FirstWordCommand: ParsableCommand {
     /// The command's name after `gossip-tui`.
     static var word: String { get }
-    /// Returns the command's configuration, in which it is called `name`: `gossip-tui race` as a
-    /// root command, or `race` as a subcommand.
+    /// Returns the command's configuration, with the `name` that it has in one of its roles.
     static func command(called name: String) -> CommandConfiguration
 }
 
@@ -27,7 +33,7 @@ extension FirstWordCommand {
 /// The commands that may be the first word after `gossip-tui`.
 enum LeadingCommands {
     /// The tester that the program is built with, which supplies the command `test`.
-    /// `runGossipTUI` binds it before `commands` is first read.
+    /// `runGossipTUI` sets it once for the whole program, before `commands` is first read.
     @TaskLocal static var tester: any NodeTester.Type = MissingTester.self
 
     static let commands: [any FirstWordCommand.Type] = [
@@ -58,6 +64,7 @@ enum LeadingCommands {
 struct MisplacedCommand<Command: FirstWordCommand>: ParsableCommand {
     static var configuration: CommandConfiguration { Command.command(called: Command.word) }
 
+    /// The screen options, which the real commands have too. Their values are not used here.
     @OptionGroup(title: "Screen") var screen: ScreenOptions
 
     /// Any other arguments. Accepting them lets parsing get as far as `validate`.

@@ -99,6 +99,8 @@ struct GossipTUI: ParsableCommand {
         }
     }
 
+    // MARK: Opening a run
+
     /// Opens the stored run of real nodes at `path`. `--print` shows its end by default.
     private func openReplay(of path: String, _ configuration: Configuration) throws {
         let run = ClusterRun(try LeadingCommands.tester.replay(path))
@@ -130,15 +132,11 @@ struct GossipTUI: ParsableCommand {
         let speed = options.presetWasGiven ? .real : opening.speed
         let hasIntro = beginsWithIntro(configuration)
 
-        let isPrinted =
-            if hasIntro {
-                try output.printIfRequested(ClusterRun(Intro.scene), speed: .real, configuration) {
-                    $0.run.mode = .intro(IntroMode())
-                }
-            } else {
-                try output.printIfRequested(run, speed: speed, configuration)
-            }
-        if isPrinted { return }
+        if hasIntro {
+            if try printIntroIfRequested(configuration) { return }
+        } else {
+            if try output.printIfRequested(run, speed: speed, configuration) { return }
+        }
 
         try screen.openDashboard(on: run, speed: speed, configuration) { model in
             if let warning = warnings.last { model.announce(Notice(warning)) }
@@ -151,7 +149,8 @@ struct GossipTUI: ParsableCommand {
     }
 
     /// Returns true if the opening animation plays first. `--intro` and `--no-intro` decide that.
-    /// Without them, the configuration file's wish holds unless the user has chosen what to see.
+    /// Without them, it plays if the configuration file asks for it, and if neither that file nor
+    /// the command line chooses a scenario, a speed or a view.
     private func beginsWithIntro(_ configuration: Configuration) -> Bool {
         if let intro { return intro }
 
@@ -160,66 +159,14 @@ struct GossipTUI: ParsableCommand {
         return configuration.hasIntro && !hasChosenScenario && !hasChosenDisplay
     }
 
-    /// Opens a session.
-    ///
-    /// An *exported* session has a digest, a checksum of its events. It is simulated to its end and
-    /// checked against the digest, and opens paused there. Any other session plays from the start.
-    ///
-    /// A session is *recorded* if it has more than a scenario, such as commands or an end.
-    private func openSession(_ session: Session, _ configuration: Configuration) throws {
-        UnoptimizedBuild.handOver(ifLarge: [session.scenario])
-
-        // `ClusterRun` simulates a session up to its end. A session that is not exported gets there
-        // as it plays, so it is passed without its end.
-        let isExported = session.digest != nil
-        let simulated =
-            isExported ? session : Session(scenario: session.scenario, entries: session.entries)
-        var run = session.isRecorded ? ClusterRun(simulated) : ClusterRun(session.scenario)
-
-        // If the run has another digest than the session, `substitute` throws. But if another
-        // version of the program may be the cause, it returns the same commands, placed by their
-        // times alone.
-        if isExported,
-            let substitute = try sessionOptions.substitute(
-                for: session, endingWith: run.session.digest)
-        {
-            return try openSession(substitute, configuration)
-        }
-
-        let playsInRealTime = isExported || !session.isRecorded || options.presetWasGiven
-        let speed: Speed = playsInRealTime ? .real : .opening
-        let endToPlayTo = isExported ? nil : session.end?.instant
-
-        if output.isRequested {
-            for note in session.notes { StandardError.writeLine("gossip-tui: \(note)") }
-        }
-        let moment: Instant? =
-            if let endToPlayTo {
-                endToPlayTo
-            } else if session.isRecorded {
-                // Print the run as it stands. An exported session may end between two events of
-                // the same instant, so no time would describe its end.
-                nil
-            } else {
-                PrintOptions.usualMoment
-            }
-        if try output.printIfRequested(run, defaultMoment: moment, speed: speed, configuration) {
-            return
-        }
-
-        if !isExported { run.seek(to: .zero) }
-        try screen.openDashboard(on: run, speed: speed, configuration) { model in
-            model.state.run.clock.playback = isExported ? .paused : .playing
-            model.state.run.clock.sessionEnd = endToPlayTo
-            // A command line that the dashboard has printed names the clients' pace even if the
-            // user never chose it, so the options prove nothing. A value interval does, because the
-            // built-in opening scenario has none.
-            let hasValueInterval = session.scenario.workload.valueInterval != nil
-            model.state.run.exploration.hasChosenPace = hasValueInterval
-            model.noteOpening()
-            model.hint(session.notes)
+    /// Prints the opening animation. Returns false if `--print` was not given.
+    private func printIntroIfRequested(_ configuration: Configuration) throws -> Bool {
+        try output.printIfRequested(ClusterRun(Intro.scene), speed: .real, configuration) { state in
+            state.run.mode = .intro(IntroMode())
         }
     }
+
+    // MARK: Choosing the command
 
     /// Advice for users who have not written a node yet.
     private static let testIntroduction = """

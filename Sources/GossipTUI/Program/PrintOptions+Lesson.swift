@@ -29,7 +29,7 @@ extension PrintOptions {
         func makePlayer(from attempt: Attempt?, rate: Int64) -> LessonPlayer {
             var model = DashboardModel(run, state)
             model.teach(lesson, chapter: index, attempt: attempt, speed: configuration.speed)
-            return LessonPlayer(model: model, rate: rate, end: requestedMoment)
+            return LessonPlayer(model: model, rate: rate, requestedEnd: requestedMoment)
         }
 
         let text = encode(
@@ -66,35 +66,37 @@ private struct LessonPlayer {
     var model: DashboardModel
     /// The frames per second.
     let rate: Int64
-    /// The time at which to stop; nil for the question, or else the end.
-    let end: Instant?
+    /// The time of `--at`; nil if it was not given.
+    let requestedEnd: Instant?
     /// The number of the next frame, which determines its time in the recording.
     var nextFrameNumber: Int64 = 0
 
-    /// Plays the chapter's run up to `end`, or to the chapter's `stop` if that is earlier. The
-    /// `stop` is the time of the open question, or else the end of the run.
+    /// Plays the chapter's run up to `requestedEnd`, but not beyond the run's end. Without a
+    /// `requestedEnd`, it also stops at the chapter's question.
     mutating func play(_ receive: FrameReceiver) {
-        guard case .lesson(var lesson) = model.state.run.mode else { return }
+        guard case .lesson(var mode) = model.state.run.mode else { return }
+        skipWaits(in: &mode.shown)
+        model.state.run.mode = .lesson(mode)
 
-        // Nobody presses keys, so skip a question that is before `end`, and do not wait for the
-        // introduction to be read.
-        let hasQuestion = lesson.shown.chapter.question != nil
-        if let end, end > lesson.shown.stop, hasQuestion {
-            lesson.shown.answer(nil)
-        }
-        lesson.shown.hasReadIntroduction = true
-        model.state.run.mode = .lesson(lesson)
-
-        let stop = min(end ?? .distantFuture, lesson.shown.stop)
+        let end = min(requestedEnd ?? .distantFuture, mode.shown.stop)
         // The simulated time that passes in one frame.
         let step = model.state.run.clock.speed.clusterTime(of: .microseconds(1_000_000 / rate))
         emit(receive)
-        while model.clusters.now < stop, !model.clusters.isOver {
-            model.clusters.advance(to: min(stop, model.clusters.now + step))
-            // A control run, with which the screen compares a change, gets no time limit (nil).
+        while model.clusters.now < end, !model.clusters.isOver {
+            model.clusters.advance(to: min(end, model.clusters.now + step))
+            // An update may need a hidden *control run*, for a comparison. Nil lets it finish.
             model.updateState(runningControlFor: nil)
             emit(receive)
         }
+    }
+
+    /// Does what a user would do with keys: leaves the introduction, and skips a question that
+    /// comes before `requestedEnd`.
+    private func skipWaits(in shown: inout ChapterState) {
+        // `stop` is the time of the question while that is open, and afterwards the run's end.
+        let hasQuestion = shown.chapter.question != nil
+        if let requestedEnd, requestedEnd > shown.stop, hasQuestion { shown.answer(nil) }
+        shown.hasReadIntroduction = true
     }
 
     /// Types `move` into the command line, and enters it.

@@ -10,6 +10,7 @@ import Formats
 ///
 /// A command first calls one of the `printIfRequested` methods, and opens the dashboard only if
 /// that returns false. `RunPlayer` produces the screens, and `encode` turns them into text.
+/// Races and lessons are printed in `PrintOptions+Race.swift` and `PrintOptions+Lesson.swift`.
 struct PrintOptions: ParsableArguments {
     enum Format: String, CaseIterable, ExpressibleByArgument {
         case text
@@ -73,7 +74,8 @@ struct PrintOptions: ParsableArguments {
     ) throws -> Bool {
         guard let size = print else { return false }
 
-        // Seeking stays within the part that has been simulated, and advancing simulates the rest.
+        // The moment may be before or after the run's current time. `seek` moves within the part
+        // that has been simulated, and `advance` simulates any time beyond that part.
         var run = run
         if let moment = requestedMoment ?? defaultMoment {
             run.seek(to: moment)
@@ -102,61 +104,14 @@ struct PrintOptions: ParsableArguments {
 
     /// Writes `text` to standard output. It then throws if there is a `failure`, which means that a
     /// protocol written in Python has failed during the run.
-    private func write(_ text: String, thenReport failure: ProtocolFailure?) throws {
+    func write(_ text: String, thenReport failure: ProtocolFailure?) throws {
         try StandardOutput.writeData(text)
         if let failure { throw InputFailure("\(failure)") }
     }
 
-    /// Prints a race, in which a cluster for each scenario runs side by side with the others, at
-    /// the time of `--at`. Returns false, and does nothing, if `--print` was not given.
-    func printIfRequested(
-        race scenarios: [Scenario], names: [String], _ configuration: Configuration
-    ) throws -> Bool {
-        guard let size = print else { return false }
-
-        let runs = scenarios.map { ClusterRun($0.forRace) }
-        var state = configuration.state(
-            showing: runs[0], size: (size.columns, size.rows),
-            glyphs: configuration.glyphs ?? .braille, speed: .real)
-        // This puts the state into race mode. Its result is a request to create the clusters, which
-        // is not needed: they are the `runs`.
-        _ = state.start(race: scenarios, names: names)
-        state.run.clock.speed = configuration.speed ?? state.run.clock.speed
-        state.run.views.open(configuration.view ?? .map)
-        var clusters = Clusters(runs[0], against: Array(runs.dropFirst()))
-
-        // The statistics of a race come from a separate load test, which is run to its end here.
-        if state.run.views.current == .statistics, case .race(var racing) = state.run.mode {
-            var trial = RaceTrial(racing.race.scenarios)
-            trial.advance { true }
-            racing.race.loadTests = trial.snapshots
-            state.run.mode = .race(racing)
-            clusters.trial = trial
-        }
-
-        // A still picture needs the whole race to be played too, because the player starts the
-        // values.
-        let end = requestedMoment ?? Self.usualMoment
-        let player = RunPlayer(initial: state)
-        var finalState = state
-        let text = encode(
-            in: state.preferences.theme,
-            still: {
-                finalState = player.race(clusters, until: end, rate: Self.animationRate) { _, _ in }
-                return render(finalState)
-            },
-            recording: { rate, receive in
-                finalState = player.race(clusters, until: end, rate: rate) { state, time in
-                    receive(render(state), time)
-                }
-            })
-        try write(text, thenReport: finalState.run.cluster.fileStatus.failure)
-        return true
-    }
-
     // The frames per second of the formats `cast` and `animation`.
     private static let castRate: Int64 = 15
-    private static let animationRate: Int64 = 10
+    static let animationRate: Int64 = 10
 
     /// The receiver of each screen of a recording, with its time in seconds.
     typealias ScreenReceiver = (_ screen: Canvas, _ time: Double) -> Void

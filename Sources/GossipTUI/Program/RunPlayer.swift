@@ -8,7 +8,7 @@ import Engine
 /// time: at 10 frames a second and a speed of 0.25, each frame is 25 ms later in the cluster.
 ///
 /// To show the effect of a change, the dashboard may also simulate the cluster without it, in a
-/// *control run*. The closure `runningControlWhile` says for how long that may go on in an update.
+/// *control run*. `DashboardState.updateState` continues that run while its closure returns true.
 struct RunPlayer {
     /// The state with which playback begins.
     let initial: DashboardState
@@ -21,6 +21,8 @@ struct RunPlayer {
     private static let replayStep = TimeSpan.milliseconds(250)
     private static let replayStepCount: Int64 = 10
 
+    // MARK: A single run
+
     /// Returns the screen of `run` as a terminal would show it.
     ///
     /// The map follows one value, and stays with that value from frame to frame while it spreads. A
@@ -32,6 +34,7 @@ struct RunPlayer {
             var earlier = Clusters(run)
             for stepsBack in (1...Self.replayStepCount).reversed() {
                 earlier.seek(to: max(.zero, run.now - Self.replayStep * stepsBack))
+                // This state is not drawn, so it needs no control run.
                 state.updateState(from: &earlier, runningControlWhile: { false })
             }
         }
@@ -57,22 +60,34 @@ struct RunPlayer {
             if now < end {
                 clusters.advance(to: now)
             } else {
-                // The final screen shows `last` itself, which may end between two events of the
-                // same instant.
+                // Several events may have the time `end`, and `last` may have run only some of
+                // them. So the final screen shows `last` itself.
                 clusters = Clusters(last)
             }
 
+            // Let any control run finish, because this state is drawn.
             state.updateState(from: &clusters, runningControlWhile: { true })
             body(render(state), Double(elapsedMicroseconds) / 1e6)
             frame += 1
         } while now < end
     }
 
+    // MARK: A race
+
     /// Plays a race up to `end` or the end of its first lap, at `rate` frames a second, and calls
     /// `body` with each state and its time in seconds. Returns the last state.
     ///
     /// A race starts one value after another, each at the same node in all clusters. A lap is over
     /// when each running node has been the origin of a value, and the race then pauses.
+    ///
+    /// The race speeds up as it goes. So that the run does not depend on that, it is simulated in
+    /// equal *steps*, each as long as a frame at the initial speed. At a higher speed, a step takes
+    /// less than a frame of the recording, and not every step is passed to `body`:
+    ///
+    ///     step             0    1    2    3    4    5    6
+    ///     speed            1x   1x   2x   2x   2x   2x   2x
+    ///     elapsedFrames    0    1    2    2.5  3    3.5  4
+    ///     passed to body   yes  yes  yes  no   yes  no   yes
     func race(
         _ clusters: Clusters, until end: Instant, rate: Int64,
         _ body: (_ state: DashboardState, _ time: Double) -> Void
@@ -81,9 +96,6 @@ struct RunPlayer {
         var clusters = clusters
         state.updateState(from: clusters)
 
-        // The race speeds up as it goes. It is still simulated in steps of one frame at the initial
-        // speed, so that the run does not depend on the later speeds. At twice the initial speed,
-        // a step counts as half a frame, and only every second step is passed to `body`.
         var elapsedFrames = 0.0
         var nextFrame = 0.0
         for step in Int64(0)... {
@@ -109,7 +121,8 @@ struct RunPlayer {
         _ clusters: inout Clusters, _ state: inout DashboardState, to now: Instant
     ) {
         clusters.advance(to: now)
-        // A heat is the race for one value. At the end of a lap, there is a notice instead.
+        // `beginHeat` starts the next value if it is due. At the end of a lap, it pauses the race
+        // and returns a notice.
         if let notice = clusters.beginHeat(in: &state) { state.notice.show(notice, at: .now) }
         state.updateState(from: clusters)
         if let automaticSpeed = state.run.mode.behavior.speed(in: state) {

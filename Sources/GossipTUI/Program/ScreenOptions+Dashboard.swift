@@ -59,31 +59,38 @@ extension ScreenOptions {
     }
 
     private func openTerminal(with configuration: Configuration) throws -> Terminal {
-        // One binary contains several programs, and its file's name selects one. Under an unknown
-        // name it is the dashboard, although the user may have meant that copy to be a Maelstrom
-        // node. A node has no terminal, so the error about the terminal explains this first.
-        let name = (Swift.CommandLine.arguments.first ?? "").pathParts.name
-        let hasUsualName = name.hasPrefix("gossip")
-        let explanation =
-            hasUsualName
-            ? ""
-            : "the file's name selects the program, so '\(name)' is the dashboard; call it maelstrom-broadcast for the node. For the dashboard, "
-
         // The option `--theme` asks for colour even if NO_COLOR is set.
         let wantsColor = theme != nil
-        return try orExit(explanation) {
+        return try orExit(Self.terminalErrorPrefix) {
             try Terminal(
                 glyphs: configuration.glyphs, theme: configuration.theme ?? .terminal,
                 wantsColor: wantsColor)
         }
     }
 
+    /// The text before the error that the terminal cannot be opened; usually empty.
+    ///
+    /// One binary contains several programs, and the name of its file selects one. A user may copy
+    /// it to serve as a node for the test tool Maelstrom, but under a name that selects the
+    /// dashboard. That copy then fails for lack of a terminal, and this text explains why.
+    private static var terminalErrorPrefix: String {
+        let name = (Swift.CommandLine.arguments.first ?? "").pathParts.name
+        let hasUsualName = name.hasPrefix("gossip")
+        if hasUsualName { return "" }
+
+        return "the file's name selects the program, so '\(name)' is the dashboard; "
+            + "call it maelstrom-broadcast for the node. For the dashboard, "
+    }
+
+    // MARK: Shutting down
+
     /// Saves the recording, stops the model, and prints the exit message. If a `signal` has ended
     /// the main loop, the process then dies of that signal.
     private func shutDown(_ dashboard: inout Dashboard, on terminal: Terminal, after signal: Int32?)
         throws
     {
-        // Give the user the normal screen back first: the rest may be slow in a large cluster.
+        // Give the user the normal screen back first: the rest may be slow in a large cluster. Our
+        // signal handlers stay in place until `terminal.close()`.
         terminal.leave()
 
         // After a signal there is little time left, so the recording is saved first.
@@ -95,24 +102,30 @@ extension ScreenOptions {
         // Stopping waits for the model's current work. That would never end if the model hangs in
         // the code of a protocol written in Python, so such a model is not stopped.
         let isStuck = dashboard.isStuckInProtocolFile()
-        // If these steps take more than a second, the user is told why.
+        // If the next step takes more than a second, `announcingDelay` tells the user why.
         let lines = Dashboard.announcingDelay {
-            guard !isStuck else {
+            if isStuck {
                 terminal.close()
                 return dashboard.stuckMessage
             }
-
-            // Stop the user's node programs, if any run, and collect the results of their test.
-            let results = dashboard.lastLines { model in try model.stop() }
-            // Once the terminal is closed, Ctrl-C ends the program.
-            terminal.close()
-
-            let hasUserQuit = signal == nil
-            return hasUserQuit ? results + dashboard.exitMessage() : results
+            return stopModel(of: dashboard, closing: terminal, hasUserQuit: signal == nil)
         }
         for line in lines { StandardError.writeLine(line) }
 
         if let signal { Terminal.die(of: signal) }
         if recordingError != nil { throw ExitCode.internalError }
+    }
+
+    /// Stops the model, closes the terminal, and returns the lines to print.
+    private func stopModel(
+        of dashboard: borrowing Dashboard, closing terminal: Terminal, hasUserQuit: Bool
+    ) -> [String] {
+        // `stop` ends the user's node programs, if any run, and returns the results of their test.
+        // `lastLines` first waits for the model, and turns an error into a line.
+        let results = dashboard.lastLines { model in try model.stop() }
+        // Once the terminal is closed, Ctrl-C ends the program.
+        terminal.close()
+
+        return hasUserQuit ? results + dashboard.exitMessage() : results
     }
 }

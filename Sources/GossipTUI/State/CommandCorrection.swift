@@ -45,8 +45,9 @@ struct CommandCorrection {
         "quit": ["exit"],
     ]
 
-    /// The values that users may mean by `on` and `off`, such as `gossip-mode push` by `gossip on`,
-    /// and `batch-interval 50ms` by `batching on`.
+    /// The values that users may mean by `on` and `off`. They are tried with any command, which
+    /// refuses those that do not fit: `gossip on` becomes `gossip-mode push`, and `batching on`
+    /// becomes `batch-interval 50ms`.
     private static let valuesForOnAndOff = ["off": ["none", "0"], "on": ["push", "50ms"]]
 
     private static let fillerWords = ["set", "and", "to"]
@@ -83,6 +84,7 @@ struct CommandCorrection {
                 let reason = unknownWordReason ?? "'\(line)' does not work"
                 return ActionResult(notice: reason, advice: "try \(context.typing(guess))")
             } catch let noChange as TypedCommand.NoChange {
+                // The guess is a valid line, but the cluster already has what it asks for.
                 return .notice("\(noChange)")
             } catch {
                 // Any other error rules this guess out.
@@ -97,6 +99,8 @@ struct CommandCorrection {
             advice: "an example is \(context.typing(example))")
     }
 
+    // MARK: The text of the notice
+
     /// Returns the text of `error` on one line, with `latency` in place of `--latency`: the
     /// dashboard's command line does not need the dashes before options.
     private static func dashboardText(of error: any Error) -> String {
@@ -109,16 +113,19 @@ struct CommandCorrection {
         TypedCommand.named(typedWord) == nil ? "there is no command '\(typedWord)'" : nil
     }
 
-    /// Returns `errorText` without its ending, so that our own example can follow. The ending is
-    /// the command's standard example ("; an example is …"), a full stop or a question mark.
+    /// Returns `errorText` without its ending, so that an example that works can follow.
     private func removingEnding(from errorText: String) -> String {
-        let standardExample = CommandSyntax.named(typedWord).map {
-            CommandSyntax.ending(with: $0.example)
+        var endings = [".", "?"]
+        // An error may already end with its command's standard example: "; an example is …".
+        if let syntax = CommandSyntax.named(typedWord) {
+            endings.insert(CommandSyntax.ending(with: syntax.example), at: 0)
         }
-        let endings = [standardExample, ".", "?"].compactMap(\.self)
+
         guard let ending = endings.first(where: errorText.hasSuffix) else { return errorText }
         return String(errorText.dropLast(ending.count))
     }
+
+    // MARK: Guesses
 
     /// The commands that the first word may stand for, the most likely first.
     private var commands: [String] {
@@ -126,7 +133,8 @@ struct CommandCorrection {
         if let known = TypedCommand.named(verb) { return [known.name] + meant }
         guard meant.isEmpty else { return meant }
 
-        // The verb may be a misspelt command or topology, or an abbreviated command.
+        // The verb may be misspelt or abbreviated. The name of a topology, such as `heap`, is a
+        // valid line by itself, so it counts as a command here.
         let names = TypedCommand.all.map(\.name)
         let respelling = verb.nearest(among: names + Overlay.choices)
         let mayBeAbbreviation = verb.count >= Self.minAbbreviationLength
@@ -195,10 +203,12 @@ struct CommandCorrection {
 
         let withCommas = nodes.flatMap { $0.split(separator: ",") }.joined(separator: ",")
         let withSpaces = nodes.joined(separator: " ")
-        // `cut off 3 4` asks to isolate the nodes. It must not become `cut n3 n4`, which only cuts
-        // the link between them.
+        // `cut off 3 4` asks to isolate the nodes, but `cut n3 n4` would only cut the link between
+        // them. `cut` refuses the form with commas, so the search goes on to `partition n3,n4`.
         return arguments.first == "off" ? [withCommas] : [withCommas, withSpaces]
     }
+
+    // MARK: Examples
 
     /// Lines that show how the command is used, without regard to the typed arguments.
     private var examples: [String] {
@@ -211,18 +221,29 @@ struct CommandCorrection {
         guard let name = commands.first, name != "race", let command = TypedCommand.named(name)
         else { return [] }
 
-        // The arguments to try, in order: the command's first example, its fixed choices, the
-        // values that the settings menu offers (from the middle on, and then all), and nodes.
-        let firstExample = command.example?.split(separator: ", ").first.map(String.init)
-        let menuValues = Setting.named(name)?.steps ?? []
-        let laterMenuValues = Array(menuValues.dropFirst(menuValues.count / 2))
-        let candidates: [[String]] = [
-            [firstExample].compactMap(\.self), command.choices, laterMenuValues, menuValues,
-            ["n1", "n0 n1"],
-        ]
-
         // Trying a line must not read a file.
-        let values = candidates.joined().filter { !BareWord.isProtocolFile($0) }
+        let values = Self.exampleArguments(for: command, named: name).filter {
+            !BareWord.isProtocolFile($0)
+        }
         return values.map { "\(name) \($0)" } + [name]
+    }
+
+    /// Returns the arguments to try in an example of `command`, in order of preference.
+    private static func exampleArguments(for command: TypedCommand, named name: String) -> [String]
+    {
+        var arguments: [String] = []
+        if let firstExample = command.example?.split(separator: ", ").first {
+            arguments.append(String(firstExample))
+        }
+        arguments += command.choices
+
+        // The settings menu offers ascending values. Prefer the middle value, or one above it.
+        let menuValues = Setting.named(name)?.steps ?? []
+        arguments += menuValues.dropFirst(menuValues.count / 2)
+        arguments += menuValues
+
+        // The command may take one node, or two.
+        arguments += ["n1", "n0 n1"]
+        return arguments
     }
 }
