@@ -33,9 +33,6 @@ struct Dashboard: ~Copyable {
     /// The state on the screen: the model's latest state. While the model is busy, keys make the
     /// changes that need no cluster.
     private var state: DashboardState
-    /// The keys whose effect `state` does not show yet, oldest first. Some may have been sent to
-    /// the model, and the rest are also in `input`.
-    private var unshownKeys: [Key] = []
     /// True if the terminal shows `state`.
     private var isScreenCurrent = false
     /// The input not yet sent to the model.
@@ -44,6 +41,7 @@ struct Dashboard: ~Copyable {
     private let start: ContinuousClock.Instant
     /// The screens of the last minute, which a key may export.
     private var replayBuffer = ReplayBuffer()
+    /// Draws the frames. Between its full redraws, it moves only the messages.
     private var painter = ScreenPainter()
     private var crashReport: CrashReport
     /// The time to wait for the next turn of the model.
@@ -68,7 +66,7 @@ struct Dashboard: ~Copyable {
 
     /// Runs until the user quits (nil) or a signal asks the program to end (its number).
     mutating func runUntilQuit() -> Int32? {
-        var last = clock.now
+        var lastTurnStart = clock.now
         while true {
             let report: DashboardModel.Report
             switch takeTurn() {
@@ -79,20 +77,26 @@ struct Dashboard: ~Copyable {
             // If input came during the turn, the next turn begins at once, without drawing.
             if input.isEmpty {
                 show()
-                // If the recording has just failed, `show` has put a remark into `input`. The model
-                // should then get it without a wait.
-                let deadline = input.isEmpty ? report.deadline : clock.now
-                let wait = deadline.map { max(.zero, $0 - clock.now) }
-                if let signal = takeEvents(waitingAtMost: wait) { return signal }
+                if let signal = waitForEvents(until: report.deadline) { return signal }
             }
 
             let now = clock.now
             // After a suspension (Ctrl-Z), the clusters must not run to catch up with the lost
             // time.
-            input.elapsed = input.hasResumed ? .zero : now - last
-            last = now
+            input.elapsed = input.hasResumed ? .zero : now - lastTurnStart
+            lastTurnStart = now
         }
     }
+
+    /// Waits for terminal events until the next turn is due; without a limit if `deadline` is nil.
+    /// Returns the signal number if a signal ends the program.
+    private mutating func waitForEvents(until deadline: ContinuousClock.Instant?) -> Int32? {
+        // If the recording has just failed, the model should get the remark about it at once.
+        if input.remark != nil { return takeEvents(waitingAtMost: .zero) }
+        return takeEvents(waitingAtMost: deadline.map { max(.zero, $0 - clock.now) })
+    }
+
+    // MARK: A turn
 
     /// The way in which a turn has ended.
     private enum Turn {
@@ -104,12 +108,17 @@ struct Dashboard: ~Copyable {
     /// Gives the input to the model, and takes its next state.
     private mutating func takeTurn() -> Turn {
         let hasInput = !input.isEmpty
+        let sentKeys = input.keys
         model.begin(input)
         input = DashboardInput()
 
         let begin = clock.now
-        let turn =
-            model.report(waitingAtMost: waitLimit).map(Turn.reported) ?? serveKeys(since: begin)
+        let turn: Turn
+        if let report = model.report(waitingAtMost: waitLimit) {
+            turn = .reported(report)
+        } else {
+            turn = serveKeys(since: begin, sentKeys: sentKeys)
+        }
         guard case .reported(let report) = turn else { return turn }
 
         // After a slow turn, do not wait for the next report, but serve keys from the start.
@@ -118,16 +127,20 @@ struct Dashboard: ~Copyable {
 
         state = report.state
         protocolFileSession = report.session
-        // The new state lacks only the keys that came during the turn.
-        unshownKeys = input.keys
         isScreenCurrent = false
+        // Input may have changed any part of the screen, so moving the messages is not enough.
         if hasInput { painter.invalidate() }
         if let text = report.copiedText { terminal.copy(text) }
         return report.hasQuit ? .ended(signal: nil) : turn
     }
 
     /// Keeps the screen responsive until the model, which has been busy since `begin`, reports.
-    private mutating func serveKeys(since begin: ContinuousClock.Instant) -> Turn {
+    /// It first previews the `sentKeys`, on which the model is working, and then each new key.
+    private mutating func serveKeys(since begin: ContinuousClock.Instant, sentKeys: [Key]) -> Turn {
+        var keys = sentKeys
+        // A key that the model already has must not interrupt it, because the model may be running
+        // the very chapter that this key opens.
+        var mayInterrupt = false
         var nextProgressTime = begin + Self.progressInterval
         // The notice of the latest key, which the progress must not hide.
         var response: String?
@@ -136,7 +149,9 @@ struct Dashboard: ~Copyable {
             // With `avoidsWaiting`, a large graph whose layout is not ready is drawn as simple
             // tiles. Waiting for the layout would block this loop.
             let noticeBeforeKeys = state.notice.text
-            let hasQuit = ClusterLayout.$avoidsWaiting.withValue(true) { previewKeys() }
+            let hasQuit = ClusterLayout.$avoidsWaiting.withValue(true) {
+                preview(keys, mayInterrupt: mayInterrupt)
+            }
             if hasQuit { return .ended(signal: nil) }
             if state.notice.text != noticeBeforeKeys { response = state.notice.text }
 
@@ -146,11 +161,27 @@ struct Dashboard: ~Copyable {
             }
             if !isScreenCurrent { ClusterLayout.$avoidsWaiting.withValue(true) { show() } }
 
+            let oldKeyCount = input.keys.count
             if let signal = takeEvents(waitingAtMost: Self.pollInterval) {
                 return .ended(signal: signal)
             }
             if let report = model.report(waitingAtMost: .zero) { return .reported(report) }
+
+            keys = Array(input.keys.dropFirst(oldKeyCount))
+            mayInterrupt = true
         }
+    }
+
+    /// Applies `keys` to the state, without their effects on the clusters. If `mayInterrupt` is
+    /// true, a key that leaves a lesson's chapter also interrupts the model. Returns true if a key
+    /// quits the program.
+    private mutating func preview(_ keys: [Key], mayInterrupt: Bool) -> Bool {
+        for key in keys {
+            if mayInterrupt, state.leavesChapter(by: key) { model.interrupt() }
+            let hasQuit = state.preview(key)
+            if hasQuit { return true }
+        }
+        return false
     }
 
     /// Shows how long the model has been busy, beside the `response` to the latest key.
@@ -162,6 +193,8 @@ struct Dashboard: ~Copyable {
         isScreenCurrent = false
     }
 
+    // MARK: The terminal
+
     /// Waits for terminal events and queues them. Returns the signal number if a signal ends the
     /// program.
     private mutating func takeEvents(waitingAtMost limit: Duration?) -> Int32? {
@@ -172,9 +205,9 @@ struct Dashboard: ~Copyable {
             Terminal.printAfterCrash(crashReport.text)
             switch event {
             case .key(let key):
+                // The redraw key repaints every cell, whatever else has written to the terminal.
                 if state.action(for: key) == .display(.redraw) { terminal.invalidate() }
                 input.keys.append(key)
-                unshownKeys.append(key)
                 input.replayBuffer = replayBuffer
             case .resized(let columns, let rows):
                 state.display.columns = columns
@@ -185,23 +218,6 @@ struct Dashboard: ~Copyable {
             }
         }
         return nil
-    }
-
-    /// Applies the `unshownKeys` to the state, without their effects on the clusters. A key that
-    /// leaves a lesson's chapter also interrupts the model. Returns true if a key quits the
-    /// program.
-    private mutating func previewKeys() -> Bool {
-        defer { unshownKeys = [] }
-
-        // A key that the model already has must not interrupt it, because the model may be running
-        // the very chapter that this key opens. The unsent keys are at the end of the list.
-        let firstUnsentIndex = unshownKeys.count - input.keys.count
-        for (index, key) in unshownKeys.enumerated() {
-            let isUnsent = index >= firstUnsentIndex
-            if isUnsent, state.leavesChapter(by: key) { model.interrupt() }
-            if state.preview(key) { return true }
-        }
-        return false
     }
 
     /// Draws `state` on the terminal, and records the picture.
@@ -235,8 +251,8 @@ struct Dashboard: ~Copyable {
         return steps()
     }
 
-    /// Returns true if the model has a protocol file, and stays busy for another two seconds after
-    /// it is interrupted. The user's code in that file may be in an endless loop.
+    /// If the run has a protocol file, interrupts the model, and returns true if it stays busy for
+    /// another two seconds. The user's code in that file may be in an endless loop.
     func isStuckInProtocolFile() -> Bool {
         state.run.cluster.snapshots.contains(where: \.runsProtocolFile)
             && !model.ends(within: .seconds(2))

@@ -5,13 +5,13 @@ import Text
 
 /// Applying commands, such as a new topology or a partition, to the running clusters.
 ///
-/// Two preparations may come before the user's commands:
+/// The cluster may need two changes before the user's commands:
 ///
-/// * The dashboard may start a cluster without anti-entropy, the periodic repair of losses. This
-///   *deferred anti-entropy* is switched on when the commands make it necessary, as a partition
-///   does.
-/// * The cluster is *drained*: the clients wait until the values in flight have arrived, so that no
-///   value meets both the old and the new settings. `DrainedClusters` is a copy in that state.
+/// * A *repair*. The dashboard may start a cluster without anti-entropy, the periodic repair of
+///   losses. This `DeferredAntiEntropy` is switched on when the commands make it necessary, as a
+///   partition does.
+/// * A *drain*. The clients wait until the values in flight have arrived, so that no value meets
+///   both the old and the new settings. `DrainedClusters` is a copy in that state.
 ///
 /// A command at a past moment makes a *fork*: it replaces the rest of the run. `Clusters.apply`
 /// returns true in that case.
@@ -28,60 +28,131 @@ extension DashboardModel {
         state.run.mode.behavior.noteCommand(in: &state)
         clusters.reachRoundTime(of: state)
 
-        // The requested commands, and those that the preparations add.
-        var commands = requested
-        // The copy is out of date, and becomes nil, as soon as a command changes `clusters`.
-        var drainedCopy = drainedCopy
-        var isFork = false
-
-        // 1. The user may have rewound into an earlier drain, where the clients are stopped. The
-        // commands that restarted them lie in the future that the fork replaces, so repeat them
-        // now.
-        for command in clusters.first.history.pendingResumption {
-            if clusters.apply(command) { isFork = true }
-            drainedCopy = nil
-        }
-
-        // 2. Prepare the cluster: give it anti-entropy, and let the values in flight arrive.
-        let present = clusters.first.scenario
-        let wanted = present.applying(requested)
-        let repair = deferredAntiEntropy(for: requested, leadingTo: wanted)
-        if let repair {
-            if changesProtocol(commands) {
-                // A separate command would be overwritten by the protocol that the user sets.
-                commands = repair.merged(into: commands)
-            } else if clusters.apply(repair.command) {
-                isFork = true
-            }
-            drainedCopy = nil
-        }
-        if needsDrain(before: ScenarioDifference(from: present, to: wanted)),
-            let drained = drainedCopy ?? DrainedClusters(clusters)
-        {
-            clusters = drained.clusters
-            isFork = isFork || drained.isFork
-            commands = drained.resuming(wanted.workload, after: commands)
-        }
-
-        // 3. Apply the commands, and broadcast a value that shows their effect.
+        let preparation = prepare(for: requested, drainedCopy: drainedCopy)
         let previous = clusters.first.snapshot(columns: state.columns)
+        let isFork = applyToClusters(preparation.commands)
+
+        var notice = notice
+        let demonstrationClause = demonstrate(requested, after: previous)
+        notice.add(demonstrationClause)
+        notice.add(preparation.paceClause)
+        if let repair = preparation.repair { notice.add(clause(announcing: repair, after: notice)) }
+        if preparation.commands.contains(where: \.cutsLinks) {
+            describeCut(by: preparation.commands, in: previous.scenario, notice: &notice)
+        }
+        if preparation.isFork || isFork { notice.add(finishFork()) }
+        return notice
+    }
+
+    /// Applies `commands` as they are. Returns true if they have made a fork.
+    private mutating func applyToClusters(_ commands: [LiveCommand]) -> Bool {
+        var isFork = false
         for command in commands {
             if clusters.apply(command) { isFork = true }
         }
-        var notice = notice
-        notice.add(demonstrate(requested, after: previous))
-
-        // 4. Say what else has happened.
-        if let pace = wanted.workload.pace, pace != present.workload.pace {
-            notice.add(SteadyLoad.clause(announcing: pace))
-        }
-        if let repair { notice.add(clause(announcing: repair, after: notice)) }
-        if commands.contains(where: \.cutsLinks) {
-            describeCut(by: commands, in: previous.scenario, notice: &notice)
-        }
-        if isFork { notice.add(finishFork()) }
-        return notice
+        return isFork
     }
+
+    // MARK: Preparing the cluster
+
+    /// The result of preparing the cluster for the user's commands.
+    private struct Preparation {
+        /// The commands to apply now: the user's, adapted to the repair and the drain.
+        let commands: [LiveCommand]
+        /// The anti-entropy that is switched on; nil if there is none.
+        let repair: DeferredAntiEntropy?
+        /// The words about a new pace, the clients' schedule for values; nil if there is none.
+        let paceClause: String?
+        /// True if preparing has already made a fork.
+        let isFork: Bool
+    }
+
+    /// Gives the cluster the repair and the drain that the `requested` commands need, if any.
+    private mutating func prepare(for requested: [LiveCommand], drainedCopy: DrainedClusters?)
+        -> Preparation
+    {
+        // The user may have rewound into an earlier drain, where the clients are stopped. The
+        // commands that restarted them lie in the future that the fork replaces, so repeat them.
+        let clientRestarts = clusters.first.history.pendingResumption
+        var isFork = applyToClusters(clientRestarts)
+
+        let present = clusters.first.scenario
+        let wanted = present.applying(requested)
+        var commands = requested
+
+        // The repair.
+        let repair = deferredAntiEntropy(for: requested, leadingTo: wanted)
+        if let repair {
+            if changesProtocol(requested) {
+                // A separate command would be overwritten by the protocol that the user sets.
+                commands = repair.merged(into: requested)
+            } else if clusters.apply(repair.command) {
+                isFork = true
+            }
+        }
+
+        // The drain. The caller's copy was made before the steps above, and lacks their changes.
+        let usableCopy = clientRestarts.isEmpty && repair == nil ? drainedCopy : nil
+        if needsDrain(before: ScenarioDifference(from: present, to: wanted)),
+            let drained = usableCopy ?? DrainedClusters(clusters)
+        {
+            clusters = drained.clusters
+            if drained.isFork { isFork = true }
+            // If the drain has stopped the clients, add the commands that restart them.
+            commands = drained.resuming(wanted.workload, after: commands)
+        }
+
+        var paceClause: String?
+        if let pace = wanted.workload.pace, pace != present.workload.pace {
+            paceClause = SteadyLoad.clause(announcing: pace)
+        }
+        return Preparation(
+            commands: commands, repair: repair, paceClause: paceClause, isFork: isFork)
+    }
+
+    /// Returns true if the values in flight should arrive before the settings change by this
+    /// `difference`.
+    private func needsDrain(before difference: ScenarioDifference) -> Bool {
+        let cluster = state.run.cluster
+        guard cluster.isSingleSimulation else { return false }
+
+        // A flood whose links change midway misses nodes, so a new topology needs a drain. But a
+        // drain advances time. While playback is paused and links are only added, it is left out,
+        // and the user keeps the paused picture.
+        if difference.changesTopology, !cluster.snapshot.isTopologyUnused {
+            let keepsPausedPicture =
+                state.run.clock.playback == .paused && difference.onlyAddsLinks
+            return !keepsPausedPicture
+        }
+
+        // A new batch interval loses no value. The drain only keeps the comparison clean, because a
+        // value that met both intervals would be typical of neither.
+        guard difference.changesBatches else { return false }
+
+        // In a dense stream, the values that met both intervals are soon outnumbered, and stopping
+        // the clients would empty the map.
+        if clusters.first.scenario.workload.isStream { return false }
+
+        // Otherwise drain at the latest moment, if a value will then demonstrate the change.
+        return !cluster.isPast && demonstratesCommands(in: cluster.snapshot)
+    }
+
+    /// Returns the anti-entropy to switch on along with `commands`; nil if there is none.
+    /// `scenario` has the settings after the commands.
+    func deferredAntiEntropy(for commands: [LiveCommand], leadingTo scenario: Scenario)
+        -> DeferredAntiEntropy?
+    {
+        guard state.run.exploration.awaitsAntiEntropy(in: state.context) else { return nil }
+        return DeferredAntiEntropy(for: scenario, isNeeded: commands.contains(where: \.losesValues))
+    }
+
+    /// Returns true if `commands` change any setting of the broadcast protocol.
+    private func changesProtocol(_ commands: [LiveCommand]) -> Bool {
+        let present = clusters.first.scenario
+        return present.applying(commands).broadcastProtocol != present.broadcastProtocol
+    }
+
+    // MARK: The notice
 
     /// Returns the words about `repair` to append to `notice`. They leave out the reason if the
     /// notice would need a second line, which would cover the row of views.
@@ -118,46 +189,6 @@ extension DashboardModel {
         return "the earlier run stays \(isCovered ? "behind the comparison" : "in the charts")"
     }
 
-    /// Returns true if the values in flight should arrive before the settings change by this
-    /// `difference`.
-    private func needsDrain(before difference: ScenarioDifference) -> Bool {
-        let cluster = state.run.cluster
-        guard cluster.isSingleSimulation else { return false }
-
-        // A flood whose links change midway misses nodes, so a new topology needs a drain. But a
-        // drain advances time. While playback is paused and links are only added, it is left out,
-        // and the user keeps the paused picture.
-        if difference.changesTopology, !cluster.snapshot.isTopologyUnused {
-            let keepsPausedPicture =
-                state.run.clock.playback == .paused && difference.onlyAddsLinks
-            return !keepsPausedPicture
-        }
-
-        // A new batch interval loses no value. The drain only keeps the comparison clean, because a
-        // value that met both intervals would be typical of neither.
-        guard difference.changesBatches else { return false }
-
-        // In a dense stream, the values that met both intervals are soon outnumbered, and stopping
-        // the clients would empty the map.
-        if clusters.first.scenario.workload.isStream { return false }
-
-        return !cluster.isPast && demonstratesCommands(in: cluster.snapshot)
-    }
-
-    /// Returns the anti-entropy to switch on along with `commands`; nil if there is none.
-    /// `scenario` has the settings after the commands.
-    func deferredAntiEntropy(for commands: [LiveCommand], leadingTo scenario: Scenario)
-        -> DeferredAntiEntropy?
-    {
-        guard state.run.exploration.awaitsAntiEntropy(in: state.context) else { return nil }
-        return DeferredAntiEntropy(for: scenario, isNeeded: commands.contains(where: \.losesValues))
-    }
-
-    /// Returns true if `commands` change any setting of the broadcast protocol.
-    private func changesProtocol(_ commands: [LiveCommand]) -> Bool {
-        let present = clusters.first.scenario
-        return present.applying(commands).broadcastProtocol != present.broadcastProtocol
-    }
 }
 
 extension DeferredAntiEntropy {

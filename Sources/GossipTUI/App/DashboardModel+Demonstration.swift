@@ -8,7 +8,7 @@ import Formats
 /// dashboard chooses a telling origin, broadcasts there, and lets the map follow that value.
 ///
 /// The broadcast is recorded like a command of the user, so a replay repeats it without these
-/// rules. A *judged* run, which ends in a verdict, gets no extra broadcast.
+/// rules. A *judged* run, which gets a verdict (`state.hasOutcome`), gets no extra broadcast.
 extension DashboardModel {
     /// Starts a value that shows the effect of `commands`, which have just changed the first
     /// cluster. `previous` is that cluster's snapshot before the commands. Returns a clause for the
@@ -31,21 +31,20 @@ extension DashboardModel {
             let origin = topologies.origin
         {
             demonstrateTopology(from: origin, in: present)
-
-            // Tell the user if the value starts at the worst origin of the slower topology.
-            let keepsNodeNames = present.names == previous.names
-            guard topologies.isFromWorstOrigin, acceptsExtraValues(in: present), keepsNodeNames
-            else { return nil }
-            return "a value starts at \(present.names[origin]), \(topologies.worstOriginPhrase)"
+            let renamesNodes = present.names != previous.names
+            return renamesNodes ? nil : clause(about: origin, chosenBy: topologies, in: present)
         }
 
-        // A cut or its healing: start beside the cut. After healing, the values that the cut has
-        // held up are the demonstration, so a new value is needed only if there are none.
+        // A cut or its healing: start beside the cut.
         if present.blockedLinks != previous.blockedLinks {
-            let isCut = commands.contains(where: \.cutsLinks)
-            let needsValue = isCut || present.valueStates.incomplete.isEmpty
-            let snapshotWithCut = isCut ? present : previous
-            startValue(at: needsValue ? snapshotWithCut.nodeBesideCut : nil, in: present)
+            if commands.contains(where: \.cutsLinks) {
+                startValue(at: present.nodeBesideCut, in: present)
+            } else if present.valueStates.incomplete.isEmpty {
+                startValue(at: previous.nodeBesideCut, in: present)
+            } else {
+                // The values that the healed cut has held up are the demonstration.
+                followNextValue()
+            }
             return nil
         }
 
@@ -58,6 +57,15 @@ extension DashboardModel {
             startValue(at: present.nodeMostAffected(byEditOf: previous) ?? usualOrigin, in: present)
         }
         return nil
+    }
+
+    /// Returns the words for a value that starts at the slower topology's *worst origin*, the node
+    /// from which its flood is longest. Nil for another `origin`, or without extra values.
+    private func clause(
+        about origin: NodeID, chosenBy topologies: TopologyComparison, in snapshot: ClusterSnapshot
+    ) -> String? {
+        guard topologies.isFromWorstOrigin, acceptsExtraValues(in: snapshot) else { return nil }
+        return "a value starts at \(snapshot.names[origin]), \(topologies.worstOriginPhrase)"
     }
 
     /// Returns true if commands get a demonstration in the cluster of `snapshot`. That needs a mode

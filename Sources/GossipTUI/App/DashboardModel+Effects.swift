@@ -14,6 +14,9 @@ import Search
 ///
 /// An effect that replaces the run usually pushes the old run on `runStack` first. The user's undo
 /// key pops it.
+///
+/// The *Pareto search* looks for the settings with the best trade-off between cost and latency.
+/// The action `.pareto(.run)` applies one of its results to the cluster.
 extension DashboardModel {
     /// The number of previous runs that are kept. Large runs use a lot of memory.
     private static let maxRunStackDepth = 5
@@ -23,21 +26,18 @@ extension DashboardModel {
         guard let action = state.action(for: key) else { return }
         perform(action)
 
-        // Some keys end the intro, and then also have their usual meaning. Now that the intro is
-        // over, the same key is bound to that meaning.
+        // A key that has ended the intro is now bound to its usual action. For some keys, that
+        // action is performed too.
         let hasEndedIntro = action == .run(.play)
         if hasEndedIntro, let usual = state.action(for: key), IntroMode.passesOn(usual) {
-            press(key)
+            perform(usual)
         }
     }
 
     /// Applies `action` to the screen, and then performs its effect.
     mutating func perform(_ action: Action) {
         let previous = state.run
-        // A *Pareto choice* is a set of settings that the user picks from the results of the search
-        // for the best trade-off between cost and latency.
-        let isParetoChoice = action == .pareto(.run)
-        let wasParetoChoice = state.runsSearchResult
+        let ranSearchResult = state.runsSearchResult
         endPauseForReading(at: action)
 
         // 1. Change the screen's state.
@@ -63,21 +63,34 @@ extension DashboardModel {
         // 3. Perform the effect. A puzzle gets it first, and may take it as a move.
         let isTakenByPuzzle = playPuzzle(effect, from: previous)
         if !isTakenByPuzzle {
-            // While the user tries one Pareto choice after another, only the user's original
-            // cluster is kept on the stack.
-            let isUndoable =
-                isParetoChoice ? !wasParetoChoice : effect.canBeUndone(in: previous.cluster)
-            if isUndoable, previous.mode.behavior.isKept(after: effect) { pushRun(previous) }
+            if isUndoable(action, with: effect, from: previous, ranSearchResult: ranSearchResult) {
+                pushRun(previous)
+            }
             announce(execute(effect, from: previous, notice: notice, drainedCopy: drainedCopy))
         }
 
         // 4. Update the state at once, because the next key may depend on this change.
         if !hasQuit { updateState() }
-        // The new settings may add a pane, such as a verdict, that leaves no room for the cluster.
-        // So the layout can be checked only after the update.
-        if isParetoChoice { state.revealCluster() }
+        // The settings from the Pareto search may add a pane, such as a verdict, that leaves no
+        // room for the cluster. So the layout can be checked only after the update.
+        if action == .pareto(.run) { state.revealCluster() }
         // The effect on a large cluster may have taken so long that the notice would expire unseen.
         state.notice.restartTimer(at: clock.now)
+    }
+
+    /// Returns true if the user can return to the `previous` run after `action` and its `effect`.
+    /// `ranSearchResult` is true if that run had its settings from the Pareto search.
+    private func isUndoable(
+        _ action: Action, with effect: Effect, from previous: RunState, ranSearchResult: Bool
+    ) -> Bool {
+        if action == .pareto(.run) {
+            // While the user tries one result of the search after another, only the user's
+            // original cluster is kept on the stack.
+            guard !ranSearchResult else { return false }
+        } else {
+            guard effect.canBeUndone(in: previous.cluster) else { return false }
+        }
+        return previous.mode.behavior.isKept(after: effect)
     }
 
     /// Ends the pause that playback makes by itself so that a result can be read, unless `action`
@@ -127,7 +140,7 @@ extension DashboardModel {
             if !hasReplayed { state.notice.clear() }
         case .endRace: clusters.endRace()
         case .openLesson(let step, let atAnswer):
-            open(step)
+            openChapter(step)
             if atAnswer { skipToAnswer() }
         // Outside a puzzle there are no moves.
         case .puzzle: break
@@ -135,8 +148,8 @@ extension DashboardModel {
             guard let minimalRun else { break }
             clusters = Clusters(minimalRun)
             return state.show(run, of: minimalRun.scenario)
-        case .popRun(let followUp):
-            guard let followUp else { return popRun() }
+        case .popRun(then: nil): return popRun()
+        case .popRun(then: let followUp?):
             popRun()
             perform(.run(followUp))
 
@@ -182,9 +195,11 @@ extension DashboardModel {
             return notice
         }
 
+        // Start the default cluster. Unlike `perform`, this never pushes the run that is left.
         let previous = state.run
         let result = state.perform(.run(.play), at: clock.now)
-        return result.effect.flatMap { execute($0, from: previous, notice: result.response) }
+        guard let effect = result.effect else { return nil }
+        return execute(effect, from: previous, notice: result.response)
     }
 
     /// Returns to the user's own run from a lesson or the minimal run.

@@ -92,18 +92,21 @@ extension DashboardModel {
     }
 
     /// Starts the value that the `previous` run had on the map again, at the same node. Does that
-    /// only if `scenario` has the previous topology with further edits, such as an added node.
+    /// only if `scenario` extends the previous topology by edits, such as an added node.
     private mutating func repeatShownValue(of previous: RunState, in scenario: Scenario) {
         // `apply` below reads `state`, which must therefore describe the new run.
         updateState()
 
         // A judged run, or a run of real nodes, must not get extra requests.
         let acceptsExtraValues = !state.hasOutcome && state.run.cluster.realNodes == nil
+        guard state.run.clock.speed.isWatchable, acceptsExtraValues else { return }
+
         let earlier = previous.cluster.snapshot
+        let edited = clusters.first.scenario
+        guard edited.extendsTopology(of: earlier.scenario) else { return }
+
         let origin = earlier.spread(of: previous.selection.value)?.origin ?? previous.selection.node
-        guard state.run.clock.speed.isWatchable, acceptsExtraValues,
-            let node = clusters.first.scenario.counterpart(of: origin, in: earlier.scenario)
-        else { return }
+        let node = edited.counterpart(of: origin, in: earlier.scenario)
 
         // The new run may begin with a value of its own. Give that value a head start. If the
         // clients send one value at a time, also let it finish, so that the two do not overlap.
@@ -122,8 +125,9 @@ extension DashboardModel {
         let hasOwnFaults =
             !state.run.cluster.snapshot.faults.isEmpty
             && clusters.first.history.entries.contains(where: \.isFault)
-        let endsInVerdict = state.hasOutcome && clusters.first.scenario.workload.timeLimit != nil
-        return endsInVerdict && !hasOwnFaults
+        let isJudged = state.hasOutcome
+        let hasEnd = clusters.first.scenario.workload.timeLimit != nil
+        return isJudged && hasEnd && !hasOwnFaults
     }
 
     /// Decides whether the present run can show a new topology, by the first rule that applies.
@@ -159,22 +163,26 @@ extension RunHistory.Entry {
 }
 
 extension Scenario {
-    /// Returns the number that `node` of the `earlier` scenario has in this scenario, where removed
-    /// nodes may have shifted the numbers. If `node` itself was removed, returns the next node.
-    /// Returns nil unless this topology is the earlier one with further edits.
-    fileprivate func counterpart(of node: NodeID, in earlier: Scenario) -> NodeID? {
+    /// Returns true if this topology is that of `earlier` with further edits, and has a fixed size.
+    /// A topology such as a grid gets a fixed size with the first edit that adds or removes a node.
+    fileprivate func extendsTopology(of earlier: Scenario) -> Bool {
         let old = earlier.overlay
         let new = overlay
-        let hasFurtherEdits = new.edits.count > old.edits.count && new.edits.starts(with: old.edits)
-        // The base is the topology before any edits. Its size is recorded once nodes are edited.
-        let oldBaseNodeCount = old.baseNodeCount ?? earlier.nodeCount
-        guard hasFurtherEdits, new.base == old.base, new.baseNodeCount == oldBaseNodeCount else {
-            return nil
-        }
+        // The base is the topology before any edits. Its size is nil unless it is fixed.
+        guard let baseSize = new.baseNodeCount else { return false }
 
-        // Unlike its index, a node's edit number stays the same when other nodes are removed.
-        let editNumber = old.editNumber(of: node)
+        let oldBaseSize = old.baseNodeCount ?? earlier.nodeCount
+        let hasFurtherEdits = new.edits.count > old.edits.count && new.edits.starts(with: old.edits)
+        return hasFurtherEdits && new.base == old.base && baseSize == oldBaseSize
+    }
+
+    /// Returns the number that `node` of the `earlier` scenario has in this scenario, which extends
+    /// its topology. Removing a node shifts the later nodes: without n2, n3 becomes n2. If `node`
+    /// itself was removed, returns the next node, or else the last node.
+    fileprivate func counterpart(of node: NodeID, in earlier: Scenario) -> NodeID {
+        // Edits refer to a node by an *edit number*, which removals do not shift.
+        let editNumber = earlier.overlay.editNumber(of: node)
         let lastNode = NodeID(nodeCount - 1)
-        return min(new.node(withEditNumber: editNumber), lastNode)
+        return min(overlay.node(withEditNumber: editNumber), lastNode)
     }
 }

@@ -18,54 +18,6 @@ extension DashboardModel {
     /// The simulated time between two checks for a repair, during a fast-forward.
     private static let fastForwardStep = TimeSpan.milliseconds(20)
 
-    // MARK: Real nodes
-
-    /// Sets the speed of paced nodes to the playback speed, and fetches the new events of real
-    /// nodes.
-    mutating func synchronizeRealNodes() {
-        let showsLatestMoment = !state.run.cluster.isPast
-        let isPaced = clusters.first.isPaced
-        if isPaced, let speed = state.run.speedOfNodes {
-            clusters.first.realCluster?.run(
-                atThousandths: speed, stopAtMistake: state.run.clock.stopsAtMistake)
-        }
-
-        // The screen moves on with the new events only if it runs at the same speed as the nodes.
-        let isRealTime =
-            state.run.clock.playback == .playing && state.run.clock.speed.isAtLeastRealTime
-        let mistakes = clusters.first.refresh(isFollowing: isPaced || isRealTime)
-
-        // If the nodes have failed and the tracing of their processes may be to blame, `repeated`
-        // starts them again without tracing. The screen then switches to that new run.
-        if let (nodes, notice) = clusters.first.nodes?.repeated() {
-            clusters = Clusters(ClusterRun(nodes))
-            state.run = state.run.next(nodes.recording.scenario)
-            return announce(.long(notice))
-        }
-
-        respond(toMistakes: mistakes)
-
-        // Playback cannot be faster than nodes that run in real time, once it has caught up.
-        let hasCaughtUp = clusters.first.hasRunningNodes && !isPaced && showsLatestMoment
-        let isFasterThanRealTime = state.run.clock.speed.thousandths > Speed.real.thousandths
-        if hasCaughtUp, isFasterThanRealTime { state.run.clock.speed = .real }
-    }
-
-    /// Announces the first of the new `mistakes` that the tester has found in real nodes, unless
-    /// the pane with the verdict is on the screen. Pauses playback if the nodes have stopped at a
-    /// mistake.
-    private mutating func respond(toMistakes mistakes: [String]) {
-        var mistake = mistakes.first
-        if mistake != nil, ScreenLayout(state).shows(.challenge) { mistake = nil }
-
-        let hasStopped = clusters.first.nodes?.hasStopped ?? false
-        if hasStopped { state.run.clock.playback = .paused }
-
-        let advice = hasStopped ? RealNodes.adviceAfterStop(state.keys) : nil
-        let parts = [mistake, advice].compactMap(\.self)
-        if !parts.isEmpty { announce(.long(parts.joined(separator: " · "))) }
-    }
-
     // MARK: Playing
 
     /// Advances the clusters for a frame, by the first rule that applies:
@@ -88,16 +40,26 @@ extension DashboardModel {
         }
 
         adoptSpeedOfMode()
-        if pacing.awaitsRepair(in: state.run.cluster.snapshot), fastForward(for: elapsed) { return }
+        if pacing.awaitsRepair(in: state.run.cluster.snapshot),
+            let end = endOfFastForward(lasting: elapsed)
+        {
+            return fastForward(to: end)
+        }
 
         if clusters.first.isFollowingNodes {
-            let progress = max(.zero, clusters.now - before)
-            speedMeter.note(wanted: clusterTime(of: elapsed), got: progress, in: elapsed)
-            let showsSpeed = clusters.now > .zero && state.run.clock.speed.isAtLeastRealTime
-            state.run.clock.actualSpeed = showsSpeed ? speedMeter.actualSpeed : nil
+            measureSpeedOfNodes(since: before, elapsed: elapsed)
         } else {
             play(for: elapsed)
         }
+    }
+
+    /// Measures how well paced nodes keep up with the chosen speed. A shortfall is not shown in
+    /// slow motion, nor before the run has begun.
+    private mutating func measureSpeedOfNodes(since before: Instant, elapsed: Duration) {
+        let progress = max(.zero, clusters.now - before)
+        speedMeter.note(wanted: clusterTime(of: elapsed), got: progress, in: elapsed)
+        let showsSpeed = clusters.now > .zero && state.run.clock.speed.isAtLeastRealTime
+        state.run.clock.actualSpeed = showsSpeed ? speedMeter.actualSpeed : nil
     }
 
     /// Runs the clusters for a frame at the chosen speed, at most to the next `PlaybackStop` or to
@@ -110,7 +72,7 @@ extension DashboardModel {
         if let stop { limit = min(limit, stop.instant) }
         if let end = state.run.clock.sessionEnd { limit = min(limit, end) }
 
-        _ = advance(to: Waypoint(limit: limit), within: Self.simulationBudget)
+        _ = simulate(to: Waypoint(limit: limit), within: Self.simulationBudget)
         // In a race, it may now be time for the next value.
         announce(clusters.beginHeat(in: &state))
         pauseAtSessionEnd()
@@ -146,21 +108,23 @@ extension DashboardModel {
         if !isUnfinished { pacing.readingEnd = clock.now + readingTime }
     }
 
-    /// Skips through the wait for a repair, in steps so short that the repairing message is seen
-    /// from its start. Does nothing and returns false near the end of a replayed session, where
-    /// playback must stop exactly.
-    private mutating func fastForward(for elapsed: Duration) -> Bool {
+    /// Returns the time to which a frame fast-forwards. Nil near the end of a replayed session,
+    /// where playback must stop exactly.
+    private func endOfFastForward(lasting elapsed: Duration) -> Instant? {
         let span = clusterTime(of: min(elapsed, Self.maxFrameTime), at: Pacing.fastForwardSpeed)
         let end = clusters.now + span
         let sessionEnd = state.run.clock.sessionEnd ?? .distantFuture
-        guard end < sessionEnd else { return false }
+        return end < sessionEnd ? end : nil
+    }
 
+    /// Skips through the wait for a repair, at most to `end`, in steps so short that the repairing
+    /// message is seen from its start.
+    private mutating func fastForward(to end: Instant) {
         let deadline = clock.now + Self.simulationBudget
         repeat {
             clusters.advance(to: min(end, clusters.now + Self.fastForwardStep))
         } while clusters.now < end && !clusters.isOver && clock.now < deadline
             && pacing.awaitsRepair(in: freshSnapshot)
-        return true
     }
 
     /// Changes the speed if the mode asks for it, and explains slow motion at the first value.
@@ -190,25 +154,45 @@ extension DashboardModel {
     /// Runs towards `waypoint` for a part of a frame, and continues in the next frame if necessary.
     /// Returns a notice if the step has ended without the event that it waited for.
     mutating func head(for waypoint: Waypoint) -> Notice? {
-        // Nil if the step is unfinished, and false if it has ended without its event.
-        let isReached =
-            clusters.first.isFollowingNodes
-            ? clusters.first.runNodes(to: waypoint) : advance(to: waypoint, within: stepBudget)
-        guard let isReached else {
+        let progress =
+            if clusters.first.isFollowingNodes {
+                StepProgress(hasArrived: clusters.first.runNodes(to: waypoint))
+            } else {
+                simulate(to: waypoint, within: stepBudget)
+            }
+        if progress == .unfinished {
             // This makes the next frame call this method again.
             state.run.clock.playback = .heading(waypoint)
             return nil
         }
 
         state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
-        guard !isReached, let event = waypoint.milestone?.eventName else { return nil }
+        guard progress == .endedWithoutEvent, let event = waypoint.milestone?.eventName else {
+            return nil
+        }
         return Notice("no \(event) \(clusters.isOver ? "before the end" : "in the next 30 s")")
     }
 
-    /// Runs towards `waypoint` for about `budget` of wall time. Returns nil if the time ran out,
-    /// and false if the waypoint's event did not occur.
-    private mutating func advance(to waypoint: Waypoint, within budget: Duration) -> Bool? {
+    /// Runs towards `waypoint` for about `budget` of wall time.
+    private mutating func simulate(to waypoint: Waypoint, within budget: Duration) -> StepProgress {
         let deadline = clock.now + budget
-        return clusters.advance(to: waypoint) { [clock] in clock.now < deadline }
+        let hasArrived = clusters.advance(to: waypoint) { [clock] in clock.now < deadline }
+        return StepProgress(hasArrived: hasArrived)
+    }
+
+    /// The state of a step or a seek after a frame's work on it.
+    private enum StepProgress {
+        case unfinished
+        case arrived
+        case endedWithoutEvent
+
+        /// Converts the result of running clusters to a waypoint.
+        init(hasArrived: Bool?) {
+            switch hasArrived {
+            case .none: self = .unfinished
+            case .some(true): self = .arrived
+            case .some(false): self = .endedWithoutEvent
+            }
+        }
     }
 }

@@ -20,7 +20,7 @@ extension DashboardModel {
             guard let request = try request(for: effect) else { return false }
 
             switch request {
-            case .replay: show(shown)
+            case .replay: playFromStart(shown)
             case .undo:
                 let hasUndone = shown.attempts?.undo() ?? false
                 guard hasUndone else { throw ValidationError("there is no move to undo") }
@@ -121,7 +121,7 @@ extension DashboardModel {
         var shown = chapter
         // Close the chapter's additional text, if the user had opened it.
         shown.showsMore = false
-        show(shown)
+        playFromStart(shown)
         state.notice.clear()
 
         guard let puzzle = shown.puzzle, let attempts = shown.attempts else { return }

@@ -7,8 +7,10 @@ import Formats
 /// The steps build on each other: the snapshot comes first, then the comparison of the latest
 /// change, then the value that the map shows, and last the details about that value.
 ///
-/// * The map shows `selection.value`. That is the `followedValue` if the user has asked for one,
-///   and otherwise the `focus`, which the dashboard chooses.
+/// * The `focus` is the value that the dashboard chooses for the map.
+/// * The `followedValue` is the value whose path is shown, if the user has asked for a path. It
+///   moves on with the focus, unless the user has *pinned* it.
+/// * The map shows `selection.value`: the followed value, or else the focus.
 /// * A *demonstration* is a value that shows the effect of the user's latest command.
 /// * A *control run* is a hidden run without the latest change, for the comparison.
 /// * *Rivals* are the clusters beside the first, in a race or a lesson.
@@ -27,20 +29,16 @@ extension DashboardState {
         let previousTime = run.cluster.snapshot.now
         let previousDemonstration = run.cluster.demonstration
 
-        // A snapshot has only the newest values: enough for one in each column of the screen.
-        let recentValueCount = max(columns, demonstrationDepth)
+        // A snapshot has only the newest values: one for each column of the screen, or more if that
+        // is necessary to include the demonstration.
+        let recentValueCount = max(columns, valueCountToIncludeDemonstration)
         run.cluster.snapshot = clusters.first.snapshot(
             columns: recentValueCount, including: run.selection.followedValue)
         updateRivalsAndRealNodes(from: clusters)
         updateMode(from: clusters)
         updateComparison(from: &clusters, runningControlWhile: shouldContinue)
-
-        // A protocol file may also fail in `trial`, the load test of a race. Only the statistics
-        // view shows that test, so only that view shows its failure.
-        let showsLoadTest = run.views.current == .statistics
-        show(clusters.failure ?? (showsLoadTest ? clusters.trial?.failure : nil))
-
-        updateFocus(since: previousTime, after: previousDemonstration)
+        updateFileFailure(from: clusters)
+        updateFocus(previousTime: previousTime, previousDemonstration: previousDemonstration)
         updateDetails(from: clusters)
         run.cluster.timeline = clusters.timeline
 
@@ -48,76 +46,10 @@ extension DashboardState {
         preferences.seenSteps.formUnion(TourStep.shown(in: run))
     }
 
-    /// Chooses the value that the map follows. The arguments are from the previous update.
-    private mutating func updateFocus(since previous: Instant, after demonstration: Demonstration?)
-    {
-        // While playback is paused, a change of speed must not change the picture.
-        let isStill = run.clock.playback == .paused && run.cluster.snapshot.now == previous
-        if !isStill || run.selection.focus == nil {
-            run.clock.pictureSpeed = run.clock.speed
-            run.selection.moveFocus(in: context, at: run.clock.speed, after: demonstration)
-        }
-
-        // If the user follows no value, the mode may override the focus, as a race does with its
-        // latest value. A followed value moves on with the focus, unless the user has pinned it.
-        if run.selection.followedValue == nil {
-            run.selection.focus = run.mode.behavior.focus(in: run)
-        } else if !run.selection.isPinned {
-            run.selection.followedValue = run.selection.focus ?? run.selection.followedValue
-        }
-    }
-
-    /// Finds the latest change in the history of the first cluster, and measures its effect.
-    private mutating func updateComparison(
-        from clusters: inout Clusters, runningControlWhile shouldContinue: () -> Bool
-    ) {
-        run.exploration.noteTopologies(of: clusters)
-        let snapshot = run.cluster.snapshot
-        let findings = ChangeDetector(of: clusters.first, at: snapshot, for: run)?.findings
-
-        run.cluster.demonstration = findings?.demonstration
-        run.cluster.comparison = clusters.first.measure(
-            findings?.change, at: snapshot, while: shouldContinue)
-    }
-
-    /// Fetches what the visible panes need about the selected node and value.
-    private mutating func updateDetails(from clusters: Clusters) {
-        run.cluster.details = clusters.first.details(for: self)
-        let printed = clusters.first.printedEntries(among: run.cluster.details.entries, for: self)
-        // `fileStatus` is a copy-on-write box, which even an equal assignment may copy.
-        if printed != run.cluster.fileStatus.printed { run.cluster.fileStatus.printed = printed }
-
-        // A trail marks a message that was too quick to be seen in flight.
-        let times = run.clock.pictureSpeed.trailTimes
-        let value = run.selection.value
-        run.cluster.details.trails = clusters.all.map {
-            $0.history.run.trails(times, following: value)
-        }
-
-        // For each rival, add the value's arrivals, and the arrival that got it across a healed
-        // cut. A lesson also shows which nodes the rival's failure detector considers alive.
-        for rival in clusters.rivals {
-            let arrivals = run.selection.value.flatMap(rival.arrivals)
-            run.cluster.details.rivalArrivals.append(arrivals)
-            if run.mode.traits.isNarrated {
-                run.cluster.details.rivalMemberships.append(rival.history.run.membership)
-            }
-            run.cluster.details.crossings.append(arrivals.flatMap(rival.crossing))
-        }
-
-        // The view of the broadcast tree needs a forecast of the finished tree, for a steady
-        // layout.
-        if run.views.showsSpread {
-            run.views.spread.updateForecasts(from: clusters, for: run.shownValue)
-        } else {
-            run.views.spread.forecasts = []
-        }
-    }
-
     /// The number of newest values that the snapshot needs for the demonstration. Under load, many
     /// newer values begin while the demonstration's value is still on the map, and would push it
     /// out of the snapshot. It is 0 if that value is no longer needed.
-    private var demonstrationDepth: Int {
+    private var valueCountToIncludeDemonstration: Int {
         guard let shown = run.cluster.demonstration, let value = shown.value,
             value == run.selection.focus || shown.isBeingRepaired
         else { return 0 }
@@ -126,13 +58,6 @@ extension DashboardState {
         let headroom = 128
         let maxDepth = 2_048
         return min(run.cluster.snapshot.valueCount - value.index + headroom, maxDepth)
-    }
-
-    /// Shows the `failure` of a protocol file, or none. A new failure selects its node.
-    private mutating func show(_ failure: ProtocolFailure?) {
-        guard failure != run.cluster.fileStatus.failure else { return }
-        run.cluster.fileStatus.failure = failure
-        if let node = failure?.occasion?.node { run.selection.mark(node) }
     }
 
     /// Takes the snapshots of the rivals, and the status of real nodes.
@@ -165,6 +90,92 @@ extension DashboardState {
             lesson.shown.hasEnded =
                 clusters.now >= lesson.shown.end || clusters.isOver || run.cluster.isFull
             run.mode = .lesson(lesson)
+        }
+    }
+
+    /// Finds the latest change in the history of the first cluster, and measures its effect.
+    private mutating func updateComparison(
+        from clusters: inout Clusters, runningControlWhile shouldContinue: () -> Bool
+    ) {
+        run.exploration.noteTopologies(of: clusters)
+        let snapshot = run.cluster.snapshot
+        let findings = ChangeDetector(of: clusters.first, at: snapshot, for: run)?.findings
+
+        run.cluster.demonstration = findings?.demonstration
+        run.cluster.comparison = clusters.first.measure(
+            findings?.change, at: snapshot, while: shouldContinue)
+    }
+
+    /// Shows the failure of a protocol file, or none. A new failure selects its node.
+    private mutating func updateFileFailure(from clusters: Clusters) {
+        var failure = clusters.failure
+        // A protocol file may also fail in `trial`, the load test of a race. Only the statistics
+        // view shows that test, so only that view shows its failure.
+        if failure == nil, run.views.current == .statistics { failure = clusters.trial?.failure }
+
+        guard failure != run.cluster.fileStatus.failure else { return }
+        run.cluster.fileStatus.failure = failure
+        if let node = failure?.occasion?.node { run.selection.mark(node) }
+    }
+
+    // MARK: The value on the map
+
+    /// Chooses the value that the map follows. The arguments are from the previous update.
+    private mutating func updateFocus(previousTime: Instant, previousDemonstration: Demonstration?)
+    {
+        // 1. Move the focus, by rules that depend on the speed. A paused picture keeps its focus
+        // and the speed for which it is drawn, so that a change of speed does not change it.
+        let isStill = run.clock.playback == .paused && run.cluster.snapshot.now == previousTime
+        if !isStill || run.selection.focus == nil {
+            run.clock.pictureSpeed = run.clock.speed
+            run.selection.moveFocus(in: context, at: run.clock.speed, after: previousDemonstration)
+        }
+
+        // 2. If the user follows a value, it moves on with the focus.
+        if run.selection.followedValue != nil {
+            if !run.selection.isPinned, let focus = run.selection.focus {
+                run.selection.followedValue = focus
+            }
+            return
+        }
+
+        // 3. Otherwise the mode has the last word. By default it returns the focus from step 1, but
+        // a race, for example, returns its latest value.
+        run.selection.focus = run.mode.behavior.focus(in: run)
+    }
+
+    /// Fetches what the visible panes need about the selected node and value.
+    private mutating func updateDetails(from clusters: Clusters) {
+        run.cluster.details = clusters.first.details(for: self)
+        let printed = clusters.first.printedEntries(among: run.cluster.details.entries, for: self)
+        // `fileStatus` is a copy-on-write box, which even an equal assignment may copy.
+        if printed != run.cluster.fileStatus.printed { run.cluster.fileStatus.printed = printed }
+
+        // A trail marks a message that was too quick to be seen in flight.
+        let times = run.clock.pictureSpeed.trailTimes
+        let value = run.selection.value
+        run.cluster.details.trails = clusters.all.map {
+            $0.history.run.trails(times, following: value)
+        }
+
+        // The new `details` lack the rivals. For each, add the value's arrivals, and the arrival
+        // that got it across a healed cut. A lesson also shows which nodes the rival's failure
+        // detector considers alive.
+        for rival in clusters.rivals {
+            let arrivals = run.selection.value.flatMap(rival.arrivals)
+            run.cluster.details.rivalArrivals.append(arrivals)
+            if run.mode.traits.isNarrated {
+                run.cluster.details.rivalMemberships.append(rival.history.run.membership)
+            }
+            run.cluster.details.crossings.append(arrivals.flatMap(rival.crossing))
+        }
+
+        // The view of the broadcast tree needs a forecast of the finished tree, for a steady
+        // layout.
+        if run.views.showsSpread {
+            run.views.spread.updateForecasts(from: clusters, for: run.shownValue)
+        } else {
+            run.views.spread.forecasts = []
         }
     }
 }

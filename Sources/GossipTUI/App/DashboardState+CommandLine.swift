@@ -30,17 +30,24 @@ extension DashboardState {
             return try execute(line)
         } catch {
             input.reject(line)
-
-            // `CommandCorrection` tests each similar line by running it. A mere guess must not read
-            // a file or start a program, so no guess is run if an argument names a file.
-            let arguments = Command.words(of: line.replacing("=", with: " ")).dropFirst()
-            let namesFile = arguments.contains {
-                BareWord.isProtocolFile($0) || LineFile.exists(at: $0)
-            }
-            return CommandCorrection(of: line, in: context).refusal(after: error) { guess in
-                try !namesFile && accepts(guess)
-            }
+            return refusal(of: line, after: error)
         }
+    }
+
+    /// Returns the notice for a `line` that has thrown `error`, if possible with a similar line
+    /// that works.
+    private func refusal(of line: String, after error: any Error) -> ActionResult {
+        // An argument is a word after the first. It may also follow `=`, as in `name=value`.
+        let arguments = Command.words(of: line.replacing("=", with: " ")).dropFirst()
+        let namesFile = arguments.contains {
+            BareWord.isProtocolFile($0) || LineFile.exists(at: $0)
+        }
+        let correction = CommandCorrection(of: line, in: context)
+
+        // A similar line is tested by running it. But a mere guess must not read a file or start a
+        // program.
+        if namesFile { return correction.refusal(after: error, trying: { _ in false }) }
+        return correction.refusal(after: error, trying: accepts)
     }
 
     /// Returns true if the command `line` would do something. Throws the error that it would show.
@@ -54,11 +61,11 @@ extension DashboardState {
         let words = Command.words(of: line)
         try Self.checkFiles(namedBy: words)
 
-        // Three kinds of line are handled before `TypedCommand` sees them. The first two change no
-        // setting. They confirm a setting that the dashboard would otherwise change by itself
-        // later.
+        // Some lines only confirm a setting that the dashboard would otherwise change by itself.
         if let result = keepAntiEntropyOff(ifConfirmedBy: words) { return result }
         if let result = keepPace(ifConfirmedBy: words) { return result }
+
+        // `:set` changes the settings of a protocol file, and replays the run with them.
         if let result = try replay(setting: words) { return result }
 
         // Parsing the line would start the protocol file that it names. So refuse it now if the
@@ -69,13 +76,19 @@ extension DashboardState {
             return .notice(reason)
         }
 
+        return try parseAndApply(line, words: words)
+    }
+
+    /// Turns `line`, which consists of `words`, into an action and applies it.
+    private mutating func parseAndApply(_ line: String, words: [String]) throws -> ActionResult {
         let snapshot = run.cluster.snapshot
         let scenario = snapshot.scenario
+        // Real nodes have names of their own, by which the line may refer to them.
         let hasRealNodes = run.cluster.realNodes != nil
         let nodes = hasRealNodes ? NodeResolver(scenario, realNodes: snapshot.names) : nil
 
-        // A line that tunes anti-entropy while it is still off also switches it on. The line is
-        // then applied to `repair.scenario`, the present scenario with anti-entropy.
+        // A line that tunes anti-entropy while it is still off also switches it on. Its settings
+        // then change `repair.scenario`, the present scenario with anti-entropy, as their `base`.
         let repair = run.exploration.antiEntropy(tunedBy: words, in: context)
         guard
             let action = try TypedCommand.action(
@@ -155,7 +168,8 @@ extension DashboardState {
     }
 
     /// Returns the replay that a line like `:set fanout=4` asks for, which changes the settings of
-    /// a protocol file; nil for any other `words`. In a race, it changes each file that has them.
+    /// a protocol file; nil for any other `words`, or if nothing changes. In a race, it changes
+    /// each file that has the settings.
     ///
     /// Throws a `ValidationError` if no file has the settings.
     private func replay(setting words: [String]) throws -> ActionResult? {
@@ -169,11 +183,14 @@ extension DashboardState {
             let firstWithFile = scenarios.first(where: { $0.protocolFile != nil })
         else { return nil }
 
-        // `set a=1 b=2` becomes `set a=1 set b=2`. A scenario that rejects it stays as it is.
+        // `set a=1 b=2` becomes `set a=1 set b=2`.
         let arguments = assignments.flatMap { [setKeyword, $0] }
+
+        // In a race, only some of the files may have the settings. So an error is ignored, unless
+        // no scenario changes.
         let changed = scenarios.map { (try? $0.changed(by: arguments)) ?? $0 }
         guard changed != scenarios else {
-            // Nothing has changed. If that is because of an error, throw that error now.
+            // Repeat the change for one file, to throw its error if there was one.
             _ = try firstWithFile.changed(by: arguments)
             return nil
         }

@@ -1,0 +1,57 @@
+import Drawing
+import Engine
+
+/// Keeping the screen in step with *real nodes*: programs under test, which run in place of
+/// simulated nodes.
+///
+/// *Paced* nodes run at the speed of the screen, and other real nodes run in real time. The model
+/// calls `synchronizeRealNodes()` for each frame.
+extension DashboardModel {
+    /// Sets the speed of paced nodes to the playback speed, and fetches the new events of real
+    /// nodes.
+    mutating func synchronizeRealNodes() {
+        let isPaced = clusters.first.isPaced
+        if isPaced, let speed = state.run.speedOfNodes {
+            clusters.first.realCluster?.run(
+                atThousandths: speed, stopAtMistake: state.run.clock.stopsAtMistake)
+        }
+
+        // The screen moves on with the new events only if it runs at the same speed as the nodes.
+        let isRealTime =
+            state.run.clock.playback == .playing && state.run.clock.speed.isAtLeastRealTime
+        let mistakes = clusters.first.refresh(isFollowing: isPaced || isRealTime)
+
+        // This starts the nodes again if they have failed, and the tracing of their processes may
+        // be to blame. The screen then switches to that new run.
+        if let (nodes, notice) = clusters.first.nodes?.repeated() {
+            clusters = Clusters(ClusterRun(nodes))
+            state.run = state.run.next(nodes.recording.scenario)
+            return announce(.long(notice))
+        }
+
+        respond(toMistakes: mistakes)
+        if !isPaced { limitSpeedToRealTime() }
+    }
+
+    /// Announces the first of the new `mistakes` that the tester has found in real nodes, unless
+    /// the pane with the verdict is on the screen. Pauses playback if the nodes have stopped at a
+    /// mistake.
+    private mutating func respond(toMistakes mistakes: [String]) {
+        var mistake = mistakes.first
+        if mistake != nil, ScreenLayout(state).shows(.challenge) { mistake = nil }
+
+        let hasStopped = clusters.first.nodes?.hasStopped ?? false
+        if hasStopped { state.run.clock.playback = .paused }
+
+        let advice = hasStopped ? RealNodes.adviceAfterStop(state.keys) : nil
+        let parts = [mistake, advice].compactMap(\.self)
+        if !parts.isEmpty { announce(.long(parts.joined(separator: " · "))) }
+    }
+
+    /// Slows playback to real time once it has caught up with running nodes, which it cannot pass.
+    private mutating func limitSpeedToRealTime() {
+        let hasCaughtUp = clusters.first.hasRunningNodes && !state.run.cluster.isPast
+        let isFasterThanRealTime = state.run.clock.speed.thousandths > Speed.real.thousandths
+        if hasCaughtUp, isFasterThanRealTime { state.run.clock.speed = .real }
+    }
+}
