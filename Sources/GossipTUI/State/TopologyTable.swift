@@ -17,10 +17,11 @@ struct TopologyTable: Hashable {
 
     /// The settings on which the profiles depend.
     private struct Conditions: Hashable {
-        /// The size before nodes were added or removed.
-        let nodeCount: Int
+        /// The size of the cluster before the user added or removed nodes.
+        let baseNodeCount: Int
         let seed: UInt64
-        /// The mean latency in milliseconds. The next two settings can make the links differ.
+        /// The mean latency from n0 to itself, in milliseconds. If all links are alike, that is the
+        /// latency of each. The next two settings can make the links differ.
         let latency: Int
         let latencyMap: LatencyMap?
         let linkLatencies: LinkLatencies?
@@ -28,7 +29,7 @@ struct TopologyTable: Hashable {
 
         init(_ scenario: Scenario) {
             let network = scenario.network
-            nodeCount = scenario.overlay.baseNodeCount ?? scenario.nodeCount
+            baseNodeCount = scenario.overlay.baseNodeCount ?? scenario.nodeCount
             seed = scenario.seed
             latency = network.latency(from: NodeID(0), to: NodeID(0)).meanMilliseconds
             latencyMap = network.latencyMap
@@ -41,7 +42,8 @@ struct TopologyTable: Hashable {
     private(set) var rows: [Row] = []
     /// The index of the present topology's row.
     private(set) var current: Int?
-    /// The latest graph that the user has loaded or edited.
+    /// The latest graph that the user has loaded or edited. The key for the next topology offers it
+    /// along with the standard topologies.
     private(set) var own: Overlay?
     /// All topologies so far, without repetitions. Those that do not fit the present size of the
     /// cluster stay here, but have no row.
@@ -76,19 +78,12 @@ struct TopologyTable: Hashable {
         lastPath = path
         updateOwnGraph(along: path)
 
-        let variants = Self.variants(of: scenario, with: tried + path, nodeCount: present.nodeCount)
+        let size = present.baseNodeCount
+        let variants = Self.variants(of: scenario, with: tried + path, nodeCount: size)
         tried = variants.map(\.overlay)
 
-        // Only topologies for the present size can be compared, or edits of such topologies.
-        let comparable = variants.filter { variant in
-            let isPossible = variant.overlay.nodeCounts.contains(variant.nodeCount)
-            let hasPresentSize =
-                variant.nodeCount == present.nodeCount
-                || variant.overlay.baseNodeCount == present.nodeCount
-            return isPossible && hasPresentSize
-        }
-
         // A single topology has nothing to be compared with, so its profile is not computed.
+        let comparable = variants.filter { Self.isComparable($0, atSize: size) }
         let shown = comparable.count > 1 ? comparable : []
         rows = shown.map { variant in
             if let row = validRows.first(where: { $0.overlay == variant.overlay }) { return row }
@@ -99,11 +94,13 @@ struct TopologyTable: Hashable {
         current = rows.firstIndex { $0.overlay == scenario.overlay }
     }
 
-    /// Sets `own` to the latest graph in `path` that the user has loaded or edited.
+    /// Sets `own` to the latest graph in `path` that the user has loaded or edited. A later return
+    /// to that graph without its edits, such as from an edited grid to the plain grid, counts as an
+    /// edit too.
     private mutating func updateOwnGraph(along path: [Overlay]) {
+        // A random topology carries its scenario's seed, which must not affect the comparisons.
         for overlay in path.map(\.unseeded) {
             let isStandard = Scenario.topologyOrder.contains(overlay)
-            // If the user goes from an edited grid back to the plain grid, the edits are dropped.
             let isOwnWithoutEdits = overlay == own?.base.unseeded
             if !isStandard || isOwnWithoutEdits { own = overlay }
         }
@@ -119,13 +116,23 @@ struct TopologyTable: Hashable {
             var variant = scenario
             variant.overlay = overlay
             variant.nodeCount = overlay.fixedNodeCount ?? nodeCount
-            // Compare `variant.overlay`, because a scenario gives a random topology its own seed.
+            // `variant.overlay` may differ from `overlay`: the assignment above has given a random
+            // topology the scenario's seed.
             if !variants.contains(where: { $0.overlay == variant.overlay }) {
                 variants.append(variant)
             }
         }
         return variants
     }
+
+    /// Returns true if the topology of `variant` can be built, and has `size` nodes, or had that
+    /// many before the user added or removed nodes.
+    private static func isComparable(_ variant: Scenario, atSize size: Int) -> Bool {
+        guard variant.overlay.nodeCounts.contains(variant.nodeCount) else { return false }
+        return variant.nodeCount == size || variant.overlay.baseNodeCount == size
+    }
+
+    // MARK: Comparing two rows
 
     /// The inputs of a comparison, as the key of its cache.
     private struct Pairing: Equatable {
@@ -143,10 +150,11 @@ struct TopologyTable: Hashable {
 
         let states = snapshot.nodeStates
         let graphs = Pair(baseline: rows[previousIndex], changed: rows[current])
+        func canStartValue(at origin: NodeID) -> Bool {
+            origin.index < states.count && states[origin.index] == .running
+        }
         return Self.comparisons.value(for: Pairing(graphs: graphs, nodeStates: states)) {
-            TopologyComparison(graphs) { origin in
-                origin.index < states.count && states[origin.index] == .running
-            }
+            TopologyComparison(graphs, usable: canStartValue)
         }
     }
 }

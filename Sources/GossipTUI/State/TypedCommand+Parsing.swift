@@ -34,8 +34,8 @@ extension TypedCommand {
     ///
     /// - Parameters:
     ///   - nodes: The lookup of real nodes, which have their own names; nil for simulated nodes.
-    ///   - base: The scenario to which typed settings are applied; nil for `scenario`. The caller
-    ///     passes `scenario` with anti-entropy if the line should also switch that on.
+    ///   - base: The scenario to which typed settings are applied, if not `scenario` itself. For
+    ///     example, `gossip-interval 200ms` may be applied to a copy with anti-entropy switched on.
     /// - Throws: A `ValidationError` that says what is expected, or `NoChange`.
     static func action(
         in line: String, over scenario: Scenario, nodes: NodeResolver? = nil, base: Scenario? = nil
@@ -43,48 +43,64 @@ extension TypedCommand {
         let words = Command.words(of: line)
         guard let name = words.first else { return nil }
 
-        let command = named(name)
+        guard let command = named(name) else { throw timeError(in: line) ?? unknownCommand(name) }
+
         let nodes = nodes ?? NodeResolver(scenario)
         let arguments = Arguments(
             line: line, words: Array(words.dropFirst()), scenario: scenario, nodes: nodes)
-        if let action = try command?.parse(arguments) { return action }
+        if let action = try command.parse(arguments) { return action }
 
         do {
-            guard command != nil else {
-                throw ValidationError(
-                    "there is no command '\(name)'"
-                        + name.suggestion(
-                            among: all.map(\.name) + Overlay.choices,
-                            or: ": press : and Tab for a list"))
-            }
             let effect = try CommandEffect(of: line, in: scenario, nodes: nodes)
             return try action(with: effect, over: scenario, base: base ?? scenario, typed: words)
         } catch {
-            // The user may have typed a time, as in `kill n3 at 5s`, and then gets a more helpful
-            // error. We look for the time only after a failure, because 'at' and '@' may be parts
-            // of names in a correct line.
-            guard let time = (try? TimedText(line))?.time else { throw error }
-            throw ValidationError("a typed command takes effect at once: remove '\(time.text)'")
+            throw timeError(in: line) ?? error
         }
+    }
+
+    /// Returns the error for a line with a time, such as `kill n3 at 5s`; nil if it has none.
+    ///
+    /// Ask only about a line that has failed to parse, because 'at' and '@' may be parts of names
+    /// in a correct line.
+    private static func timeError(in line: String) -> ValidationError? {
+        guard let time = (try? TimedText(line))?.time else { return nil }
+        return ValidationError("a typed command takes effect at once: remove '\(time.text)'")
+    }
+
+    private static func unknownCommand(_ name: String) -> ValidationError {
+        let advice = name.suggestion(
+            among: all.map(\.name) + Overlay.choices, or: ": press : and Tab for a list")
+        return ValidationError("there is no command '\(name)'" + advice)
     }
 
     /// Returns the action that has `effect`: in the running cluster if possible, or by a new run.
     private static func action(
         with effect: CommandEffect, over scenario: Scenario, base: Scenario, typed words: [String]
     ) throws -> Action {
-        // Commands are ready to apply. An edit or settings first lead to a changed scenario.
-        let changed: Scenario
         switch effect {
-        case .commands(let commands):
-            // A broadcast and a command for a message have actions of their own.
-            return switch commands.first {
-            case .broadcast(let node)?: .cluster(.broadcast(at: node))
-            case .message(let command)?: .message(.alter(command.effect, command.target))
-            default: .cluster(.commands(commands))
-            }
-        case .edit(let edited): changed = edited
-        case .settings(let arguments): changed = try base.changed(by: arguments)
+        case .commands(let commands): action(applying: commands)
+        case .edit(let edited): try action(changing: scenario, to: edited, typed: words)
+        case .settings(let arguments):
+            try action(changing: scenario, to: base.changed(by: arguments), typed: words)
         }
+    }
+
+    /// Returns the action that applies `commands`. A line that broadcasts or alters a message has
+    /// an action of its own.
+    private static func action(applying commands: [LiveCommand]) -> Action {
+        switch commands.first {
+        case .broadcast(let node)?: .cluster(.broadcast(at: node))
+        case .message(let command)?: .message(.alter(command.effect, command.target))
+        default: .cluster(.commands(commands))
+        }
+    }
+
+    /// Returns the action that leads from `scenario` to `changed`, or throws `NoChange`.
+    private static func action(
+        changing scenario: Scenario, to changed: Scenario, typed words: [String]
+    )
+        throws -> Action
+    {
         guard changed != scenario else { throw NoChange(words: words) }
 
         // The commands of a run are recorded for replay, and they cannot name a protocol file. So
@@ -101,7 +117,7 @@ extension Scenario {
     /// Returns the scenario with the settings in `words`, which are written as on the command line.
     func changed(by words: [String]) throws -> Scenario {
         let arguments = Setting.arguments(for: words)
-        return try ScenarioOptions.parse(reading: arguments, isTyped: true).given
-            .interactiveScenario(base: self)
+        let settings = try ScenarioOptions.parse(reading: arguments, isTyped: true).given
+        return try settings.interactiveScenario(base: self)
     }
 }

@@ -56,46 +56,6 @@ extension TypedCommand {
         return .run(.race(scenarios, names: Race.names(of: scenarios, given: given)))
     }
 
-    /// Returns a name for the `present` cluster that says how it differs from the rivals in
-    /// `words`. For example, it is named after its topology in `race heap`, and after its protocol
-    /// in a race against another protocol. Nil leaves the choice to `Race.names`.
-    private static func name(
-        of present: Scenario, among scenarios: [Scenario], against words: [String]
-    ) -> String? {
-        let racesPreset = words.contains { NamedScenario.named($0) != nil }
-        let racesProtocol = words.contains(where: BareWord.protocolNames.contains)
-        if racesProtocol || (racesPreset && !present.broadcastProtocol.usesTopology) {
-            return present.protocolName
-        }
-
-        let allShareFile = scenarios.allSatisfy { $0.protocolFile == present.protocolFile }
-        if !allShareFile, let file = present.protocolFile { return file.name }
-
-        if racesPreset { return nil }
-
-        let kindOfGossip = BareWord.name(of: present)
-        return kindOfGossip ?? present.overlay.title
-    }
-
-    /// Throws unless the race is fair and can have a winner. `scenarios` has the present cluster
-    /// first, and then the rivals, for which the user has typed `words`.
-    private static func checkRivals(in scenarios: [Scenario], called words: [String]) throws {
-        try Contenders.checkFairness(of: scenarios, called: ["this cluster"] + words)
-
-        let present = scenarios[0]
-        guard !present.broadcastProtocol.usesTopology else { return }
-
-        // Reject a rival that differs only in the topology, which this protocol ignores.
-        for rival in scenarios.dropFirst() where rival.overlay != present.overlay {
-            var rivalOnSameTopology = rival
-            rivalOnSameTopology.overlay = present.overlay
-            guard rivalOnSameTopology == present else { continue }
-            throw ValidationError(
-                "\(present.raceName) uses no topology, so both would tie: "
-                    + "try :race \(present.usualRival.word)")
-        }
-    }
-
     /// Returns `present` with the preset, kind of gossip, protocol or topology called `word`.
     private static func rival(of present: Scenario, called word: String) throws -> Rival {
         if NamedScenario.named(word) != nil {
@@ -104,6 +64,7 @@ extension TypedCommand {
             scenario.workload = present.workload
             return Rival(word: word, scenario: scenario, name: word)
         }
+        // A kind of gossip stands for several options, written as in the shell: `--gossip-mode …`.
         if let options = BareWord.gossipOptions(called: word) {
             let scenario = try ScenarioOptions.parse(reading: options).scenario(base: present)
             return Rival(word: word, scenario: scenario, name: word)
@@ -131,5 +92,47 @@ extension TypedCommand {
                 "'\(word)' is not a rival: name a topology, a preset, a protocol, push, pull, or "
                     + "options such as topology tree4 batch-interval 50ms")
         }
+    }
+
+    /// Throws unless the race is fair and can have a winner. `scenarios` has the present cluster
+    /// first, and then the rivals, for which the user has typed `words`.
+    private static func checkRivals(in scenarios: [Scenario], called words: [String]) throws {
+        try Contenders.checkFairness(of: scenarios, called: ["this cluster"] + words)
+
+        let present = scenarios[0]
+        guard !present.broadcastProtocol.usesTopology else { return }
+
+        // Reject a rival that differs only in the topology, which this protocol ignores.
+        for rival in scenarios.dropFirst() where rival.overlay != present.overlay {
+            var rivalOnSameTopology = rival
+            rivalOnSameTopology.overlay = present.overlay
+            guard rivalOnSameTopology == present else { continue }
+            throw ValidationError(
+                "\(present.raceName) uses no topology, so both would tie: "
+                    + "try :race \(present.usualRival.word)")
+        }
+    }
+
+    /// Returns a name for the `present` cluster that is of the same sort as its rivals' names in
+    /// `words`: "grid" against "heap", but its protocol's name against another protocol. Nil leaves
+    /// the choice to `Race.names`, which lists the settings that differ.
+    private static func name(
+        of present: Scenario, among scenarios: [Scenario], against words: [String]
+    ) -> String? {
+        let hasProtocolRival = words.contains(where: BareWord.protocolNames.contains)
+        if hasProtocolRival { return present.protocolName }
+
+        // The name of its protocol file, unless all rivals run the same file.
+        let allShareFile = scenarios.allSatisfy { $0.protocolFile == present.protocolFile }
+        let distinctFileName = allShareFile ? nil : present.protocolFile?.name
+
+        let hasPresetRival = words.contains { NamedScenario.named($0) != nil }
+        if hasPresetRival {
+            return present.broadcastProtocol.usesTopology ? distinctFileName : present.protocolName
+        }
+
+        // The rivals are protocol files, kinds of gossip, or topologies.
+        let kindOfGossip = BareWord.name(of: present)
+        return distinctFileName ?? kindOfGossip ?? present.overlay.title
     }
 }

@@ -53,74 +53,32 @@ struct TypedCommand: Sendable {
 
     static let all = verbs + commands + settings
 
-    // MARK: Verbs
-
-    /// A shorter way to type a verb, which only the dashboard has. For example, `drop` without
-    /// arguments drops the selected message.
-    private struct ShortForm {
-        /// The action of the verb without arguments; nil to leave that line to `CommandEffect`.
-        var alone: Action?
-        /// The hint at the short form, which follows the verb's own examples. "Enter" means
-        /// pressing that key right after the verb.
-        var example: String?
-    }
-
-    private static let shortForms: [String: ShortForm] = [
-        "duplicate": ShortForm(alone: .message(.alter(.duplicate))),
-        "drop": ShortForm(alone: .message(.alter(.drop)), example: "Enter for the selected one"),
-        "delay": ShortForm(alone: .message(.delay), example: "200ms"),
-        "heal": ShortForm(example: "Enter for all"),
-        "restart": ShortForm(example: "Enter for all nodes that are down"),
-        "resume": ShortForm(example: "Enter for all nodes"),
-        "pause": ShortForm(alone: .time(.pause(true)), example: "Enter to pause the clock"),
-        "broadcast": ShortForm(
-            alone: .cluster(.broadcast(at: nil)), example: "Enter for the selected node"),
-        "link": ShortForm(alone: .cluster(.toggleLink)),
-        "remove-node": ShortForm(
-            alone: .cluster(.removeNode), example: "Enter for the selected node"),
-    ]
-
-    /// The verbs that act on the cluster, except for those that are also the name of a setting.
-    private static let verbs: [TypedCommand] = CommandSyntax.all
-        .filter { Setting.named($0.name) == nil }
-        .map(command(for:))
-
-    private static func command(for verb: CommandSyntax) -> TypedCommand {
-        let form = shortForms[verb.name]
-        let examples = [verb.examples, form?.example].compactMap(\.self).joined(separator: ", or ")
-        return TypedCommand(name: verb.name, choices: verb.choices, example: examples) {
-            arguments in
-            if arguments.words.isEmpty { return form?.alone }
-
-            // Only one short form has an argument: `delay 200ms` delays the selected message.
-            guard verb.name == "delay" else { return nil }
-            return try MessageAction(delay: arguments.words).map(Action.message)
-        }
-    }
-
-    // MARK: Settings
-
-    /// The settings that the table leaves out. If `topology-format` were listed, `topol` would have
-    /// two completions, and Tab could not finish `topology`.
-    private static let unlisted = ["fault", "topology-format"]
-
-    /// The settings. `Setting.all` lacks `fanout`, which stands for the fan-out of the protocol in
-    /// use.
-    static let settings: [TypedCommand] = (Setting.all + [.fanout])
-        .filter { !unlisted.contains($0.name) }
-        .flatMap(commands(for:))
-
-    /// Returns one command for an option, and two for a flag, such as `durable` and `no-durable`.
-    private static func commands(for setting: Setting) -> [TypedCommand] {
-        let names = setting.isFlag ? [setting.name, "no-\(setting.name)"] : [setting.name]
-        return names.map { name in
-            TypedCommand(
-                name: name, kind: setting.isFlag ? .flag : .option, choices: setting.choices,
-                example: setting.example.isEmpty ? nil : setting.example, parse: { _ in nil })
-        }
-    }
-
     // MARK: Commands of the dashboard
+
+    /// Returns a command that takes at most one word as its argument.
+    ///
+    /// - Parameters:
+    ///   - alone: The action without an argument; nil if the argument is required.
+    ///   - example: Examples of the argument, separated by commas.
+    ///   - parseArgument: Returns the action for an argument; nil if the command takes none.
+    private static func simple(
+        _ name: String, alone: Action? = nil, choices: [String] = [], example: String? = nil,
+        parseArgument: (@Sendable (String) throws -> Action)? = nil
+    ) -> TypedCommand {
+        TypedCommand(name: name, choices: choices, example: example) { arguments in
+            let words = arguments.words
+            if words.isEmpty, let alone { return alone }
+            if words.count == 1, let parseArgument { return try parseArgument(words[0]) }
+
+            // The number of words is wrong.
+            let requiresArgument = alone == nil
+            let firstExample = (example ?? "").prefix { $0 != "," }
+            throw ValidationError(
+                requiresArgument
+                    ? "'\(name)' needs one word, such as '\(name) \(firstExample)'"
+                    : "'\(name)' does not need '\(words.last ?? "")': leave it out")
+        }
+    }
 
     /// The names of views in earlier releases, which `view` still accepts but does not offer.
     private static let formerViews: [String: Action] = [
@@ -128,27 +86,26 @@ struct TypedCommand: Sendable {
         "details": .view(.zoom(true)),
     ]
 
-    /// The commands that exist only on the dashboard. In a row made by `command`, `alone` is the
-    /// action without an argument, and the closure gets the one argument as a string. In a row made
-    /// by the initializer, the closure gets all `Arguments`.
+    /// The commands that exist only on the dashboard. In a `simple` row, `$0` is the one word after
+    /// the name.
     static let commands: [TypedCommand] = [
-        command("save", alone: .output(.saveTopology(nil)), example: "mine.dot, mine.json") {
+        simple("save", alone: .output(.saveTopology(nil)), example: "mine.dot, mine.json") {
             .output(.saveTopology($0))
         },
-        command("play", alone: .time(.pause(false))),
-        command("again", alone: .run(.again)),
-        command("reset", alone: .run(.reset)),
-        command("shortest", alone: .run(.shrink)),
-        command("step", alone: .time(.step(nil)), choices: StepUnit.all.map(\.name)) {
+        simple("play", alone: .time(.pause(false))),
+        simple("again", alone: .run(.again)),
+        simple("reset", alone: .run(.reset)),
+        simple("shortest", alone: .run(.shrink)),
+        simple("step", alone: .time(.step(nil)), choices: StepUnit.all.map(\.name)) {
             .time(.step(try StepUnit(text: $0)))
         },
-        command("back", alone: .time(.stepBack(nil)), choices: StepUnit.all.map(\.name)) {
+        simple("back", alone: .time(.stepBack(nil)), choices: StepUnit.all.map(\.name)) {
             .time(.stepBack(try StepUnit(text: $0)))
         },
-        command("seek", example: "8.2, 1:08, or live") {
+        simple("seek", example: "8.2, 1:08, or live") {
             $0 == "live" ? .time(.goLive) : .time(.seek(try Instant(text: $0)))
         },
-        command(
+        simple(
             "value", alone: .selection(.toggleValue),
             example: "124, slowest, or Enter for the newest"
         ) {
@@ -156,54 +113,61 @@ struct TypedCommand: Sendable {
         },
         TypedCommand(name: "messages", choices: MessageAction.scopeWords, example: "all, or n1 n4")
         {
-            .message(try MessageAction(filter: $0.references, nodes: $0.nodes))
+            arguments in
+            .message(try MessageAction(filter: arguments.references, nodes: arguments.nodes))
         },
-        command("message", choices: ["next", "previous"], example: "17, next, previous") {
+        simple("message", choices: ["next", "previous"], example: "17, next, previous") {
             .message(try MessageAction(selecting: $0))
         },
-        TypedCommand(name: "log", choices: LogFilter.choices) {
-            .view(.filterLog(try LogFilter(words: $0.references, nodes: $0.nodes)))
+        TypedCommand(name: "log", choices: LogFilter.choices) { arguments in
+            .view(.filterLog(try LogFilter(words: arguments.references, nodes: arguments.nodes)))
         },
-        command("view", choices: ViewKind.named.map(\.rawValue), example: "nodes") {
+        simple("view", choices: ViewKind.named.map(\.rawValue), example: "nodes") {
             try formerViews[$0] ?? .view(.open(choice($0, of: "view")))
         },
-        command("tab", choices: PaneKind.shortcuts.map(\.name), example: "load") { name in
+        simple("tab", choices: PaneKind.shortcuts.map(\.name), example: "load") { name in
             guard let shortcut = PaneKind.shortcuts.first(where: { $0.name == name }) else {
                 throw unknown(name, of: "tab", among: PaneKind.shortcuts.map(\.name))
             }
             return .view(.show(shortcut.pane))
         },
-        command("uplink", alone: .view(.toggleUplink)),
-        command("zoom", alone: .view(.zoom(nil))),
-        command(
+        simple("uplink", alone: .view(.toggleUplink)),
+        simple("zoom", alone: .view(.zoom(nil))),
+        simple(
             "histogram", alone: .display(.histogram(nil)),
             choices: LatencyMeasure.allCases.map(\.rawValue)
         ) {
             .display(.histogram(try choice($0, of: "measure")))
         },
-        command("speed", choices: Speed.all.map(\.label), example: "x0.5") {
+        simple("speed", choices: Speed.all.map(\.label), example: "x0.5") {
             .time(.speed(try Speed(text: $0)))
         },
-        command("theme", choices: Theme.allCases.map(\.rawValue), example: "monochrome") {
+        simple("theme", choices: Theme.allCases.map(\.rawValue), example: "monochrome") {
             .display(.theme(try choice($0, of: "theme")))
         },
-        command("glyphs", choices: GlyphSet.allCases.map(\.rawValue), example: "blocks") {
+        simple("glyphs", choices: GlyphSet.allCases.map(\.rawValue), example: "blocks") {
             .display(.glyphs(try choice($0, of: "set of symbols")))
         },
-        TypedCommand(name: "race", choices: BareWord.names) {
-            try race(of: $0.scenario, against: $0.words)
+        TypedCommand(name: "race", choices: BareWord.names) { arguments in
+            try race(of: arguments.scenario, against: arguments.words)
         },
-        TypedCommand(name: "select", choices: [], example: "n3") { try selectAction($0) },
-        TypedCommand(name: "lesson", choices: Lesson.completions) { try lessonAction($0.words) },
+        TypedCommand(name: "select", choices: [], example: "n3") { arguments in
+            try selectAction(arguments)
+        },
+        TypedCommand(name: "lesson", choices: Lesson.completions) { arguments in
+            try lessonAction(arguments.words)
+        },
         TypedCommand(
             name: "export", choices: [],
             example:
                 "run.json, run.csv, screen.svg, screen.txt, last.cast, messages, or Enter for all"
-        ) { try exportAction($0.words) },
-        command("share", alone: .output(.share)),
-        command("help", alone: .help(.toggle)),
-        command("quit", alone: .quit),
+        ) { arguments in try exportAction(arguments.words) },
+        simple("share", alone: .output(.share)),
+        simple("help", alone: .help(.toggle)),
+        simple("quit", alone: .quit),
     ]
+
+    // MARK: Parsing arguments
 
     /// Parses the arguments of `select NODE`.
     private static func selectAction(_ arguments: Arguments) throws -> Action {
@@ -241,31 +205,6 @@ struct TypedCommand: Sendable {
 
         let isMermaid = path.hasSuffix(".mmd")
         return isMermaid ? .message(.export(path)) : .output(.export(path))
-    }
-
-    /// Returns a command that takes at most one argument.
-    ///
-    /// - Parameters:
-    ///   - alone: The action without an argument; nil if the argument is required.
-    ///   - example: Examples of the argument, separated by commas.
-    ///   - parseArgument: Returns the action for an argument; nil if the command takes none.
-    private static func command(
-        _ name: String, alone: Action? = nil, choices: [String] = [], example: String? = nil,
-        parseArgument: (@Sendable (String) throws -> Action)? = nil
-    ) -> TypedCommand {
-        TypedCommand(name: name, choices: choices, example: example) { arguments in
-            let words = arguments.words
-            if words.isEmpty, let alone { return alone }
-            if words.count == 1, let parseArgument { return try parseArgument(words[0]) }
-
-            // The number of words is wrong.
-            let requiresArgument = alone == nil
-            let firstExample = (example ?? "").prefix { $0 != "," }
-            throw ValidationError(
-                requiresArgument
-                    ? "'\(name)' needs one word, such as '\(name) \(firstExample)'"
-                    : "'\(name)' does not need '\(words.last ?? "")': leave it out")
-        }
     }
 
     /// Returns the case called `text`. The error calls it a `noun`: "there is no theme 'x'".

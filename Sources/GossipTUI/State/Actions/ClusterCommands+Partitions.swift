@@ -18,57 +18,13 @@ extension ClusterCommands {
         return request([.partition(kind)], notice: kind.notice)
     }
 
-    /// True if `toggleCut` would heal: some links are cut, and there is a fault that it can end.
-    var toggleHeals: Bool {
-        let hasCutLinks = !snapshot.blockedLinks.isEmpty
-        return hasCutLinks && (snapshot.isHealable || !commandsToHealPartitions.isEmpty)
-    }
-
-    /// Heals if `toggleHeals` is true, and otherwise partitions the cluster in halves. While the
-    /// notice is shown, the digits of the partition menu work too.
-    func toggleCut() -> ActionResult {
-        let key = context.keys.label(for: .cluster(.toggleCut))
-        let digitsHint = "1-5 pick another partition"
-
-        guard toggleHeals else {
-            let result = cutInHalves(offering: "\(key) or 0 heals, \(digitsHint)")
-            return offeringDigits(with: result, includingHeal: true)
-        }
-
-        // Heal the partitions. If the cut links form no partition, heal everything.
-        let commands = commandsToHealPartitions.isEmpty ? [.heal] : commandsToHealPartitions
-
-        // Each `.healLinks` ends one fault, so any further faults of links remain.
-        let linkFaultCount = snapshot.faults.count(where: \.isOfLinks)
-        let leavesFaults = commands != [.heal] && linkFaultCount > commands.count
-        let words =
-            leavesFaults
-            ? "partition healed: 0 heals the other links" : "healed: \(key) partitions again"
-        let result = request(commands, notice: "\(words), \(digitsHint)")
-        return offeringDigits(with: result, includingHeal: leavesFaults)
-    }
-
-    /// Returns `result` with the keys 1 to 5 of the partition menu, and with 0 if `includingHeal`
-    /// is true. A result without an effect, such as a refusal, offers no keys.
-    private func offeringDigits(with result: ActionResult, includingHeal: Bool) -> ActionResult {
-        guard result.effect != nil else { return result }
-
-        var result = result
-        result.offeredKeys = context.keys.partitionMenu.filter { binding in
-            if binding.action == .cluster(.heal) { return includingHeal }
-            return binding.action != .close
-        }
-        return result
-    }
-
-    /// Partitions the cluster in halves, replacing any other partition. The notice ends with the
-    /// keys in `offer`, or else names the key that heals.
-    func cutInHalves(offering offer: String? = nil) -> ActionResult {
+    /// Partitions the cluster in halves, replacing any other partition. The notice ends with
+    /// `hint`, or else names the key that heals.
+    func cutInHalves(hint: String? = nil) -> ActionResult {
         let (one, other) = snapshot.halves
         guard !other.isEmpty else { return .notice("a single node has no links to cut") }
 
-        let key = context.keys.label(for: .cluster(.toggleCut))
-        let words = "partitioned: " + (offer ?? "\(key) heals")
+        let words = "partitioned: " + (hint ?? "\(toggleKey) heals")
         let links = LinkGroup(from: .nodes(one), to: .nodes(other), isMutual: true)
         let isCutAlready = snapshot.faults.contains(.cut(links))
         if isCutAlready { return .notice(words) }
@@ -94,6 +50,56 @@ extension ClusterCommands {
             case .nodes(let other) = links.destinations
         else { return false }
         return one.complement(nodeCount: snapshot.scenario.nodeCount) == other
+    }
+
+    // MARK: The key that cuts and heals
+
+    private var toggleKey: String { context.keys.label(for: .cluster(.toggleCut)) }
+    private static let digitsHint = "1-5 pick another partition"
+
+    /// True if `toggleCut` would heal: some links are cut, and there is a fault that it can end.
+    var toggleHeals: Bool {
+        let hasCutLinks = !snapshot.blockedLinks.isEmpty
+        return hasCutLinks && (snapshot.isHealable || !commandsToHealPartitions.isEmpty)
+    }
+
+    /// Heals if `toggleHeals` is true, and otherwise partitions the cluster in halves. While the
+    /// notice is shown, the digits of the partition menu work too.
+    func toggleCut() -> ActionResult {
+        if toggleHeals { return healByToggle() }
+
+        let result = cutInHalves(hint: "\(toggleKey) or 0 heals, \(Self.digitsHint)")
+        return offeringDigits(with: result, includingHeal: true)
+    }
+
+    /// Heals the partitions or, if the cut links form no partition, everything.
+    private func healByToggle() -> ActionResult {
+        let commands = commandsToHealPartitions.isEmpty ? [.heal] : commandsToHealPartitions
+
+        // `commands` is one `.heal`, or else one `.healLinks` for each fault that it ends.
+        let healsEverything = commands == [.heal]
+        let linkFaultCount = snapshot.faults.count(where: \.isOfLinks)
+        let leavesFaults = !healsEverything && linkFaultCount > commands.count
+
+        let words =
+            leavesFaults
+            ? "partition healed: 0 heals the other links" : "healed: \(toggleKey) partitions again"
+        let result = request(commands, notice: "\(words), \(Self.digitsHint)")
+        return offeringDigits(with: result, includingHeal: leavesFaults)
+    }
+
+    /// Returns `result` with the keys 1 to 5 of the partition menu, and with 0 if `includingHeal`
+    /// is true. A result without an effect, such as a refusal, offers no keys.
+    private func offeringDigits(with result: ActionResult, includingHeal: Bool) -> ActionResult {
+        guard result.effect != nil else { return result }
+
+        var result = result
+        result.offeredKeys = context.keys.partitionMenu.filter { binding in
+            if binding.action == .cluster(.heal) { return includingHeal }
+            let isDigit = binding.action != .close  // The menu's only other key closes it.
+            return isDigit
+        }
+        return result
     }
 }
 

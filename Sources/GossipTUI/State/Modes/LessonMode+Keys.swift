@@ -28,10 +28,17 @@ extension LessonMode {
 
     // MARK: A chapter
 
+    /// Returns the action of `key` in a chapter, or in a puzzle if `puzzleAction` has none for it.
     private func chapterAction(for key: Key, in state: DashboardState) -> Action? {
         let stage = shown.stage(at: state.run.cluster.now)
-        let nextChapter: Action? = shown.step.nextIndex.map { .lesson(.chapter($0)) }
         let isPuzzle = shown.attempts != nil
+
+        // These are all `.chapter`, which starts the chapter at an index. Without an index, it
+        // leaves the lesson. Going back from the first chapter starts that chapter again.
+        let nextChapter: Action? = shown.step.nextIndex.map { .lesson(.chapter($0)) }
+        let previousChapter = Action.lesson(.chapter(shown.previousIndex ?? 0))
+        let restartChapter = Action.lesson(.chapter(shown.step.index))
+        let leaveWithCluster = Action.lesson(.chapter(nil))
 
         // A key may occur twice. Its case with a condition then comes first.
         switch key {
@@ -50,20 +57,12 @@ extension LessonMode {
         case .pageUp where state.preferences.isForProjector: return backwardAction
 
         // Moving between chapters, and leaving.
-        case .backspace, .pageUp, "p":
-            // The first chapter has no predecessor, and starts again instead.
-            return .lesson(.chapter(shown.previousIndex ?? 0))
+        case .backspace, .pageUp, "p": return previousChapter
         case .pageDown, "n": return nextChapter
         case .escape, "u": return .run(.back)
-        case "R": return .lesson(.chapter(shown.step.index))
-        // Without an index, this leaves the lesson and keeps its cluster.
-        case "L": return .lesson(.chapter(nil))
-        case "c":
-            // Open the list of courses at this lesson, or at the top if it is not listed.
-            let index = state.preferences.catalog.lessons.firstIndex {
-                $0.id == shown.step.lesson.id
-            }
-            return .lesson(.showContents(ContentsSelection(lesson: index ?? 0)))
+        case "R": return restartChapter
+        case "L": return leaveWithCluster
+        case "c": return .lesson(.showContents(thisLesson(in: state)))
 
         // `m` switches to the chapter's other text, and `y` to the other measure of its curves.
         case "m" where stage == .answered && !shown.chapter.more.isEmpty:
@@ -85,6 +84,12 @@ extension LessonMode {
             let usual = KeyMap.action(for: key, in: state.keys.mainScreen)
             return usual == .view(.toggleSpread) ? usual : nil
         }
+    }
+
+    /// Returns this lesson's place in the list of courses, or the top if it is not listed.
+    private func thisLesson(in state: DashboardState) -> ContentsSelection {
+        let index = state.preferences.catalog.lessons.firstIndex { $0.id == shown.step.lesson.id }
+        return ContentsSelection(lesson: index ?? 0)
     }
 
     /// The action that goes back by one still frame, from a chapter's first frame to the end of the
@@ -125,26 +130,29 @@ extension LessonMode {
 
     /// Returns the meaning of an action of the main screen in a puzzle; nil if it has none.
     private func move(for action: Action, at puzzle: Puzzle, in state: DashboardState) -> Action? {
-        // `.toggleLink` picks two nodes. If `puzzle.dragsDrop` is true, it drops a message between
-        // them; otherwise it adds or removes their link.
-        let allowsPairMoves = puzzle.dragsDrop || puzzle.changes.contains(.links)
-        let dropsByPair = puzzle.dragsDrop && state.run.selectedMessage == nil
+        // `.toggleLink` picks the selected node as one of a pair. With the second node, it adds or
+        // removes their link or, if `puzzle.dragsDrop` is true, drops a message between them.
+        let pickNode = Action.cluster(.toggleLink)
 
-        return switch action {
-        // The menu's key, usually Enter, confirms the second node of a pair.
-        case .menu(.open) where isChoosingLink(in: state): .cluster(.toggleLink)
-        case .menu(.open) where state.menu.parameters.isEmpty: nil
-        // Without a selected message to drop, the key for dropping picks two nodes.
-        case .message(.alter(.drop, nil)) where dropsByPair: .cluster(.toggleLink)
-        case .cluster(.toggleLink) where !allowsPairMoves: .puzzle(.refuse)
+        switch action {
+        case .menu(.open):
+            // The menu's key, usually Enter, also confirms the second node of a pair.
+            if isChoosingLink(in: state) { return pickNode }
+            return state.menu.parameters.isEmpty ? nil : action
+        case .message(.alter(.drop, nil)):
+            // Without a selected message, the user can name one by its two nodes.
+            let dropsByPair = puzzle.dragsDrop && state.run.selectedMessage == nil
+            return dropsByPair ? pickNode : action
+        case .cluster(.toggleLink):
+            let allowsPairs = puzzle.dragsDrop || puzzle.changes.contains(.links)
+            return allowsPairs ? pickNode : .puzzle(.refuse)
         // These actions keep their meaning.
-        case .cluster(.toggleLink), .cluster(.killOrRestart), .cluster(.nextTopology),
-            .cluster(.previousTopology), .cluster(.cycleBatchInterval), .selection(.move), .message,
-            .menu(.open), .input(.type):
-            action
+        case .cluster(.killOrRestart), .cluster(.nextTopology), .cluster(.previousTopology),
+            .cluster(.cycleBatchInterval), .selection(.move), .message, .input(.type):
+            return action
         case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .time,
             .cluster, .run, .lesson, .puzzle, .pareto, .output:
-            nil
+            return nil
         }
     }
 

@@ -49,7 +49,8 @@ struct LessonMode: ModeBehavior, Hashable {
         case .lesson(let action): return apply(action, in: &state)
         case .help(.toggle): return apply(.toggleHelp, in: &state)
         case .display(.nextLatencyScale):
-            // Here this key switches the curves between the nodes reached and those missing.
+            // A lesson reuses this action, of the key `y`, for another axis: it switches the curves
+            // between the nodes that have the value and those that lack it.
             updateChapter(in: &state) { $0.chosenMeasure = shown.measure.other }
             return .done
         case .view(.toggleSpread) where state.run.views.showsSpread:
@@ -64,6 +65,7 @@ struct LessonMode: ModeBehavior, Hashable {
             return nil
         case .input(.runLine) where isTypingSeveralMoves(in: state):
             return .perform(.puzzle(.add(state.input.takeCommand())))
+        // A puzzle may allow a setting that the menu cannot step through. Its value is typed.
         case .menu(.change) where needsTypedValue(state.run.views.menuRow, in: state):
             return state.apply(.menu(.typeValue))
         case .run(.reset) where isPuzzle: return .perform(.puzzle(.reset))
@@ -100,7 +102,7 @@ struct LessonMode: ModeBehavior, Hashable {
     /// Applies `action`; returns nil if it has the same meaning as outside a lesson.
     private func apply(_ action: LessonAction, in state: inout DashboardState) -> ActionResult? {
         switch action {
-        // The key that opens the lesson leaves it again.
+        // `.chapter(nil)` is the action of the key that both opens and leaves a lesson.
         case .chapter(nil): return leave(in: &state)
         case .chapter(let index?):
             return .perform(.openLesson(LessonStep(shown.step.lesson, index: index)))
@@ -121,9 +123,10 @@ struct LessonMode: ModeBehavior, Hashable {
         guard let earlier = shown.previousFrame else { return .done }
 
         state.run.mode = .lesson(LessonMode(shown: earlier))
+        // Ending a pause does not leave the frame: `holdsClock` stops the clock there.
         state.run.clock.playback = .playing
 
-        // The run may not have passed that frame: the text and the question share one instant.
+        // Going from the question back to the text needs no rewind: both are at the same instant.
         let needsRewind = state.run.cluster.now > earlier.stop
         return needsRewind ? .perform(.seek(earlier.stop)) : .done
     }
@@ -178,6 +181,7 @@ struct LessonMode: ModeBehavior, Hashable {
             $0.scenario.nodeCount == first.scenario.nodeCount
         }
         guard haveSameSize else {
+            // Reset the screen's state for the new run, which the effect starts.
             state.run = state.run.next(first.scenario)
             let notice = "A race needs clusters of one size, so this is '\(first.name)' alone."
             return .perform(.start([first]), notice: notice)
@@ -223,36 +227,42 @@ struct LessonMode: ModeBehavior, Hashable {
 
     /// Returns the value whose spread the map shows.
     ///
-    /// While the run plays, that is the value in `run.selection.focus`, which depends on the speed
-    /// of playback. The picture of a still frame must fit its text at any speed, so a still frame
-    /// chooses its value from the state of the cluster where it can.
+    /// While the run plays, that is `run.selection.focus`, which depends on the speed of playback.
+    /// But the picture of a still frame must fit its text at any speed.
     func focus(in run: RunState) -> ValueID? {
-        guard holdsClock(at: run.cluster.now) else { return run.selection.focus }
+        let playbackFocus = run.selection.focus
+        guard holdsClock(at: run.cluster.now) else { return playbackFocus }
 
         let snapshot = run.cluster.snapshot
-        let values = snapshot.recentValues.map(\.value)
-        let newest = values.last
-
-        // Under load, take the middle one of the values that are still spreading.
         let isUnderLoad = snapshot.scenario.workload.rate > 0
-        if isUnderLoad {
-            let spreading = values.filter { snapshot.valueStates.state(of: $0).isMoving }
-            return spreading.isEmpty ? newest : spreading[spreading.count / 2]
-        }
+        if isUnderLoad { return middleSpreadingValue(in: snapshot) ?? newestValue(in: snapshot) }
 
-        // A finished value stays in focus for some wall time. At a high speed, it may still be in
-        // focus when the text is about a newer value.
-        guard let focus = run.selection.focus else { return nil }
-        let isFinished = snapshot.valueStates.state(of: focus) == .complete
-        return isFinished ? newest : focus
+        // Playback stays with a complete value for some wall time. At a high speed, it may still do
+        // so when the text is about a newer value.
+        guard let playbackFocus else { return nil }
+        let isComplete = snapshot.valueStates.state(of: playbackFocus) == .complete
+        return isComplete ? newestValue(in: snapshot) : playbackFocus
+    }
+
+    /// Returns the value of median age among the recent values that are still spreading, if any.
+    private func middleSpreadingValue(in snapshot: ClusterSnapshot) -> ValueID? {
+        let values = snapshot.recentValues.map(\.value)
+        let spreading = values.filter { snapshot.valueStates.state(of: $0).isMoving }
+        return spreading.isEmpty ? nil : spreading[spreading.count / 2]
+    }
+
+    private func newestValue(in snapshot: ClusterSnapshot) -> ValueID? {
+        snapshot.recentValues.last?.value
     }
 
     func nextStop(in state: DashboardState) -> PlaybackStop? { PlaybackStop(instant: shown.stop) }
 }
 
 extension ChapterState {
-    /// The view that the chapter has while the spread, a value's broadcast tree, is not shown: the
-    /// dashboard's view with the name that the chapter gives, or else the map.
+    /// The view that the chapter has while the spread, a value's broadcast tree, is not shown.
+    ///
+    /// Lessons have their own list of views. This is the dashboard's view of the same name, or the
+    /// map if there is none.
     var viewWithoutSpread: ViewKind {
         ViewKind.allCases.first { $0.rawValue == chapter.view.rawValue } ?? .map
     }

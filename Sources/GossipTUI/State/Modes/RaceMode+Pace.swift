@@ -1,6 +1,7 @@
 import Engine
 
-/// The clock of a race: when values start, how fast they play, and the pause after each lap.
+/// The clock of a race: how fast values play, and when the next one is due. `Clusters` then starts
+/// that value, or pauses playback if a lap has ended.
 ///
 /// A *heat* is the spreading of one value in all clusters. In a *lap*, each running node is the
 /// origin of one heat. A short rest follows each heat, so that its result can be read:
@@ -10,17 +11,17 @@ import Engine
 /// The first heats of a lap play in slow motion, and later heats faster and faster. *Wall time* is
 /// the time that passes for the user; `speed.clusterTime(of:)` converts it to simulated time.
 extension RaceMode {
+    // MARK: The speed
+
     /// The wall time for a heat and its rest, by the heat's place in its lap, which counts from 0.
-    /// An entry applies from its place up to the next entry's. A lap of 25 takes about a minute.
+    /// An entry applies from its place up to the next entry's. Places 0 and 1 have no entry,
+    /// because they play in `slowMotion`. A lap of 25 takes about a minute.
     private static let heatDurations: [(fromPlace: Int, wallTime: TimeSpan)] = [
         (2, .seconds(5)), (4, .milliseconds(2_500)), (8, .milliseconds(1_250)),
         (25, .milliseconds(600)), (50, .milliseconds(300)),
     ]
 
-    /// The simulated time for which the race waits for a node to accept the next value.
-    private static let acceptanceTimeout = TimeSpan.seconds(1)
-
-    /// The speed of the heats before the first entry of `heatDurations`.
+    /// The slow motion that suits the expected length of a heat.
     private var slowMotion: Speed { .slowMotion(of: race.expectedTime) }
 
     /// Returns the speed for the latest heat; nil if the user has chosen a speed.
@@ -55,18 +56,10 @@ extension RaceMode {
         return min(speed.clusterTime(of: readingWallTime), maxSimulatedTime)
     }
 
+    // MARK: The next value
+
     func nextStop(in state: DashboardState) -> PlaybackStop? {
         nextStart(in: state).map { PlaybackStop(instant: $0) }
-    }
-
-    /// Returns true if the race has asked a node to broadcast the next value, and the node has not
-    /// accepted it yet. The request may wait there behind a message of the protocol.
-    private func awaitsValue(at now: Instant) -> Bool {
-        guard let requestTime = race.latestStart, requestTime <= now else { return false }
-        if requestTime == now { return true }
-
-        if let heat = race.course.heats.last, heat.start >= requestTime { return false }
-        return now < requestTime + Self.acceptanceTimeout
     }
 
     /// Returns the time at which the next value starts. It is nil while the screen shows the past,
@@ -81,24 +74,47 @@ extension RaceMode {
         // that must not change the run, so the rests are always computed for slow motion.
         let speed = state.preferences.hasAutomaticSpeed ? slowMotion : state.run.clock.speed
 
-        // `commandTime` below only rounds a time up, to a number that is short to write.
+        // Round the time up to a number that is short to write in the command that repeats the run.
+        return exactNextStart(in: cluster, at: speed).map { speed.commandTime(at: $0) }
+    }
+
+    /// Returns the time at which the next value is due; nil while the latest is still under way.
+    private func exactNextStart(in cluster: ClusterState, at speed: Speed) -> Instant? {
         guard let heat = race.course.heats.last else {
             // The first value starts after a second of wall or simulated time, whichever is less.
             let firstDelay = min(speed.clusterTime(of: .seconds(1)), .seconds(1))
-            return speed.commandTime(at: .zero + firstDelay)
+            return Instant.zero + firstDelay
         }
 
         let latestArrival = heat.latest
         let endOfRest = latestArrival + rest(at: speed)
-        if heat.isOver { return speed.commandTime(at: endOfRest) }
+        if heat.isOver { return endOfRest }
 
         // Some nodes lack the value, so wait until it is no longer on its way in any cluster. If a
         // cluster cannot tell whether it is, allow some extra time for it to arrive.
         let valueStates = cluster.snapshots.map { $0.valueStates.state(of: heat.value) }
         guard !valueStates.contains(where: \.isUnderWay) else { return nil }
         let timeout = valueStates.contains(.unknown) ? RaceCourse.timeout : .zero
-        return speed.commandTime(at: endOfRest + timeout)
+        return endOfRest + timeout
     }
+
+    /// The simulated time for which the race waits for a node to accept the next value.
+    private static let acceptanceTimeout = TimeSpan.seconds(1)
+
+    /// Returns true if the race has asked a node to broadcast the next value, and the node has not
+    /// accepted it yet. The request may wait there behind a message of the protocol.
+    private func awaitsValue(at now: Instant) -> Bool {
+        // After a rewind, the latest request may lie in the future.
+        guard let requestTime = race.latestStart, requestTime <= now else { return false }
+
+        let isJustRequested = requestTime == now
+        if isJustRequested { return true }
+
+        let isAccepted = race.course.heats.last.map { $0.start >= requestTime } ?? false
+        return !isAccepted && now < requestTime + Self.acceptanceTimeout
+    }
+
+    // MARK: The pause after a lap
 
     /// Resumes playback if the user gives a command during the pause after a lap, so that the
     /// command's effect can be seen.

@@ -2,7 +2,6 @@ import Drawing
 import Engine
 import Formats
 import Lessons
-import Text
 
 /// A race: the same values start in several clusters, one value at a time. The first cluster is the
 /// user's own, and the others are its *rivals*.
@@ -11,8 +10,8 @@ import Text
 /// three views: the maps, the *spread* (each value's broadcast tree), and the statistics. The
 /// statistics come from a *load test*: separate runs, in which clients send values.
 ///
-/// This file has the race's actions, footer and header; `RaceMode+Pace.swift` decides when each
-/// value starts.
+/// This file has the race's actions. `RaceMode+Pace.swift` decides when each value starts, and
+/// `RaceMode+Screen.swift` has the footer and the header.
 struct RaceMode: ModeBehavior, Hashable {
     @Indirect var race: Race
 
@@ -99,12 +98,13 @@ struct RaceMode: ModeBehavior, Hashable {
         start(state.run.cluster.snapshots.map { $0.scenario.seeded(seed) }, race.names, in: &state)
     }
 
-    /// Starts another race. The racing clusters have silent clients (see `forRace`), so the
-    /// workload for the next load test is taken from the present load test.
+    /// Starts another race, whose load test keeps the workload of the present load test.
     private func start(_ scenarios: [Scenario], _ names: [String], in state: inout DashboardState)
         -> ActionResult
     {
-        let loadTestWorkload = race.scenarios.first?.workload ?? Workload()
+        // The racing clusters cannot supply a workload: their clients are silent (see `forRace`).
+        let loadTestScenarios = race.scenarios
+        let loadTestWorkload = loadTestScenarios.first?.workload ?? Workload()
         return state.start(race: scenarios, names: names, workload: loadTestWorkload)
     }
 
@@ -113,99 +113,6 @@ struct RaceMode: ModeBehavior, Hashable {
         return state.clusterCommands.request(
             [.broadcast(at: node)],
             notice: "the next value starts at \(state.run.cluster.snapshot.names[node])")
-    }
-
-    // MARK: The screen
-
-    /// Returns true if the screen has the chart of the value's progress.
-    private func showsChart(in state: DashboardState) -> Bool {
-        race.hasChart && state.run.views.current != .statistics && !state.run.views.showsSpread
-    }
-
-    /// The narrowest screen whose footer has the long words, and the keys for the speed.
-    private static let minColumnsForFullFooter = 100
-
-    func footer(in state: DashboardState) -> FooterKeys {
-        let views = state.run.views
-        let isNarrow = state.columns < Self.minColumnsForFullFooter
-
-        var raceActions: [Action] = [
-            .time(.togglePause), .run(.toggleRace), .view(.toggleSpread),
-        ]
-        if showsChart(in: state) { raceActions.append(Self.switchAxis) }
-        raceActions += [.view(.toggleStatistics), .cluster(.toggleCut)]
-
-        // The most important actions come first. A word names what the key leads to.
-        let allBoundActions = state.keys.mainScreen.map(\.action)
-        var footer = FooterKeys(
-            actions: FooterKeys.first + raceActions + FooterKeys.experiments + allBoundActions,
-            words: [
-                .cluster(.broadcast(at: nil)): isNarrow ? "next" : "next value",
-                .view(.toggleStatistics): views.current == .statistics ? "the race" : "statistics",
-                .view(.toggleSpread): views.showsSpread ? "map" : "spread",
-                .run(.toggleRace): isNarrow ? "end" : "end the race",
-                Self.switchAxis: showsChart(in: state) ? race.measure.other.word : "axis",
-            ])
-
-        // A key without a word is left out.
-        for action in omittedActions(in: state, isNarrow: isNarrow) {
-            footer = footer.calling(action, nil)
-        }
-        return footer
-    }
-
-    /// The action that switches the measure of the chart, or the latency axis of the statistics.
-    private static let switchAxis = Action.display(.nextLatencyScale)
-
-    /// Returns the actions whose keys the footer leaves out.
-    private func omittedActions(in state: DashboardState, isNarrow: Bool) -> [Action] {
-        var omitted: [Action] = [
-            .time(.step(nil)), .time(.stepBack(nil)), .time(.skip(.seconds(-1))), .menu(.open),
-            .lesson(.chapter(nil)), .run(.wave), .run(.again), .run(.newSeed),
-        ]
-        let hasAxis = showsChart(in: state) || state.run.views.current == .statistics
-        if !hasAxis { omitted.append(Self.switchAxis) }
-        // On a narrow screen, these keys make room for the key that ends the race.
-        if isNarrow { omitted += [.time(.faster), .time(.slower)] }
-        if state.run.cluster.timeline.isLive { omitted.append(.time(.goLive)) }
-        return omitted
-    }
-
-    /// Returns "race", and then those phrases of the `first` cluster that hold for all clusters.
-    /// The clients' load is left out, because the race starts the values itself.
-    func headerPhrases(_ first: [ScenarioPhrase], isBrief: Bool, in cluster: ClusterState)
-        -> [ScenarioPhrase]
-    {
-        let phrasesOfRivals = cluster.rivals.map { $0.scenario.phrases(isBrief: isBrief) }
-        var shared = first.filter { phrase in
-            phrase.topic != .load && phrasesOfRivals.allSatisfy { $0.contains(phrase) }
-        }
-
-        // If values spread by anti-entropy alone, in rounds of the same length in all clusters, the
-        // phrase about dissemination gives that length instead.
-        let spreadsByAntiEntropyAlone = cluster.snapshot.scenario.broadcastProtocol.rule
-            .sendsNothing
-        if spreadsByAntiEntropyAlone, let roundLength = cluster.snapshots.commonRound,
-            let index = shared.firstIndex(where: { $0.topic == .dissemination })
-        {
-            shared[index].text = "\(roundLength.spaced) rounds"
-        }
-
-        let title = ["race", "the same value in \(race.everyone)"].map {
-            ScenarioPhrase(.other, $0)
-        }
-        return title + shared
-    }
-
-    func focus(in run: RunState) -> ValueID? { race.course.heats.last?.value }
-
-    /// Returns true while the load test is on the screen and still running.
-    func isMeasuring(in run: RunState) -> Bool {
-        let hasProtocolFileFailed = run.cluster.fileStatus.failure != nil
-        guard run.views.current == .statistics, !hasProtocolFileFailed else { return false }
-
-        let isAboutToStart = race.loadTests.isEmpty
-        return isAboutToStart || race.loadTests.contains { $0.phase != .finished }
     }
 }
 
@@ -216,13 +123,13 @@ extension Scenario {
     /// ends, `Clusters.endRace` raises the rate. The clients then send one value at a time, with
     /// the playground's rest between values.
     var forRace: Scenario {
-        let oneDay = TimeSpan.seconds(86_400)
+        let practicallyEndless = TimeSpan.seconds(86_400)
 
         var scenario = self
         scenario.workload.rate = 0
         scenario.workload.rest = Scenario.playground.workload.rest
-        scenario.workload.valueInterval = nil
-        scenario.workload.timeLimit = oneDay
+        scenario.workload.valueInterval = nil  // An interval would override `rest`.
+        scenario.workload.timeLimit = practicallyEndless
         return scenario
     }
 }

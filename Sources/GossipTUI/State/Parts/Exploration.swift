@@ -41,13 +41,16 @@ struct Exploration: Hashable {
             && scenario.acceptsDeferredAntiEntropy
     }
 
-    /// Returns the deferred anti-entropy if the `words` of a command tune it, as `gossip-interval
-    /// 200ms` does; otherwise nil. Such a command also switches it on, or it would have no effect.
+    /// Returns the present scenario with anti-entropy switched on, if it is still deferred and the
+    /// `words` of a command set one of its details; otherwise nil. Without anti-entropy, a command
+    /// such as `gossip-interval 200ms` would have no effect.
     func antiEntropy(tunedBy words: [String], in context: ActionContext) -> DeferredAntiEntropy? {
-        // With these words, the command itself decides whether there is anti-entropy.
-        let choosesMode = words.contains(where: ["gossip-mode", "preset", "race"].contains)
-        let isTuning = Setting.isChoiceOfAntiEntropy(words) && !choosesMode
-        guard isTuning, awaitsAntiEntropy(in: context) else { return nil }
+        guard Setting.isChoiceOfAntiEntropy(words) else { return nil }
+
+        // `gossip-mode` and `preset` say themselves whether anti-entropy is on, and the settings
+        // after `race` describe a rival, not this cluster.
+        let setsOnlyDetails = !words.contains(where: ["gossip-mode", "preset", "race"].contains)
+        guard setsOnlyDetails, awaitsAntiEntropy(in: context) else { return nil }
         return DeferredAntiEntropy(for: context.cluster.snapshot.scenario, isNeeded: true)
     }
 
@@ -58,7 +61,7 @@ struct Exploration: Hashable {
     }
 }
 
-/// The anti-entropy that the dashboard switches on by itself, with the words that announce it.
+/// A scenario in which the dashboard has switched anti-entropy on, and the words that announce it.
 struct DeferredAntiEntropy {
     /// The short announcement, for a notice that has no room or no need for the longer `clause`.
     static let fact = "anti-entropy is now on"
@@ -66,11 +69,12 @@ struct DeferredAntiEntropy {
     /// The scenario with anti-entropy.
     @Indirect private(set) var scenario: Scenario
 
-    /// Adds anti-entropy to `plain`; nil if that repairs losses already, or has no use for it.
+    /// Adds anti-entropy to `plain` if a command or a setting calls for it. Returns nil otherwise,
+    /// and also if `plain` repairs losses already, or does not accept anti-entropy.
     ///
-    /// Pass true for `isNeeded` if a command calls for anti-entropy, such as a cut. Otherwise the
-    /// settings of `plain` must call for it, for example by a loss of messages.
+    /// - Parameter isNeeded: True if a command calls for anti-entropy, such as a cut.
     init?(for plain: Scenario, isNeeded: Bool = false) {
+        // `needsAntiEntropy` is true if a setting calls for it, such as a loss of messages.
         guard isNeeded || plain.needsAntiEntropy else { return nil }
         guard plain.acceptsDeferredAntiEntropy, !plain.broadcastProtocol.repairsLosses else {
             return nil
@@ -91,18 +95,15 @@ extension Scenario {
     /// built-in protocols may repair losses in their own way, which anti-entropy would hide.
     var acceptsDeferredAntiEntropy: Bool {
         let usesProtocolFile = protocolFile != nil
-        return !usesProtocolFile && !mayRepairSomeValues
-    }
-
-    /// True if the built-in protocol has a repair of its own for some values, with some settings.
-    private var mayRepairSomeValues: Bool {
-        broadcastProtocol.traits.recovery.partialRepair != nil
+        let mayHaveOwnRepair = broadcastProtocol.traits.recovery.partialRepair != nil
+        return !usesProtocolFile && !mayHaveOwnRepair
     }
 }
 
 extension Setting {
-    /// The settings that make a choice about anti-entropy: those of the group `repair` other than
-    /// `gossip-peers`, and `preset`, because a preset includes its own choice.
+    /// The settings that make a choice about anti-entropy: `preset`, because a preset includes its
+    /// own choice, and the group `repair`. Of that group, `gossip-peers` does not count: it only
+    /// says from which nodes random peers are drawn.
     static let antiEntropyNames =
         ["preset"] + all.filter { $0.group == .repair && $0.name != "gossip-peers" }.map(\.name)
 

@@ -1,0 +1,114 @@
+import Drawing
+import Engine
+import Formats
+import Lessons
+import Text
+
+/// The facts that the screen needs about a race: what it shows, its footer, and its header.
+///
+/// A race has three views: the maps, the *spread* (each value's broadcast tree), and the statistics
+/// of a *load test*, in which clients send values.
+extension RaceMode {
+    /// Returns true if the screen has the chart of the value's progress.
+    func showsChart(in state: DashboardState) -> Bool {
+        race.hasChart && state.run.views.current != .statistics && !state.run.views.showsSpread
+    }
+
+    /// Returns the latest value, which the maps follow.
+    func focus(in run: RunState) -> ValueID? { race.course.heats.last?.value }
+
+    /// Returns true while the load test is on the screen and still running.
+    func isMeasuring(in run: RunState) -> Bool {
+        let hasProtocolFileFailed = run.cluster.fileStatus.failure != nil
+        guard run.views.current == .statistics, !hasProtocolFileFailed else { return false }
+
+        let isAboutToStart = race.loadTests.isEmpty
+        return isAboutToStart || race.loadTests.contains { $0.phase != .finished }
+    }
+
+    // MARK: The footer
+
+    /// The narrowest screen whose footer has the long words, and the keys for the speed.
+    private static let minColumnsForFullFooter = 100
+
+    /// The action that switches the measure of the chart, or the latency axis of the statistics.
+    private static let switchAxis = Action.display(.nextLatencyScale)
+
+    func footer(in state: DashboardState) -> FooterKeys {
+        let isNarrow = state.columns < Self.minColumnsForFullFooter
+        var footer = FooterKeys(
+            actions: actionsByImportance(in: state), words: words(in: state, isNarrow: isNarrow))
+
+        // A key without a word is left out.
+        for action in omittedActions(in: state, isNarrow: isNarrow) {
+            footer = footer.calling(action, nil)
+        }
+        return footer
+    }
+
+    /// Returns the actions that the footer may offer, most important first. The list ends with all
+    /// actions of the main screen, so some occur twice.
+    private func actionsByImportance(in state: DashboardState) -> [Action] {
+        var actions = FooterKeys.first
+        actions += [.time(.togglePause), .run(.toggleRace), .view(.toggleSpread)]
+        if showsChart(in: state) { actions.append(Self.switchAxis) }
+        actions += [.view(.toggleStatistics), .cluster(.toggleCut)]
+        actions += FooterKeys.experiments
+        actions += state.keys.mainScreen.map(\.action)
+        return actions
+    }
+
+    /// Returns the words that replace the usual ones. A word names what its key leads to.
+    private func words(in state: DashboardState, isNarrow: Bool) -> [Action: String?] {
+        let views = state.run.views
+        return [
+            .cluster(.broadcast(at: nil)): isNarrow ? "next" : "next value",
+            .view(.toggleStatistics): views.current == .statistics ? "the race" : "statistics",
+            .view(.toggleSpread): views.showsSpread ? "map" : "spread",
+            .run(.toggleRace): isNarrow ? "end" : "end the race",
+            Self.switchAxis: showsChart(in: state) ? race.measure.other.word : "axis",
+        ]
+    }
+
+    /// Returns the actions whose keys the footer leaves out.
+    private func omittedActions(in state: DashboardState, isNarrow: Bool) -> [Action] {
+        var omitted: [Action] = [
+            .time(.step(nil)), .time(.stepBack(nil)), .time(.skip(.seconds(-1))), .menu(.open),
+            .lesson(.chapter(nil)), .run(.wave), .run(.again), .run(.newSeed),
+        ]
+        let hasAxis = showsChart(in: state) || state.run.views.current == .statistics
+        if !hasAxis { omitted.append(Self.switchAxis) }
+        // On a narrow screen, these keys make room for the key that ends the race.
+        if isNarrow { omitted += [.time(.faster), .time(.slower)] }
+        if state.run.cluster.timeline.isLive { omitted.append(.time(.goLive)) }
+        return omitted
+    }
+
+    // MARK: The header
+
+    /// Returns "race", and then those phrases of the `first` cluster that hold for all clusters.
+    /// The clients' load is left out, because the race starts the values itself.
+    func headerPhrases(_ first: [ScenarioPhrase], isBrief: Bool, in cluster: ClusterState)
+        -> [ScenarioPhrase]
+    {
+        let phrasesOfRivals = cluster.rivals.map { $0.scenario.phrases(isBrief: isBrief) }
+        var shared = first.filter { phrase in
+            phrase.topic != .load && phrasesOfRivals.allSatisfy { $0.contains(phrase) }
+        }
+
+        // If values spread by anti-entropy alone, in rounds of the same length in all clusters, the
+        // phrase about dissemination gives that length instead.
+        let spreadsByAntiEntropyAlone = cluster.snapshot.scenario.broadcastProtocol.rule
+            .sendsNothing
+        if spreadsByAntiEntropyAlone, let roundLength = cluster.snapshots.commonRound,
+            let index = shared.firstIndex(where: { $0.topic == .dissemination })
+        {
+            shared[index].text = "\(roundLength.spaced) rounds"
+        }
+
+        let title = ["race", "the same value in \(race.everyone)"].map {
+            ScenarioPhrase(.other, $0)
+        }
+        return title + shared
+    }
+}
