@@ -22,11 +22,13 @@ struct MessageBox {
     /// The rows of the border, and the columns of the border with its padding.
     private static let borderRows = 2
     private static let borderColumns = 4
-    /// The fewest rows below the picture of the nodes that leave room for a border.
+    /// The fewest rows below the map's frame that count as room for the box.
+    private static let minRowsBelowFrame = 8
+    /// The least height of a place below the map in which the box has a border.
     private static let minRowsForBorder = 6
 
-    /// Creates the box; nil if no message is selected, if the diagram shows it, or if there is no
-    /// room.
+    /// Creates the box; nil if no message is selected, if the diagram shows it, or if the map is
+    /// missing or narrower than the smallest box.
     init?(
         for record: MessageRecord?, _ cluster: ClusterState, glyphs: GlyphSet,
         in layout: ScreenLayout
@@ -41,22 +43,13 @@ struct MessageBox {
         if let beside = Self.area(for: details, beside: map, in: layout) {
             area = beside
             hasBorder = true
-            return
+        } else {
+            let room = Self.room(below: map, in: layout)
+            hasBorder = room.rows >= Self.minRowsForBorder
+            let lines = details.lines(
+                columns: room.columns - Self.borderColumns, rows: Self.maxLineCount)
+            area = room.highest(lines.count + (hasBorder ? Self.borderRows : 0))
         }
-
-        // Both remaining places are as wide as the map, and reach down to the footer.
-        let endRow = layout.footerRow ?? layout.rows
-        let areaBelow = { (row: Int) in
-            Rect(column: map.column, row: row, columns: map.columns, rows: max(0, endRow - row))
-        }
-        let belowPicture = areaBelow(ClusterPane.pictureArea(in: map.inner).endRow)
-        let belowFrame = areaBelow(map.endRow)
-        let room = belowFrame.rows >= Self.maxLineCount ? belowFrame : belowPicture
-
-        hasBorder = belowPicture.rows >= Self.minRowsForBorder
-        let lines = details.lines(
-            columns: room.columns - Self.borderColumns, rows: Self.maxLineCount)
-        area = room.highest(lines.count + (hasBorder ? Self.borderRows : 0))
     }
 
     /// Returns the area of the first pane beside the map that has room for `details`, or else of
@@ -83,6 +76,15 @@ struct MessageBox {
         // The whole column will do even if the text must be shortened to fit.
         let column = withoutLowerEdge(wholeColumn)
         return column.rows >= min(neededRows, smallest.rows) ? column : nil
+    }
+
+    /// Returns the rows from the map's frame down to the footer. If those are too few, the room
+    /// starts higher, right below the picture of the nodes.
+    private static func room(below map: Rect, in layout: ScreenLayout) -> Rect {
+        let endRow = layout.footerRow ?? layout.rows
+        let hasRoomBelowFrame = endRow - map.endRow >= minRowsBelowFrame
+        let row = hasRoomBelowFrame ? map.endRow : ClusterPane.pictureArea(in: map.inner).endRow
+        return Rect(column: map.column, row: row, columns: map.columns, rows: max(0, endRow - row))
     }
 
     func draw(on canvas: inout Canvas) {

@@ -84,15 +84,19 @@ extension SequenceChart {
 
     /// Returns the first column of a name, which is usually centred above its lifeline.
     private func startColumn(ofNameAt index: Int, width: Int) -> Int {
-        // The overhang is the number of the name's columns to the left of its lifeline.
-        var overhang = (width - 1) / 2
+        let lifeline = column(ofLifeline: index)
+        var start = lifeline - (width - 1) / 2
+
+        // A long first name moves left, into the empty room above the times, to leave a blank
+        // before the second lifeline.
         if index == 0 {
-            // The room above the times is empty. So a long first name moves left, to leave a blank
-            // before the second lifeline, as long as it still ends above its own.
-            let overhangToClearSecond = width - spacing + 1
-            overhang = max(overhang, overhangToClearSecond)
+            let blankColumn = column(ofLifeline: 1) - 1
+            start = min(start, blankColumn - width)
         }
-        return max(0, column(ofLifeline: index) - min(width - 1, overhang))
+
+        // The name must still reach its own lifeline, and start on the canvas.
+        let startToEndAtLifeline = lifeline - (width - 1)
+        return max(start, startToEndAtLifeline, 0)
     }
 
     /// Returns the style that shows the state of a node. Clients and services have no state.

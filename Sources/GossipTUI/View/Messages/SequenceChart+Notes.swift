@@ -9,16 +9,16 @@ extension SequenceChart {
     /// The width that a label may take even if the route then no longer fits.
     private static let guaranteedLabelColumns = 12
 
-    /// Returns the route, the label and the fate, or as many of them as fit. `flight` is the state
-    /// of the message if it is in flight. `slowLatency` is nil unless the message is slow.
+    /// Returns the route, the label and the fate, or as many of them as fit. `forecast` is the
+    /// snapshot's entry for a message in flight. `slowLatency` is nil unless the message is slow.
     func note(
-        on record: MessageRecord, _ flight: InFlightMessage?, slowLatency: TimeSpan?,
+        on record: MessageRecord, _ forecast: InFlightMessage?, slowLatency: TimeSpan?,
         within columns: Int
     ) -> String {
         // The remarks name anything unusual, such as `lost` or `delayed`.
         var fateWords = record.remarks
         if record.fate == .inFlight {
-            fateWords.append(outlook(of: record, flight))
+            fateWords.append(outlook(of: record, forecast))
         } else if let slowLatency {
             fateWords.append("\(slowLatency.wholeMilliseconds) ms")
         }
@@ -28,46 +28,52 @@ extension SequenceChart {
             diagram.name(of: record.sender) + glyphs.arrow + diagram.name(of: record.receiver)
         let shortRoute =
             shortName(of: record.sender) + glyphs.arrow + shortName(of: record.receiver)
-
-        // The label gets the columns that the fate and the route leave, with a blank beside each.
-        let roomBeforeFate = columns - (fate.isEmpty ? 0 : fate.columns + 1)
-        let roomAfterRoute = roomBeforeFate - route.columns - 1
-        let leastRoom = min(roomBeforeFate, Self.guaranteedLabelColumns)
-        let label = record.label(within: max(leastRoom, roomAfterRoute))
+        let label = record.label(within: labelColumns(between: route, and: fate, within: columns))
         let labelIfNeeded = isObvious(label, of: record) ? "" : label
 
-        // If the note cannot have both route and fate, it usually keeps the fate. But abbreviated
-        // names make the lifelines hard to identify, so then the route stays, unless the fate is
-        // unusual.
-        let prefersRouteToFate = !abbreviations.isEmpty && record.remarks.isEmpty
-        let mainFact = fateWords.first ?? label
-        let formsFromBest: [[String]] = [
+        // The note takes the first form that fits. The best forms have both route and fate.
+        var forms: [[String]] = [
             [route, label, fate],
             [route, labelIfNeeded, fate],
             [shortRoute, label, fate],
             [shortRoute, labelIfNeeded, fate],
-            prefersRouteToFate ? [shortRoute, label] : [label, fate],
-            [label, fate],
-            [shortRoute, mainFact],
-            [mainFact],
-            [route],
         ]
-        for parts in formsFromBest {
+
+        // Next, one of the two is left out, usually the route. But abbreviated names make the
+        // lifelines hard to identify, so then the route stays, unless the fate is unusual.
+        let prefersRouteToFate = !abbreviations.isEmpty && record.remarks.isEmpty
+        if prefersRouteToFate { forms.append([shortRoute, label]) }
+        forms.append([label, fate])
+
+        // The last resorts have at most one fact: the start of the fate, or else the label.
+        let mainFact = fateWords.first ?? label
+        forms += [[shortRoute, mainFact], [mainFact], [route]]
+
+        for parts in forms {
             let note = parts.filter { !$0.isEmpty }.joined(separator: " ")
             if note.columns <= columns { return note }
         }
         return ""
     }
 
+    /// Returns the room for the label in a note of `columns`. To get `guaranteedLabelColumns`, the
+    /// label may take the columns of the route, but not those of the fate.
+    private func labelColumns(between route: String, and fate: String, within columns: Int) -> Int {
+        let roomWithoutRoute = columns - (fate.isEmpty ? 0 : fate.columns + 1)
+        let roomWithRoute = roomWithoutRoute - (route.columns + 1)
+        if roomWithRoute >= Self.guaranteedLabelColumns { return roomWithRoute }
+        return min(roomWithoutRoute, Self.guaranteedLabelColumns)
+    }
+
     /// Returns what will become of a message in flight, such as `in 31 ms` or `will be lost`.
-    private func outlook(of record: MessageRecord, _ flight: InFlightMessage?) -> String {
+    private func outlook(of record: MessageRecord, _ forecast: InFlightMessage?) -> String {
         let waitsAtPausedReceiver = record.waitingSince != nil
         if waitsAtPausedReceiver { return "blocked" }
-        guard let flight else { return "in flight" }
-        return switch flight.fate {
+        guard let forecast else { return "in flight" }
+        return switch forecast.fate {
         case .waits: "blocked"
         case .cut, .lost: "will be lost"
-        case .arrives: "in \(max(.zero, flight.arrivesAt - snapshot.now).wholeMilliseconds) ms"
+        case .arrives: "in \(max(.zero, forecast.arrivesAt - snapshot.now).wholeMilliseconds) ms"
         }
     }
 

@@ -17,6 +17,25 @@ import Text
 /// This file places the lifelines and draws the rows. The names above the lifelines, the notes and
 /// the latencies each have an extension.
 struct SequenceChart {
+    /// The *forecasts* for the chart's messages in flight: their entries in the snapshot, which say
+    /// when each will arrive, and of what use it will be.
+    private struct Forecasts {
+        private var byNumber: [Int: InFlightMessage] = [:]
+
+        init(for records: [MessageRecord], in snapshot: ClusterSnapshot) {
+            // The snapshot may list many more messages than the chart has rows. Keep those from the
+            // first to the last record that is in flight, itself or as a duplicate.
+            let numbers = records.filter { $0.copiesInFlight > 0 }.compactMap(\.number)
+            guard let first = numbers.first, let last = numbers.last else { return }
+            let kept = snapshot.messages.filter { first <= $0.number && $0.number <= last }
+            byNumber = Dictionary(kept.map { ($0.number, $0) }) { earlier, _ in earlier }
+        }
+
+        subscript(record: MessageRecord) -> InFlightMessage? {
+            record.number.flatMap { byNumber[$0] }
+        }
+    }
+
     /// The value to whose messages the diagram is limited; nil for other filters. A note that is
     /// short of room need not repeat this value.
     var filterValue: ValueID?
@@ -36,8 +55,8 @@ struct SequenceChart {
     private static let margin = 2
     /// The least width of the notes, which suffices for `n12→n13 {0} lost`.
     private static let minNoteColumns = 16
-    /// The width that the notes would like to have, unless a third of the chart is more.
-    private static let wideNoteColumns = 36
+    /// The least width of *wide* notes, which otherwise take a third of the chart.
+    private static let minWideNoteColumns = 36
 
     /// The least `spacing` that must be possible for idle participants to get lifelines.
     private static let minSpacingWithIdle = 2
@@ -58,29 +77,31 @@ struct SequenceChart {
         timeColumns = records.last?.sentAt.timestamp.columns ?? 0
         firstLifelineColumn = timeColumns + Self.margin
 
-        // Choose the participants.
-        let columnsAfterTimes = columns - firstLifelineColumn
-        let lifelineRoom = columnsAfterTimes - Self.minNoteColumns - Self.margin
+        // The lifelines share the columns between the times and the notes.
+        let wideNoteColumns = max(Self.minWideNoteColumns, columns / 3)
+        let roomWithWideNotes = columns - firstLifelineColumn - wideNoteColumns
+        let roomWithNarrowNotes = columns - firstLifelineColumn - Self.minNoteColumns - Self.margin
+
         let withIdle = SequenceDiagram(
             title: "", records, names: snapshot.names, including: lifelines)
         let hasRoomForIdle =
-            Self.minSpacingWithIdle * (withIdle.participants.count - 1) <= lifelineRoom
+            Self.minSpacingWithIdle * (withIdle.participants.count - 1) <= roomWithNarrowNotes
         diagram =
             hasRoomForIdle ? withIdle : SequenceDiagram(title: "", records, names: snapshot.names)
 
-        // The lifelines share the columns that wide notes leave. If that puts them closer than
-        // `preferredSpacing`, the notes give way, down to their least width.
+        // Wide notes give way if they would put the lifelines closer than `preferredSpacing`.
         let gapCount = max(1, diagram.participants.count - 1)
-        let wideNoteColumns = max(Self.wideNoteColumns, columns / 3)
-        let spacingWithWideNotes = (columnsAfterTimes - wideNoteColumns) / gapCount
-        let spacingWithNarrowNotes = min(Self.preferredSpacing, lifelineRoom / gapCount)
-        spacing = max(1, min(Self.maxSpacing, max(spacingWithWideNotes, spacingWithNarrowNotes)))
+        var spacing = roomWithWideNotes / gapCount
+        if spacing < Self.preferredSpacing {
+            spacing = min(Self.preferredSpacing, roomWithNarrowNotes / gapCount)
+        }
+        self.spacing = max(1, min(Self.maxSpacing, spacing))
 
         // Default names such as `n12` are not abbreviated. Names can alternate between two rows, so
         // each may take twice the spacing, less a blank before the next name.
         let hasDefaultNames = snapshot.names.list.isEmpty
         let named = hasDefaultNames ? [] : diagram.participants.filter { $0 != .clients }
-        abbreviations = Self.abbreviations(of: named.map(diagram.name), to: 2 * spacing - 1)
+        abbreviations = Self.abbreviations(of: named.map(diagram.name), to: 2 * self.spacing - 1)
     }
 
     /// Returns the column of the lifeline with this index in `diagram.participants`.
@@ -99,22 +120,21 @@ struct SequenceChart {
 
         // The latency of a message in flight counts until its expected arrival, or until now if
         // the message is overdue or the snapshot does not list it.
-        let flights = flightsByNumber
-        let flight = { (record: MessageRecord) in record.number.flatMap { flights[$0] } }
-        let latencies = MessageLatencies(diagram.records) { record in
-            max(snapshot.now, flight(record)?.arrivesAt ?? .zero)
-        }
+        let forecasts = Forecasts(for: diagram.records, in: snapshot)
+        let latencies = MessageLatencies(
+            diagram.records, arrival: { max(snapshot.now, forecasts[$0]?.arrivesAt ?? .zero) })
+
         let noteColumn = column(ofLifeline: diagram.participants.count - 1) + Self.margin
         let bars = barArea(on: canvas, after: noteColumn).droppingRows(nameRows)
         drawBars(of: latencies, in: bars, on: &canvas)
         drawTimes(on: &canvas, firstRow: nameRows)
 
         // Draw each row's arrow and note. Every sender and receiver has a lifeline.
-        let lifelineIndices = diagram.columns
+        let lifelineIndices: [SequenceDiagram.Participant: Int] = diagram.columns
         for (offset, record) in diagram.records.enumerated() {
             let row = nameRows + offset
-            let inFlight = flight(record)
-            var look = ArrowLook(record, role: inFlight?.role, glyphs: glyphs)
+            let forecast = forecasts[record]
+            var look = ArrowLook(record, role: forecast?.role, glyphs: glyphs)
             if record.event == selection {
                 look.style = .selected
                 canvas[timeColumns, row] = Cell(glyph: "›", style: .key)
@@ -129,7 +149,7 @@ struct SequenceChart {
             let noteEnd = keepsBarColumns ? bars.column - 1 : canvas.columns
             let slowLatency = latencies.isSlow[offset] ? latency : nil
             let note = note(
-                on: record, inFlight, slowLatency: slowLatency, within: noteEnd - noteColumn)
+                on: record, forecast, slowLatency: slowLatency, within: noteEnd - noteColumn)
             canvas.write(note, column: noteColumn, row: row, style: look.style)
         }
 
@@ -137,15 +157,6 @@ struct SequenceChart {
         // the heads and labels of later arrows, so it is drawn once those are on the canvas.
         drawDescents(
             of: latencies, lifelineIndices: lifelineIndices, firstRow: nameRows, on: &canvas)
-    }
-
-    /// The snapshot's messages in flight, by their numbers. The snapshot may list many more than
-    /// the chart has rows, so only those from the first to the last row in flight are included.
-    private var flightsByNumber: [Int: InFlightMessage] {
-        let numbers = diagram.records.filter { $0.copiesInFlight > 0 }.compactMap(\.number)
-        guard let first = numbers.first, let last = numbers.last, first <= last else { return [:] }
-        let found = snapshot.messages.filter { (first...last).contains($0.number) }
-        return Dictionary(found.map { ($0.number, $0) }) { earlier, _ in earlier }
     }
 
     /// Writes the time of sending in each row in which it differs from the row above.

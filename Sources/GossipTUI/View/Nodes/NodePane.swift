@@ -60,13 +60,120 @@ struct NodePane: Pane {
         InFlightPane(snapshot: withOwnMessages, glyphs: glyphs).draw(on: &canvas, in: rest)
     }
 
+    // MARK: The status line
+
+    private var state: StyledText {
+        let hasTestEnded = realNodes?.verdict != nil
+        return switch snapshot.nodeStates[node.index] {
+        case .running where hasTestEnded: .label("ran to the end")
+        case .running: StyledText("running", .pass)
+        case .paused: StyledText("paused", .paused)
+        case .down: StyledText("down", .crashed)
+        }
+    }
+
+    /// Returns how many values the node holds, and which values it lacks. For real nodes that
+    /// broadcast no values, returns the number of the node's replies instead.
+    private func holdings(within columns: Int) -> StyledText {
+        // A snapshot has `answers` only if its nodes are real and broadcast no values.
+        if let answers = snapshot.answers {
+            return .label(answers.counts[node.index].grouped("reply", plural: "replies"))
+        }
+        guard snapshot.protocolState.hasValues else { return .empty }
+        guard snapshot.valueCount > 0 else { return .faint("no values yet") }
+
+        let total = snapshot.valueStates.acceptedCount
+        let isDown = snapshot.nodeStates[node.index] == .down
+        let lacked = isDown ? [] : snapshot.valueStates.values(missingAt: node)
+        let heldCount = isDown ? 0 : total - lacked.count
+
+        let start = heldText(heldCount, of: total)
+
+        let lacks = StyledText.label(", lacks ")
+        let room = columns - start.columns - lacks.columns
+        guard !lacked.isEmpty, room >= Self.minSetColumns else { return start }
+
+        // It is normal to lack values that are still on their way. The set is highlighted only if
+        // one of them has stopped spreading, is blocked, or waits for a repair.
+        let lacksStrandedValue = snapshot.outdatedNodes.contains(node)
+        let style: Style = lacksStrandedValue ? .missing : .label
+        return start + lacks + StyledText(lacked.setNotation(within: room), style)
+    }
+
+    /// Returns `has 58 of 60 values`, `has all 60 values` or, for a single value, `has all values`.
+    private func heldText(_ heldCount: Int, of total: Int) -> StyledText {
+        let has = StyledText.label("has ")
+        if heldCount < total {
+            return has + .metric(heldCount.grouped) + .label(" of \(total.grouped("value"))")
+        }
+        return has + .metric("all") + .label(total > 1 ? " \(total.grouped("value"))" : " values")
+    }
+
+    // MARK: Peers
+
+    /// Returns the node's mesh, the neighbours to which it pushes values, in up to three lines, and
+    /// its other peers in one more line. Returns nil if the node has no mesh.
+    private func meshLines(within columns: Int) -> [StyledText]? {
+        guard snapshot.hasMesh, let mesh = report?.links else { return nil }
+        let list = { (nodes: [NodeID]) in nodes.map { snapshot.names[$0] }.joined(separator: " ") }
+
+        var lines: [StyledText]
+        if mesh.isEmpty {
+            lines = [.label("empty mesh")]
+        } else {
+            // Further lines are indented to the end of the heading.
+            let heading = StyledText.label("mesh of \(mesh.count): ")
+            let listColumns = max(Self.minTextColumns, columns - heading.columns)
+            let rows = list(mesh).wrapped(to: listColumns, style: .metric)
+            lines = rows.abridged(toRows: 3).enumerated().map { row, line in
+                (row == 0 ? heading : .empty).padded(to: heading.columns) + line
+            }
+        }
+
+        let others = snapshot.neighbors(of: node, outside: mesh)
+        if !others.isEmpty {
+            lines.append(.label("\(others.count.grouped("other peer")): ") + .metric(list(others)))
+        }
+        return lines
+    }
+
+    /// Returns the nodes to which the node sends, such as `sends to n7, n11`.
+    private func neighborLine(within columns: Int) -> StyledText {
+        // Peers that the node has chosen itself take priority over the topology.
+        let chosenPeers = report?.links
+        if chosenPeers == nil {
+            // The snapshot lists no neighbours for a very large complete graph.
+            let isHugeCompleteGraph = snapshot.hasImplicitLinks
+            let isRandom = snapshot.scenario.broadcastProtocol.routing == .random
+            if isRandom || isHugeCompleteGraph { return .label("sends to random nodes") }
+        }
+
+        let neighbors = chosenPeers ?? snapshot.neighbors[node.index]
+        guard !neighbors.isEmpty else { return .faint("has no links") }
+        let names = neighbors.map { snapshot.names[$0] }.joined(separator: ", ")
+
+        let start: StyledText
+        if snapshot.runsProtocolFile {
+            // A protocol from a user's file may send to any node, so "sends to" could be false.
+            start = .label(snapshot.hasChosenLinks ? "links " : "neighbours ")
+        } else {
+            let isRunning = snapshot.nodeStates[node.index] == .running
+            start = .label(isRunning ? "sends to " : "would send to ")
+        }
+        return start + .metric(names.shortened(to: max(0, columns - start.columns)))
+    }
+
+    // MARK: The protocol's state, and mistakes
+
     /// Returns the protocol's fields, as many in each line as fit.
     private func fieldLines(within columns: Int) -> [StyledText] {
+        // If the nodes of a user's protocol file choose their peers, the line above the fields
+        // lists those peers. Fields that are lists of nodes are then left out.
+        let omitsNodeLists = snapshot.hasChosenLinks
+
         var lines: [StyledText] = []
         for field in report?.fields ?? [] {
-            // If the nodes of a user's protocol file choose their peers, `neighborLine` lists
-            // those peers. Fields that are lists of nodes are then left out.
-            if snapshot.hasChosenLinks, case .nodes = field.value { continue }
+            if omitsNodeLists, case .nodes = field.value { continue }
 
             let name = StyledText.label("\(field.name) ")
             let room = max(0, columns - name.columns)
@@ -127,103 +234,6 @@ struct NodePane: Pane {
         }
         let errors = realNodes.errors.map { StyledText.label("stderr: ") + .metric($0) }
         return mistakes + errors
-    }
-
-    private var state: StyledText {
-        let hasTestEnded = realNodes?.verdict != nil
-        return switch snapshot.nodeStates[node.index] {
-        case .running where hasTestEnded: .label("ran to the end")
-        case .running: StyledText("running", .pass)
-        case .paused: StyledText("paused", .paused)
-        case .down: StyledText("down", .crashed)
-        }
-    }
-
-    /// Returns how many values the node holds, and which values it lacks. For real nodes that
-    /// broadcast no values, returns the number of the node's replies instead.
-    private func holdings(within columns: Int) -> StyledText {
-        // A snapshot has `answers` only if its nodes are real and broadcast no values.
-        if let answers = snapshot.answers {
-            return .label(answers.counts[node.index].grouped("reply", plural: "replies"))
-        }
-        guard snapshot.protocolState.hasValues else { return .empty }
-        guard snapshot.valueCount > 0 else { return .faint("no values yet") }
-
-        let total = snapshot.valueStates.acceptedCount
-        let isDown = snapshot.nodeStates[node.index] == .down
-        let lacked = isDown ? [] : snapshot.valueStates.values(missingAt: node)
-        let heldCount = isDown ? 0 : total - lacked.count
-
-        // "has 58 of 60 values", "has all 60 values", or for a single value "has all values".
-        let amount = heldCount == total ? "all" : heldCount.grouped
-        let ending =
-            if heldCount < total {
-                " of \(total.grouped("value"))"
-            } else if total > 1 {
-                " \(total.grouped("value"))"
-            } else {
-                " values"
-            }
-        let start: StyledText = .label("has ") + .metric(amount) + .label(ending)
-
-        let lacks = StyledText.label(", lacks ")
-        let room = columns - start.columns - lacks.columns
-        guard !lacked.isEmpty, room >= Self.minSetColumns else { return start }
-
-        // It is normal to lack values that are still on their way. The set is highlighted only if
-        // one of them has stopped spreading, is blocked, or waits for a repair.
-        let lacksStrandedValue = snapshot.outdatedNodes.contains(node)
-        let style: Style = lacksStrandedValue ? .missing : .label
-        return start + lacks + StyledText(lacked.setNotation(within: room), style)
-    }
-
-    /// Returns the node's mesh, the neighbours to which it pushes values, in up to three lines, and
-    /// its other peers in one more line. Returns nil if the node has no mesh.
-    private func meshLines(within columns: Int) -> [StyledText]? {
-        guard snapshot.hasMesh, let mesh = report?.links else { return nil }
-        let list = { (nodes: [NodeID]) in nodes.map { snapshot.names[$0] }.joined(separator: " ") }
-
-        var lines: [StyledText]
-        if mesh.isEmpty {
-            lines = [.label("empty mesh")]
-        } else {
-            // Further lines are indented to the end of the heading.
-            let heading = StyledText.label("mesh of \(mesh.count): ")
-            let listColumns = max(Self.minTextColumns, columns - heading.columns)
-            let rows = list(mesh).wrapped(to: listColumns, style: .metric)
-            lines = rows.abridged(toRows: 3).enumerated().map { row, line in
-                (row == 0 ? heading : .empty).padded(to: heading.columns) + line
-            }
-        }
-
-        let others = snapshot.neighbors(of: node, outside: mesh)
-        if !others.isEmpty {
-            lines.append(.label("\(others.count.grouped("other peer")): ") + .metric(list(others)))
-        }
-        return lines
-    }
-
-    /// Returns the nodes to which the node sends, such as `sends to n7, n11`.
-    private func neighborLine(within columns: Int) -> StyledText {
-        // The snapshot lists no neighbours for a very large complete graph (`hasImplicitLinks`).
-        let isRandom = snapshot.scenario.broadcastProtocol.routing == .random
-        let hasNoFixedPeers = isRandom || snapshot.hasImplicitLinks
-        let chosenPeers = report?.links
-        if hasNoFixedPeers, chosenPeers == nil { return .label("sends to random nodes") }
-
-        let neighbors = chosenPeers ?? snapshot.neighbors[node.index]
-        guard !neighbors.isEmpty else { return .faint("has no links") }
-        let names = neighbors.map { snapshot.names[$0] }.joined(separator: ", ")
-
-        let start: StyledText
-        if snapshot.runsProtocolFile {
-            // A protocol from a user's file may send to any node, so "sends to" could be false.
-            start = .label(snapshot.hasChosenLinks ? "links " : "neighbours ")
-        } else {
-            let isRunning = snapshot.nodeStates[node.index] == .running
-            start = .label(isRunning ? "sends to " : "would send to ")
-        }
-        return start + .metric(names.shortened(to: max(0, columns - start.columns)))
     }
 }
 

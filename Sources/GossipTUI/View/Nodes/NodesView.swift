@@ -2,18 +2,37 @@ import Drawing
 import Engine
 
 /// The view `nodes`: the value sets, member lists and load of all nodes, and the selected node.
-///
-/// The pane in the place of `PaneKind.values` depends on the workload:
-///
-/// - Values are broadcast: `ValuesPane`, or `MembershipPane` beside a map that shows the failure
-///   detector.
-/// - Clients operate on registers or lists under keys: `RegistersPane`.
-/// - Clients append to logs under keys: `LogsPane`.
-/// - There are neither values nor keys: `NodePane`.
-///
-/// Only real nodes (programs under test) run the last three. For these workloads, and no others,
-/// the snapshot has `answers`: a summary of the nodes' replies to clients.
 enum NodesView: DashboardView {
+    /// The data that the nodes store, which decides the pane in the place of `PaneKind.values`.
+    /// Only real nodes (programs under test) run workloads other than `values`.
+    private enum StoredData {
+        /// Values that clients broadcast.
+        case values
+        /// Registers or lists under keys, shown by the operations on them.
+        case registers(NewestOperations)
+        /// Logs under keys.
+        case logs([KeyLogs.Log])
+        /// Neither values nor keys.
+        case nothing
+
+        init(in snapshot: ClusterSnapshot) {
+            // `answers` sums up the nodes' replies to clients, unless values are broadcast.
+            guard let answers = snapshot.answers else {
+                self = .values
+                return
+            }
+
+            // Registers and lists are recognised by their first operation.
+            if !answers.haveKeys {
+                self = .nothing
+            } else if answers.operations.count > 0 {
+                self = .registers(answers.operations)
+            } else {
+                self = .logs(answers.logs.logs)
+            }
+        }
+    }
+
     static let kind = ViewKind.nodes
 
     static let panes = [
@@ -27,6 +46,7 @@ enum NodesView: DashboardView {
 
     static func layOut(_ layout: inout ScreenLayout) {
         let content = layout.content
+        // Only a workload without values has rows for the replies to clients.
         let broadcastsValues = content.answerRows == nil
         let hasValuesOrKeys = broadcastsValues || content.hasKeys
 
@@ -40,18 +60,20 @@ enum NodesView: DashboardView {
         let uplink = PaneClaim(
             .uplink, rows: content.hasUplinks ? UplinkPane.rows.usual : 0, weight: 2)
 
-        // The left column starts with the most important pane. The small map gets a third column
-        // on a wide screen.
-        let first =
-            if content.hasMembership {
-                matrix
-            } else if hasValuesOrKeys {
-                values
-            } else {
-                node
-            }
-        let leftColumn = [first, uplink]
-        let others = [node, values, load].filter { $0.pane != first.pane }
+        // The left column has the most important pane, and the next column has the others. The
+        // small map gets a third column on a wide screen.
+        let leftColumn: [PaneClaim]
+        let others: [PaneClaim]
+        if content.hasMembership {
+            leftColumn = [matrix, uplink]
+            others = [node, values, load]
+        } else if hasValuesOrKeys {
+            leftColumn = [values, uplink]
+            others = [node, load]
+        } else {
+            leftColumn = [node, uplink]
+            others = [values, load]
+        }
         layout.layOutColumns(
             layout.isWide ? [leftColumn, others, [.map]] : [leftColumn, others + [.map]])
     }
@@ -65,35 +87,31 @@ enum NodesView: DashboardView {
 
     /// Returns the name of the pane that replaces the value sets; nil if none does.
     private static func valuesName(in cluster: ClusterState) -> String? {
-        guard let answers = cluster.snapshot.answers else { return nil }
-        guard answers.haveKeys else { return "node" }
-        return hasRegisters(answers) ? "registers" : "logs"
+        switch StoredData(in: cluster.snapshot) {
+        case .values: nil
+        case .registers: "registers"
+        case .logs: "logs"
+        case .nothing: "node"
+        }
     }
 
-    /// Returns true if the keys hold registers or lists, and false if they hold logs. Only the
-    /// former record `operations`, so the result is also false before the first operation.
-    private static func hasRegisters(_ answers: NodeAnswers) -> Bool {
-        answers.operations.count > 0
-    }
-
-    /// Returns the value sets, or the membership matrix while the map shows the failure detector.
-    /// Workloads that broadcast no values have logs, registers, or only the selected node.
+    /// Returns the pane in the place of `PaneKind.values`.
     private static func valuesPane(of state: DashboardState, in layout: ScreenLayout) -> any Pane {
-        guard let answers = state.run.cluster.snapshot.answers else {
+        switch StoredData(in: state.run.cluster.snapshot) {
+        case .values:
+            // Beside a map that shows the failure detector, the membership matrix takes priority.
             let isBesideDetectorMap =
                 state.run.views.current == .map && state.run.suspicionView != nil
             if isBesideDetectorMap, let pane = membershipPane(of: state) { return pane }
             return valueSets(of: state, in: layout)
+        case .registers(let operations):
+            return RegistersPane(
+                operations: operations, names: state.run.cluster.snapshot.names,
+                isMoving: state.run.clock.playback == .playing && !state.run.cluster.isOver)
+        case .logs(let logs):
+            return LogsPane(snapshot: state.run.cluster.snapshot, logs: logs, glyphs: state.glyphs)
+        case .nothing: return nodePane(of: state)
         }
-
-        guard answers.haveKeys else { return nodePane(of: state) }
-        guard hasRegisters(answers) else {
-            return LogsPane(
-                snapshot: state.run.cluster.snapshot, logs: answers.logs.logs, glyphs: state.glyphs)
-        }
-        return RegistersPane(
-            operations: answers.operations, names: state.run.cluster.snapshot.names,
-            isMoving: state.run.clock.playback == .playing && !state.run.cluster.isOver)
     }
 
     /// Returns the pane of the value sets. `ScreenGeometry` also uses it, to find a clicked value.
@@ -107,9 +125,10 @@ enum NodesView: DashboardView {
         var pane = ValuesPane(
             snapshot: snapshot, glyphs: state.glyphs, ranges: state.run.cluster.details.heldRanges,
             scrollEnd: state.run.views.values.end, selected: selection.followedValue, node: node,
-            focus: selection.focus, area: layout.frame(of: .values).map(PaneFrame.inside))
+            automaticValue: selection.focus, area: layout.frame(of: .values).map(PaneFrame.inside))
         if !snapshot.blockedLinks.isEmpty {
-            // The pane groups nodes only in a partition with two sides, so any origin will do.
+            // `origin`, the node at which a value started, affects the grouping only if there are
+            // not exactly two sides. The pane then ignores the groups, so any node will do.
             pane.sides = PartitionSides(snapshot, map: layout.mapFrame, origin: NodeID(0))
         }
         return pane

@@ -36,15 +36,37 @@ struct UplinkCopyList {
 
     /// Returns a line for each copy that fits, and a last line that counts the later copies.
     func lines(in area: Rect) -> [StyledText] {
-        let copies = uplink.copies
         let first = firstShownIndex(rows: area.rows)
 
         // If the copies from `first` on do not fit, the last row counts the hidden ones.
-        let remainingCount = copies.count - first + uplink.laterCount
-        let shownCount = remainingCount > area.rows ? max(0, area.rows - 1) : remainingCount
-        let shown = copies[first...].prefix(shownCount)
+        let remainingCount = uplink.copies.count - first + uplink.laterCount
+        let needsCountRow = remainingCount > area.rows
+        let copyRows = needsCountRow ? max(0, area.rows - 1) : area.rows
 
+        let shown = uplink.copies[first...].prefix(copyRows)
+        let hiddenCount = remainingCount - shown.count
+        let countLine: [StyledText] =
+            hiddenCount > 0 ? [.faint("and \(hiddenCount.grouped) more")] : []
+        return lines(of: shown, in: area) + countLine
+    }
+
+    /// Returns the index of the copy in the first row; 0 if the uplink is idle.
+    private func firstShownIndex(rows: Int) -> Int {
+        guard let sendingIndex = uplink.copies.firstIndex(where: { $0.end > snapshot.now }) else {
+            return 0
+        }
+
+        // Scroll the copies that have left out of sight, except for the last of them. But do not
+        // scroll further than is needed to show the end of the queue.
+        let lastSentIndex = sendingIndex - 1
+        let indexThatShowsEnd = uplink.copies.count + uplink.laterCount - rows
+        return max(0, min(lastSentIndex, indexThatShowsEnd))
+    }
+
+    /// Returns the line of each copy, with the bars aligned.
+    private func lines(of shown: ArraySlice<Uplink.Copy>, in area: Rect) -> [StyledText] {
         // The values follow the receiver's name only if they tell the copies apart.
+        let copies = uplink.copies
         let haveSameContent = copies.allSatisfy { $0.message.content == copies[0].message.content }
         let names = shown.map { copy in
             let name = snapshot.names[copy.message.destination].shortened(to: area.columns / 4)
@@ -55,25 +77,12 @@ struct UplinkCopyList {
         let barRoom = area.columns - nameColumns - Self.statusColumns
         let cellCount = min(max(Self.minBarCells, barRoom), Self.maxBarCells)
 
-        let lines = zip(shown, names).map { copy, name in
+        return zip(shown, names).map { copy, name in
             let start = .metric(name.padded(to: nameColumns)) + bar(of: copy, cellCount: cellCount)
             let forms = statusForms(of: copy)
             let fitting = forms.first { start.columns + 1 + $0.columns <= area.columns }
             return start + StyledText(" \(fitting ?? forms[forms.count - 1])", style(of: copy))
         }
-        let hiddenCount = remainingCount - shown.count
-        return lines + (hiddenCount > 0 ? [.faint("and \(hiddenCount.grouped) more")] : [])
-    }
-
-    /// Returns the index of the copy in the first row. If not all copies fit, those that have left
-    /// make room for the others: the list scrolls until it starts just before the copy that is
-    /// being sent, but no further than is needed to show its end. An idle uplink does not scroll.
-    private func firstShownIndex(rows: Int) -> Int {
-        guard let sendingIndex = uplink.copies.firstIndex(where: { $0.end > snapshot.now }) else {
-            return 0
-        }
-        let overflowCount = max(0, uplink.copies.count + uplink.laterCount - rows)
-        return min(max(0, sendingIndex - 1), overflowCount)
     }
 
     /// Returns the share of the copy that has left. The first cell is filled as soon as sending
@@ -95,10 +104,14 @@ struct UplinkCopyList {
         return hasStarted ? .sending : .waiting
     }
 
+    // MARK: The status
+    //
+    //                                   before arrival   after arrival
+    //   the receiver lacks the values   new              useful
+    //   the receiver has them           useless          duplicate
+
     /// Returns the status of a copy in ever shorter forms.
     private func statusForms(of copy: Uplink.Copy) -> [String] {
-        // A copy is `new` or `useless` before it arrives, depending on whether the receiver lacks
-        // its values. Once it has arrived, it was `useful` or a `duplicate`.
         let phase = phase(of: copy).rawValue
         switch copy.status {
         case .new: return ["\(phase), new", "new"]
@@ -108,18 +121,20 @@ struct UplinkCopyList {
             let brief = "has it by now"
             let long = "\(phase), \(brief)"
             guard let notice = copy.notice else { return [long, "\(phase), has it", brief] }
-            return statusForms(long: long, brief: brief, with: notice)
+            return lateNoticeForms(long: long, brief: brief, with: notice)
         case .duplicate:
             let brief = "duplicate"
             let long = "arrived, \(brief)"
             guard let notice = copy.notice else { return [long, brief] }
-            return statusForms(long: long, brief: brief, with: notice)
+            return lateNoticeForms(long: long, brief: brief, with: notice)
         }
     }
 
     /// Returns the forms for a copy that its receiver has tried to decline with a notice. The
     /// notice's `delay` is the time from queueing the copy until the notice came in.
-    private func statusForms(long: String, brief: String, with notice: Uplink.Notice) -> [String] {
+    private func lateNoticeForms(long: String, brief: String, with notice: Uplink.Notice)
+        -> [String]
+    {
         let delay = UplinkPane.text(notice.delay)
         let late = "\(notice.verb) came \(delay) late"
         return [
@@ -128,6 +143,7 @@ struct UplinkCopyList {
         ]
     }
 
+    /// Returns the style of the status. A useful copy stands out only until it has arrived.
     private func style(of copy: Uplink.Copy) -> Style {
         switch copy.status {
         case .new: .useful

@@ -22,13 +22,12 @@ struct ValuesPane: Pane {
     var ranges: [HeldRange]?
     /// The end (exclusive) of the values that the user has scrolled back to; nil for the newest.
     var scrollEnd: Int?
-    /// The value that the user has asked to follow, which the chart marks; nil for none.
+    /// The value that the user has selected, which the chart marks; nil for none.
     var selected: ValueID?
     /// The selected node, whose set is written out below the chart; nil for none.
     var node: NodeID?
-    /// The value that the dashboard itself has chosen for the map, which the map shows unless a
-    /// value is `selected`; nil for none.
-    var focus: ValueID?
+    /// The value that the dashboard has chosen for the map on its own; nil for none.
+    var automaticValue: ValueID?
     /// The area that the pane will get, which decides what its title explains; nil if unknown.
     var area: Rect?
     /// The sides of the partition; nil if no link is cut.
@@ -40,52 +39,57 @@ struct ValuesPane: Pane {
     var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
-        // A holder is presumed if messages imply that a real node has a value, but no read has
-        // shown the value yet.
-        let hasPresumedHolders = snapshot.recentValues.contains { !$0.presumedHolders.isEmpty }
-        let presumed: Unicode.Scalar = glyphs == .braille ? "□" : "o"
-        let notes: [String] =
-            if let scrollEnd {
-                ["up to \(scrollEnd - 1), PgDn for newer", "up to \(scrollEnd - 1)"]
-            } else if hasPresumedHolders {
-                ["■ read, \(presumed) inferred", "\(presumed) inferred"]
-            } else {
-                symbolNotes
-            }
-
         // The name is shortened to `values` before a shorter note is tried.
-        let titles = notes.flatMap { ["value sets ── \($0)", "values ── \($0)"] }
+        let titles = titleNotes.flatMap { ["value sets ── \($0)", "values ── \($0)"] }
         return titles.first { $0.columns <= columns } ?? "value sets"
     }
 
-    /// The explanations of the symbols in use, longest first.
-    private var symbolNotes: [String] {
-        // Only the matrix form of the chart, with a cell per node and value, has these symbols.
-        let chart = area.map { self.chart(of: sets, in: $0) }
-        if let chart, !chart.isMatrix { return ["who has each value", "who has it"] }
+    /// The forms of the note after the pane's name, longest first.
+    private var titleNotes: [String] {
+        if let scrollEnd {
+            return ["up to \(scrollEnd - 1), PgDn for newer", "up to \(scrollEnd - 1)"]
+        }
 
+        // A real node is *presumed* to hold a value if that is inferred from its messages, and no
+        // read has shown the value yet.
+        if snapshot.recentValues.contains(where: { !$0.presumedHolders.isEmpty }) {
+            let presumed: Unicode.Scalar = glyphs == .braille ? "□" : "o"
+            return ["■ read, \(presumed) inferred", "\(presumed) inferred"]
+        }
+
+        // The form of the chart depends on its area. If that is unknown, assume a plain matrix.
+        guard let area else { return matrixLegends(hasPartialCells: false) }
+        let chart = chart(of: sets, in: area)
+        guard chart.isMatrix else { return ["who has each value", "who has it"] }
+        return matrixLegends(hasPartialCells: chart.hasMixedRanges)
+    }
+
+    /// Returns the legends, fullest first, for a chart with a cell per node and value. A *partial*
+    /// cell stands for a range of values, of which its node has only some.
+    private func matrixLegends(hasPartialCells: Bool) -> [String] {
         let lacking = ClusterGlyphs(glyphs).missingValue
-        // A cell can stand for a range of values, of which its node may have only some.
-        let hasPartialCells = chart?.hasMixedRanges ?? false
-        let notes =
+        let wideAndNarrow =
             hasPartialCells
             ? ["■ has  \(lacking) lacks  ▒ has some", "■ all ▒ some \(lacking) none"]
             : ["■ has  \(lacking) lacks", "■ has \(lacking) lacks"]
-        let withDown = snapshot.nodeStates.contains(.down) ? notes.map { "\($0) ─ down" } : []
-        return withDown + notes + ["■ has"]
+        let isAnyNodeDown = snapshot.nodeStates.contains(.down)
+        let withDown = isAnyNodeDown ? wideAndNarrow.map { "\($0) ─ down" } : []
+        return withDown + wideAndNarrow + ["■ has"]
     }
 
-    /// The data of the chart. If a partition has two sides, the nodes are grouped by side.
+    /// The data of the chart. In a partition with two sides, values are gathered by the side that
+    /// holds them.
     private var sets: ValueSets {
         let all = ranges ?? snapshot.recentValues.reduce(into: [HeldRange]()) { $0.add($1) }
         var sets = ValueSets(all, liveCount: snapshot.liveCount)
         sets.end = scrollEnd
         sets.selected = selected
-        sets.focus = focus
+        sets.focus = automaticValue
 
         if let sides, sides.count == 2 {
-            sets.gather(
-                by: sides.both[0].nodes, names: sides.both.map(\.name), arePlaces: sides.arePlaces)
+            // The sides are named by their places on the map (left, right), or by their nodes.
+            let firstSide = sides.both[0].nodes
+            sets.gather(by: firstSide, names: sides.both.map(\.name), arePlaces: sides.arePlaces)
         }
         return sets
     }

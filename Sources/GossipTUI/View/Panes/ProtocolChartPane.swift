@@ -7,32 +7,30 @@ import Text
 struct ProtocolChartPane: Pane {
     let chart: ProtocolChart
 
+    /// A protocol lists its charts from the most important. Entry i has the panes that chart i
+    /// replaces, in a run that broadcasts values.
+    private static let placesWithValues: [[PaneKind]] = [
+        [.values],  // the value sets of all nodes
+        [.latency],  // the latency histogram
+    ]
+    /// The same for a run without values, which has more panes to spare.
+    private static let placesWithoutValues: [[PaneKind]] = [
+        [.latency],
+        [.values, .value],  // the value sets, and the path of one value
+        [.tradeOff],
+    ]
+
     /// Creates the pane that replaces `kind`; nil if the protocol has no chart for it.
     init?(replacing kind: PaneKind, from state: ProtocolState, in view: ViewKind) {
         // A protocol with a single chart shows it only beside the map. The other views keep their
         // usual panes.
         if state.charts.count == 1, view != .map { return nil }
 
-        guard let index = Self.indexOfChart(replacing: kind, hasValues: state.hasValues),
+        let places = state.hasValues ? Self.placesWithValues : Self.placesWithoutValues
+        guard let index = places.firstIndex(where: { $0.contains(kind) }),
             index < state.charts.count
         else { return nil }
         chart = state.charts[index]
-    }
-
-    /// Returns the index of the protocol's chart that may replace a pane; nil if the pane stays.
-    private static func indexOfChart(replacing kind: PaneKind, hasValues: Bool) -> Int? {
-        if hasValues {
-            if kind == .values { return 0 }
-            if kind == .latency { return 1 }
-            return nil
-        }
-
-        // A run without values has more panes to spare: the latency histogram, the value sets
-        // (`.values`), the path of one value (`.value`), and the trade-off chart.
-        if kind == .latency { return 0 }
-        if kind == .values || kind == .value { return 1 }
-        if kind == .tradeOff { return 2 }
-        return nil
     }
 
     var name: String { chart.name }

@@ -16,6 +16,7 @@ struct RaceCommentary {
     private let course: RaceCourse
     private let now: Instant
 
+    /// The short advice for a race in which values have stopped spreading.
     static let repairAdvice = "Try --gossip-mode push."
     /// The smallest cluster for which the commentary says that an origin is in its middle.
     private static let minNodesWithMiddle = 5
@@ -113,38 +114,43 @@ struct RaceCommentary {
     }
 
     /// Compares the leader of a finished heat with the next cluster, by the figure that explains
-    /// the lead best:
-    ///
-    /// 1. If one of them spreads values in rounds of gossip, hops explain little. The figure is the
-    ///    *result*: the rounds or the time to the last node.
-    /// 2. Otherwise it is the number of hops or the time per hop, whichever differs more.
-    /// 3. If the times per hop differ more, but read the same once rounded, it is the result.
+    /// the lead best: `5 hops in heap, 6 hops in grid`. If all clusters tie, all are listed.
     private func comparison(in heat: RaceCourse.Heat, leaders: [Int]) -> String {
         let others = heat.runs.indices.filter { !leaders.contains($0) }
         let runnerUp = others.min { heat.runs[$0].elapsed < heat.runs[$1].elapsed }
-        // If all clusters tie, all are listed.
         let sides = runnerUp.map { [leaders[0], $0] } ?? leaders
         let runs = sides.map { heat.runs[$0] }
-        func listing(_ figures: [String]) -> String {
-            figures.attributed(to: sides.map { names[$0] })
-        }
 
-        let results = runs.compactMap(\.result)
+        // A run's `result` is its rounds or its time to the last node.
         let gossipsInRounds = sides.contains { clusters[$0].scenario.gossipTime > .zero }
-        guard !gossipsInRounds else { return listing(results) }
+        let figures: [String] =
+            if gossipsInRounds {
+                // Hops explain little if values wait for the next round of gossip.
+                runs.compactMap(\.result)
+            } else if let runnerUp {
+                Self.decisiveFigures(of: heat.runs[leaders[0]], and: heat.runs[runnerUp])
+            } else {
+                runs.map { $0.hopCount.grouped("hop") }
+            }
+        return figures.attributed(to: sides.map { names[$0] })
+    }
 
-        let hops = runs.map { $0.hopCount.grouped("hop") }
-        guard let runnerUp else { return listing(hops) }
+    /// Returns the hops of both runs or their times per hop, whichever favours the leader by the
+    /// greater factor.
+    private static func decisiveFigures(
+        of leader: RaceCourse.Run, and runnerUp: RaceCourse.Run
+    ) -> [String] {
+        let first = HopFactors(leader)
+        let second = HopFactors(runnerUp)
 
         // This tests `second.count / first.count >= second.milliseconds / first.milliseconds`,
         // multiplied out, so that nothing is divided by zero.
-        let first = HopFactors(heat.runs[leaders[0]])
-        let second = HopFactors(heat.runs[runnerUp])
-        let hopsDifferMore = second.count * first.milliseconds >= second.milliseconds * first.count
-        if hopsDifferMore { return listing(hops) }
+        let leadsByHops = second.count * first.milliseconds >= second.milliseconds * first.count
+        if leadsByHops { return [leader, runnerUp].map { $0.hopCount.grouped("hop") } }
 
-        guard first.timeText != second.timeText else { return listing(results) }
-        return listing(["\(first.timeText) per hop", second.timeText])
+        // Times per hop that read the same once rounded would explain nothing.
+        if first.timeText == second.timeText { return [leader, runnerUp].compactMap(\.result) }
+        return ["\(first.timeText) per hop", second.timeText]
     }
 
     /// The time of a run as a product: its hops, and the mean time of a hop.
@@ -169,8 +175,8 @@ struct RaceCommentary {
         let states = unfinished.map { clusters[$0].valueStates.state(of: heat.value) }
         guard let firstState = states.first, states.allSatisfy(\.isStranded) else { return nil }
 
-        // The state gives the sentence its verb. If the clusters have different states, the words
-        // for an unknown state are used, which name no reason.
+        // The state's `predicate` is a phrase such as "is blocked by the cut". If the states
+        // differ, that of `.unknown` fits them all: "has not reached all nodes".
         let commonState = states.allSatisfy { $0 == firstState } ? firstState : .unknown
         let place =
             unfinished.count == names.count ? everyone : unfinished.map { names[$0] }.conjoined

@@ -5,19 +5,19 @@ import Text
 /// A histogram below each cluster of a race, of the times that values took to reach the last node.
 /// All histograms share one axis.
 ///
-/// A *heat* is one value's spread through all clusters, and has a *run* for each. It is *scored*,
-/// and counts here, once the value has finished or stopped in every cluster, unless a fault has
-/// interrupted it. A *side* is the index of a cluster, and a *lane* is its frame.
-///
-/// The title is in the lane's *divider*, the line above the bars. A very low lane has no divider,
-/// and only the word `all` to the left of the bars.
-///
 /// ```
-/// ├ all 9 values ── time to the last node ── max 500 ms ┤
+/// ├ all 9 values ── time to the last node ── max 500 ms ┤   the *divider*: title and *result*
 /// │                  2    ███                           │
 /// │                 ███   ███                           │
 /// ╰ 0      200      400      600      800            ms ╯
 /// ```
+///
+/// Each cluster has an index, its *side*, and a frame, its *lane*. A very low lane has no divider,
+/// and only the word `all` to the left of the bars.
+///
+/// A *heat* is one value's spread through all clusters, and has a *run* for each. It is *scored*,
+/// and counts here, once the value has finished or stopped in every cluster, unless a fault has
+/// interrupted it.
 struct RaceHistograms {
     let race: Race
     /// The length of the rounds that the axis counts; nil for milliseconds.
@@ -25,27 +25,6 @@ struct RaceHistograms {
 
     /// The start of a histogram that has no title.
     private static let prefix = StyledText("all ", .title)
-
-    /// Returns the place of a run on the axis; nil if some nodes lack its value. The chart takes
-    /// only times, so each round is passed as one millisecond.
-    private func sample(of run: RaceCourse.Run) -> TimeSpan? {
-        let countsRounds = roundLength != nil
-        guard countsRounds else { return run.time }
-        return run.roundCount.map { .milliseconds(Int64($0)) }
-    }
-
-    /// The axis. Its `step` is a time of which the samples are multiples: one round, or else the
-    /// shortest hop. The step is zero if gossip or varying latencies allow any time.
-    private var scale: TallyChart.Scale {
-        guard let roundLength else {
-            let hop = race.scenarios.map(\.constantHop).min() ?? .zero
-            return TallyChart.Scale(
-                expected: race.expectedTime, step: race.hasGossip ? .zero : hop, unit: "ms")
-        }
-        return TallyChart.Scale(
-            expected: .milliseconds(race.expectedTime.microseconds / roundLength.microseconds),
-            step: .milliseconds(1), unit: "rounds")
-    }
 
     func draw(on canvas: inout Canvas, in lanes: [RaceLayout.Lane]) {
         let heats = race.course.scoredHeats
@@ -61,69 +40,108 @@ struct RaceHistograms {
         if let current = race.course.heats.last, current.isScored { newest = current }
 
         for (side, lane) in lanes.enumerated() {
+            let result = result(of: side, in: heats)
             if let divider = lane.divider {
-                drawTitle(side, of: heats, on: &canvas, in: divider)
+                drawDivider(valueCount: heats.count, result: result.text, on: &canvas, in: divider)
             } else {
                 canvas.writeLine(Self.prefix, in: lane.histogram)
             }
             chart.draw(
                 side, newest: newest.flatMap { sample(of: $0.runs[side]) }, on: &canvas,
                 in: lane.histogram.droppingColumns(indent).leftmost(columns))
-            if !hasDividers {
-                // The result looks for free cells, so it is written after the bars.
-                write(result(of: side, in: heats), besideBarsIn: lane.histogram, on: &canvas)
+            if !hasDividers { write(result, besideBarsIn: lane.histogram, on: &canvas) }
+        }
+    }
+
+    // MARK: The axis
+
+    /// Returns the place of a run on the axis; nil if some nodes lack its value.
+    private func sample(of run: RaceCourse.Run) -> TimeSpan? {
+        let countsRounds = roundLength != nil
+        guard countsRounds else { return run.time }
+        return run.roundCount.map { Self.axisValue(rounds: Int64($0)) }
+    }
+
+    /// The axis. It covers at least the `expected` time, and the samples are multiples of `step`.
+    private var scale: TallyChart.Scale {
+        guard let roundLength else {
+            // The step is zero if gossip or varying latencies allow any time.
+            let shortestHop = race.scenarios.map(\.constantHop).min() ?? .zero
+            let step: TimeSpan = race.hasGossip ? .zero : shortestHop
+            return TallyChart.Scale(expected: race.expectedTime, step: step, unit: "ms")
+        }
+        let expectedRounds = race.expectedTime.microseconds / roundLength.microseconds
+        return TallyChart.Scale(
+            expected: Self.axisValue(rounds: expectedRounds), step: Self.axisValue(rounds: 1),
+            unit: "rounds")
+    }
+
+    /// Converts rounds for `TallyChart`, which takes only times: a round becomes a millisecond.
+    private static func axisValue(rounds: Int64) -> TimeSpan { .milliseconds(rounds) }
+
+    // MARK: The title and the result
+
+    /// The summary of one cluster's histogram.
+    private enum LaneResult {
+        /// The longest time, or the most rounds, that a value took.
+        case slowest(String)
+        /// The number of values that have missed a node.
+        case incomplete(count: Int)
+        case notYetKnown
+
+        var text: StyledText {
+            switch self {
+            case .slowest(let time): .metric(" max \(time) ")
+            case .incomplete(let count): StyledText(" \(count.grouped) incomplete ", .warning)
+            case .notYetKnown: .empty
             }
         }
     }
 
-    /// Returns a cluster's slowest time. If some of its values have missed a node, there is no such
-    /// time, and the result is a warning with their number. It is empty until a heat is scored.
-    private func result(of side: Int, in heats: [RaceCourse.Heat]) -> StyledText {
-        if let slowest = race.course.slowestRun(of: side)?.result {
-            return .metric(" max \(slowest) ")
-        }
+    private func result(of side: Int, in heats: [RaceCourse.Heat]) -> LaneResult {
+        // There is no slowest time if some value has missed a node.
+        if let slowest = race.course.slowestRun(of: side)?.result { return .slowest(slowest) }
         let count = heats.count { $0.runs[side].time == nil }
-        return count > 0 ? StyledText(" \(count.grouped) incomplete ", .warning) : .empty
+        return count > 0 ? .incomplete(count: count) : .notYetKnown
     }
 
-    /// Writes `result` in the top row of a histogram without a title, at an end that has no bars.
-    /// If neither end is free, a maximum is left out, and a warning replaces the axis.
-    private func write(_ result: StyledText, besideBarsIn area: Rect, on canvas: inout Canvas) {
-        // The negative inset includes the blank column on each side of the histogram.
-        let line = area.line(0).inset(columns: -1)
-        let rightEnd = line.droppingColumns(max(0, line.columns - result.columns)).leftmost(
-            result.columns)
-        let leftEnd = line.droppingColumns(Self.prefix.columns).leftmost(result.columns)
-        let free = [rightEnd, leftEnd].first { place in
+    /// Writes `result` into a histogram without a divider, whose bars are already on the canvas.
+    private func write(_ result: LaneResult, besideBarsIn area: Rect, on canvas: inout Canvas) {
+        // The text begins and ends with a blank, so it may reach into the margin at each side.
+        let text = result.text
+        let withMargins = area.inset(columns: -1)
+
+        // Prefer an end of the top row that no bar reaches.
+        let top = withMargins.line(0)
+        let rightEnd = top.droppingColumns(max(0, top.columns - text.columns))
+        let afterPrefix = top.droppingColumns(Self.prefix.columns).leftmost(text.columns)
+        let freePlace = [rightEnd, afterPrefix].first { place in
             (place.column..<place.endColumn).allSatisfy { canvas[$0, place.row].glyph == " " }
         }
+        if let freePlace { return canvas.writeLine(text, in: freePlace) }
 
-        let isWarning = result.spans.first?.style == .warning
-        if let free {
-            canvas.writeLine(result, in: free)
-        } else if isWarning {
-            canvas.fill(area.lowest(1).inset(columns: -1), with: Cell(glyph: "─", style: .frame))
-            canvas.writeLine(result, in: area.lowest(1))
-        }
+        // Otherwise a slowest time is left out, but a warning replaces the labels of the axis.
+        guard case .incomplete = result else { return }
+        canvas.fill(withMargins.lowest(1), with: Cell(glyph: "─", style: .frame))
+        canvas.writeLine(text, in: area.lowest(1))
     }
 
     /// Draws the line across the frame: the longest title that fits, and the `result` at the right.
-    private func drawTitle(
-        _ side: Int, of heats: [RaceCourse.Heat], on canvas: inout Canvas, in line: Rect
+    private func drawDivider(
+        valueCount: Int, result: StyledText, on canvas: inout Canvas, in line: Rect
     ) {
         let edge = line.inset(columns: 1)
         canvas.fill(edge, with: Cell(glyph: "─", style: .frame))
         canvas[line.column, line.row].glyph = "├"
         canvas[edge.endColumn, line.row].glyph = "┤"
 
-        let result = result(of: side, in: heats)
-        let count = heats.count > 1 ? "\(heats.count.grouped) " : ""
-        let name = StyledText(" all \(count)values ", .title)
+        let all = valueCount > 1 ? "all \(valueCount.grouped)" : "all"
+        let name = StyledText(" \(all) values ", .title)
         // The titles from the longest: with a description of the measure, and then without.
         var titles = LatencyMeasure.lastNode.descriptions.map {
             name + StyledText("── ", .frame) + .label("\($0) ")
         }
-        titles += [name, StyledText(" all \(count)", .title)]
+        titles += [name, StyledText(" \(all) ", .title)]
         guard let title = titles.first(where: { $0.columns + result.columns <= edge.columns })
         else {
             return canvas.writeLine(name, in: edge)

@@ -18,7 +18,7 @@ struct RaceLane {
 
     /// The width of a title below which the status is brief: `+300 ms` for `300 ms later`.
     private static let minColumnsForLongStatus = 40
-    /// The width of a title from which a name of several words is shortened to keep the status.
+    /// The narrowest title in which a name may be shortened to make room for the status.
     private static let minColumnsForShortenedName = 30
     /// The columns of the title's edge that the text cannot use: two corners, and a dash.
     private static let edgeMargin = 3
@@ -49,6 +49,7 @@ struct RaceLane {
         }
 
         let columns = lane.title.columns
+        // A legend without a place of its own goes into the upper edge as well.
         let sharesEdgeWithLegend = lane.legend == nil
         let status = commentary.status(
             of: side, isBrief: sharesEdgeWithLegend || columns < Self.minColumnsForLongStatus)
@@ -60,20 +61,21 @@ struct RaceLane {
     /// Returns ` name ── status ` for an edge of `columns`. If both do not fit, the status is left
     /// out, unless the name has several words and the edge is wide enough to shorten the name.
     private func title(status: String, columns: Int, hasWon: Bool, edgeStyle: Style) -> StyledText {
-        // The overhead is the columns that are not available for the name.
         let blanksAroundName = 2
-        let overheadWithoutStatus = Self.edgeMargin + blanksAroundName
-        let overheadWithStatus = overheadWithoutStatus + " ── \(status) ".columns
+        let nameRoom = columns - Self.edgeMargin - blanksAroundName
+        let nameRoomBesideStatus = nameRoom - " ── \(status) ".columns
 
-        let fitsWhole = name.columns + overheadWithStatus <= columns
+        let fitsWhole = name.columns <= nameRoomBesideStatus
         let canShortenName = name.contains(" ") && columns >= Self.minColumnsForShortenedName
-        let hasRoomForStatus = fitsWhole || canShortenName
-        let nameColumns = columns - (hasRoomForStatus ? overheadWithStatus : overheadWithoutStatus)
+        guard fitsWhole || canShortenName else { return nameText(within: nameRoom) }
 
-        let title = StyledText(" \(name.shortened(to: max(1, nameColumns))) ", .title)
         let note = StyledText("── ", edgeStyle) + StyledText("\(status) ", hasWon ? .best : .label)
-        let showsStatus = hasRoomForStatus && !status.isEmpty
-        return title + (showsStatus ? note : .empty)
+        return nameText(within: nameRoomBesideStatus) + (status.isEmpty ? .empty : note)
+    }
+
+    /// Returns the name, shortened to `columns`, between two blanks.
+    private func nameText(within columns: Int) -> StyledText {
+        StyledText(" \(name.shortened(to: max(1, columns))) ", .title)
     }
 
     /// Returns the `result` of the current value, with its hops and messages as far as they fit.

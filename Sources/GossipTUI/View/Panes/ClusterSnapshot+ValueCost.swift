@@ -1,0 +1,48 @@
+import Drawing
+import Engine
+import Text
+
+/// The parts of the cost of a value, for the panes that explain it.
+extension ClusterSnapshot {
+    /// Returns the messages per value by their outcomes; nil before a value has spread. A flood in
+    /// the grid of 25 nodes has 24 useful and 32 redundant messages. The counts are multiplied by
+    /// `scale`, so a scale of 10 gives tenths of a message.
+    func outcomesPerValue(scale: Int = 1) -> OutcomeCounts? {
+        // Only the total and the useful messages are measured per value.
+        guard let cost = statistics.valueCost else { return nil }
+        let total = Int((cost.messageCount * Double(scale)).rounded())
+        let usefulCount = Int((cost.usefulCount * Double(scale)).rounded())
+        var counts = OutcomeCounts()
+        counts.add(min(total, usefulCount), to: .useful)
+        let rest = total - counts.total
+
+        // The rest is divided among the other outcomes, in their proportions in all the traffic.
+        // Messages in flight are left out, or the parts would change from frame to frame.
+        let others = MessageOutcome.allCases.filter { $0 != .useful && endedCount(of: $0) > 0 }
+        let shares = others.map(endedCount).apportioning(rest)
+        for (outcome, share) in zip(others, shares) { counts.add(share, to: outcome) }
+
+        // If no other outcome has occurred yet, the rest is still unassigned. It then counts as
+        // undelivered, up to the number of messages that are undelivered in all the traffic.
+        let unassigned = total - counts.total
+        let undeliveredCount = statistics.traffic.outcomes[.undelivered] * scale
+        counts.add(min(unassigned, undeliveredCount), to: .undelivered)
+        return counts
+    }
+
+    /// Returns the number of messages with this outcome that have arrived or were lost.
+    private func endedCount(of outcome: MessageOutcome) -> Int {
+        let count = statistics.traffic.outcomes[outcome]
+        // `undelivered` counts both lost messages and messages in flight.
+        return outcome == .undelivered ? min(count, statistics.traffic.droppedCount) : count
+    }
+
+    /// The redundant copies per node and value: `4.87 duplicates per node`.
+    var duplicatesText: StyledText { duplicatesText(by: .settledDuplicates) }
+
+    /// Returns the value of `metric`, a measure of duplicates, followed by the metric's title.
+    func duplicatesText(by metric: Metric) -> StyledText {
+        guard let count = self[metric] else { return .label("\(metric.title): –") }
+        return .metric(count.withTwoDecimals) + .label(" \(metric.title)")
+    }
+}
