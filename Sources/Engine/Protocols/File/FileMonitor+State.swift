@@ -12,7 +12,7 @@ extension FileMonitor {
     /// The shades that marks get, in the order in which the marks first appear. The first three are
     /// blue, orange and green; see `NodeMark.shade`.
     private static let shades = [-3, 3, 0, -1, 1, -4, 4, -2, 2]
-    /// The mostFrequent recorded numbers that get a chart of their mean and range.
+    /// The maximum number of recorded numbers that get a chart of their mean and range.
     private static let maxRangeCharts = 3
     /// The share of the peak variance at which its chart has a reference line.
     private static let varianceReferenceShare = 0.001
@@ -117,7 +117,7 @@ extension FileMonitor {
     }
 
     /// Returns a headline with the mean of `summary`, the featured number, or else the count of the
-    /// mostFrequent frequent mark, or else the number of messages in flight.
+    /// most frequent mark, or else the number of messages in flight.
     private func headline(about census: NodeCensus, _ summary: NodeCensus.Summary?)
         -> ProtocolState.Headline
     {
@@ -142,7 +142,7 @@ extension FileMonitor {
 
     // MARK: Charts
 
-    /// Returns at least three charts, the mostFrequent important first. If the file has no numbers
+    /// Returns at least three charts, the most important first. If the file has no numbers
     /// or no marks, an empty chart at the end says how to fill it.
     ///
     /// Each chart has a horizontal line at its `target`. Charts of counts leave it at 0.
