@@ -17,6 +17,9 @@ package struct Contenders: Hashable, Sendable {
     /// The names of the presets, topologies or kinds of gossip; nil for contenders given by options
     /// or a file.
     package let names: [String?]
+    /// For each contender, true if the command line gives it a topology: as its name, among its own
+    /// options, or among the options for all.
+    package let hasChosenTopology: [Bool]
     /// A note that the commands in the files are ignored; nil if there are none.
     package let ignoredCommandsNote: String?
     /// The warnings about options without an effect on any contender, and about ambiguous values.
@@ -67,6 +70,8 @@ package struct Contenders: Hashable, Sendable {
                 .scripted()
         }
         names = readers.map(\.name)
+        let isTopologyForAll = arguments.common.contains { $0.name == "--topology" }
+        hasChosenTopology = readers.map { isTopologyForAll || $0.ownOptions.contains("--topology") }
         challenge = arguments.given.challenge
         // A command may yet give any option an effect.
         let common = arguments.given

@@ -87,25 +87,9 @@ struct WatchRaceCommand: FirstWordCommand {
     /// Returns a remark if the user has chosen a topology for a contender whose protocol ignores
     /// the topology, such as by gossiping with random peers.
     private func unusedTopologyRemark(about contenders: Contenders) -> String? {
-        for (scenario, word) in zip(contenders.scenarios, contenders.names) {
-            guard mayHaveChosenTopology(forContender: word) else { continue }
-            if let remark = scenario.unusedTopologyRemark { return remark }
+        for (scenario, hasChosen) in zip(contenders.scenarios, contenders.hasChosenTopology) {
+            if hasChosen, let remark = scenario.unusedTopologyRemark { return remark }
         }
         return nil
-    }
-
-    /// Returns true if the arguments may choose a topology for a contender. `word` is the name by
-    /// which the contender was given; nil if it was given as options in quotes, or as a file.
-    private func mayHaveChosenTopology(forContender word: String?) -> Bool {
-        // Options in quotes arrive as a single argument with a space in it.
-        let quoted = arguments.filter { $0.contains(" ") }
-        let unquoted = arguments.filter { !$0.contains(" ") }
-
-        // `race push pull --topology heap` chooses for all contenders.
-        if unquoted.contains(where: { $0.hasPrefix("--topology") }) { return true }
-        // In `race grid heap`, the word itself is a topology.
-        if let word { return BareWord.describesGraph(word) }
-        // `race push '--topology heap'`. Any quoted argument counts, not only this contender's.
-        return quoted.contains { $0.contains("--topology") }
     }
 }

@@ -112,6 +112,18 @@ struct RaceOfFourTests {
         #expect(player.state.race?.names == names && player.clusters.all.count == names.count)
     }
 
+    @Test(arguments: [
+        (["--topology tree4", "--protocol hub"], [true, false]),
+        (["heap", "push"], [true, false]),
+        (["push", "tree4 --protocol hub"], [false, true]),
+        (["push", "pull", "--topology=heap"], [true, true]),
+    ])
+    func `A topology counts as chosen only for the contenders that it was given to`(
+        words: [String], expected: [Bool]
+    ) throws {
+        #expect(try Contenders(words, of: "race").hasChosenTopology == expected)
+    }
+
     @Test func `A fifth contender is refused`() {
         let error = #expect(throws: (any Error).self) {
             try Contenders(["grid", "heap", "ring", "line", "star"], of: "race")
