@@ -35,14 +35,15 @@ extension Canvas {
             self[area.endColumn - 1, area.row].glyph = "┤"
         }
 
+        // `write` cuts a heading that is too wide after a whole word, and adds an ellipsis.
         let room = area.columns - PaneFrame.cornerColumns
-        let heading = Self.heading(for: title, within: room)
+        let heading = Self.heading(for: title, toBeCutTo: room)
         write(heading, column: area.column + 1, row: area.row, width: max(0, room))
     }
 
-    /// Returns `title` in its styles, with a blank at each end. The note is left out if not even
-    /// its first word fits into `room`.
-    private static func heading(for title: String, within room: Int) -> StyledText {
+    /// Returns `title` in its styles, with a blank at each end. The result may be wider than
+    /// `room`, but has no note if cutting it to `room` would leave no word of the note.
+    private static func heading(for title: String, toBeCutTo room: Int) -> StyledText {
         let words = title.split(separator: " ", omittingEmptySubsequences: false)
         let nameWords = words.prefix { $0 != "──" }
         let name = StyledText(" \(nameWords.joined(separator: " ")) ", .title)
@@ -51,11 +52,12 @@ extension Canvas {
 
         let note = words.dropFirst(nameWords.count + 1).joined(separator: " ")
         let whole = name + StyledText("── ", .frame) + .label("\(note) ")
+        if whole.columns <= room { return whole }
 
-        // A note that is cut after its first word needs `── ` before the word (3 columns), and
-        // room for a blank and an ellipsis after it (2 columns).
+        // The shortest useful cut has `── ` before the first word of the note (3 columns), and room
+        // for a blank and an ellipsis after that word (2 columns).
         let firstWord = note.prefix { $0 != " " }
-        let shortenedColumns = name.columns + 3 + firstWord.count + 2
-        return min(shortenedColumns, whole.columns) <= room ? whole : name
+        let keepsFirstWord = name.columns + 3 + firstWord.count + 2 <= room
+        return keepsFirstWord ? whole : name
     }
 }

@@ -13,9 +13,9 @@ struct TrafficCounter {
     /// False to leave out the cost, because a pane on the screen has it.
     var showsCost = true
 
-    /// The cost in messages, and what it is counted per; nil if there is none, or none yet.
+    /// The cost in messages, and what it is counted per; nil if the workload spreads no values, or
+    /// if the cost is not known yet.
     private var cost: (number: String, unit: String)? {
-        // A snapshot has `answers` only if its nodes are real programs that broadcast no values.
         guard snapshot.hasSpreadingWorkload else { return nil }
 
         // The Fly.io challenges limit the messages per client operation, so their runs count those.

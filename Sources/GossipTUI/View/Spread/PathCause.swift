@@ -24,53 +24,72 @@ struct PathCause {
 
     private var sendsBatches: Bool { broadcastProtocol.batching != .eager }
 
-    /// The main sentence, about the largest part. If that is flight, but less than half of the
-    /// time, it adds any `delayBesideFlight`: `Flight took 120 of 320 ms, and queues 100: …`.
+    // MARK: The parts to name
+
+    /// The parts that the sentences blame. Flight is unavoidable, so if it is the largest part,
+    /// the sentences also name the largest *delay*: another part of over a tenth of the time.
+    private enum Blame {
+        /// Just the largest part: it is not flight, or there is no delay.
+        case largestPart
+        /// Flight, which is less than half of the time, and the delay. `text` names both.
+        case flightAnd(delay: HopTimes.Part)
+        /// Flight, which is at least half of the time. The delay is left to `remark`.
+        case mostlyFlight(delay: HopTimes.Part)
+    }
+
+    private var blame: Blame {
+        guard path.largestPart == .flight else { return .largestPart }
+        let times = path.times
+        let delays = times.parts.filter { $0.part != .flight && $0.span * 10 > times.total }
+        guard let delay = delays.max(by: { $0.span < $1.span })?.part else { return .largestPart }
+
+        let isMostlyFlight = times[.flight] * 2 >= times.total
+        return isMostlyFlight ? .mostlyFlight(delay: delay) : .flightAnd(delay: delay)
+    }
+
+    /// The delay if there is one, and otherwise the largest part.
+    private var culprit: HopTimes.Part {
+        switch blame {
+        case .largestPart: path.largestPart
+        case .flightAnd(let delay), .mostlyFlight(let delay): delay
+        }
+    }
+
+    /// The index of the hop that the pane highlights: the hop in which the `culprit` took longest,
+    /// if that is a queue, a wait or a pause; otherwise nil.
+    var slowHop: Int? {
+        let part = culprit
+        return [.queue, .waiting, .pause].contains(part) ? path.worstHop(for: part) : nil
+    }
+
+    // MARK: Sentences
+
+    /// The main sentence: `Queues took 287 of 572 ms…`, or `Flight took 120 of 320 ms, and queues
+    /// 100…`.
     var text: String {
         let part = path.largestPart
         let times = path.times
         let share = "\(subject(of: part)) took \(number(times[part])) of \(number(times.total)) ms"
-        if !isMostlyFlight, let delay = delayBesideFlight {
-            return "\(share), and \(subject(of: delay).lowercased()) \(number(times[delay]))"
-                + reason(for: delay)
-        }
-        return share + reason(for: part)
+        guard case .flightAnd(let delay) = blame else { return share + reason(for: part) }
+        return "\(share), and \(subject(of: delay).lowercased()) \(number(times[delay]))"
+            + reason(for: delay)
     }
 
-    /// A sentence about a repair on the path, or about a delay that `text` leaves out; nil if there
-    /// is nothing to add.
+    /// A sentence about a repair on the path, or else about a delay that `text` leaves out; nil if
+    /// there is nothing to add.
     var remark: String? {
-        // A sentence about waiting already uses `causeOfWait`, so a repair needs no remark. And if
-        // gossip spreads all values, a hop without a push is nothing special.
-        let isWaitingExplained = path.largestPart == .waiting || delayBesideFlight == .waiting
-        if !isWaitingExplained, !spreadsByGossipAlone,
-            let repairedHop = path.hops.last(where: { !$0.isPushed })
-        {
-            return "\(causeOfWait(before: repairedHop))."
-        }
-
-        // If flight is most of the time, `text` names no other part, so the remark does.
-        guard isMostlyFlight, let delay = delayBesideFlight else { return nil }
+        if let hop = repairWorthRemark { return "\(causeOfWait(before: hop))." }
+        guard case .mostlyFlight(let delay) = blame else { return nil }
         return "\(subject(of: delay)) added \(number(path.times[delay])) ms" + reason(for: delay)
     }
 
-    /// The index of the hop that the pane highlights: the hop with the longest queue, wait or
-    /// pause, if the sentences blame that part; otherwise nil.
-    var slowHop: Int? {
-        let part = delayBesideFlight ?? path.largestPart
-        return [.queue, .waiting, .pause].contains(part) ? path.worstHop(for: part) : nil
-    }
-
-    /// True if flight takes at least half of the time.
-    private var isMostlyFlight: Bool { path.times[.flight] * 2 >= path.times.total }
-
-    /// The second largest part, if flight is the largest and the second takes more than a tenth of
-    /// the time; otherwise nil.
-    private var delayBesideFlight: HopTimes.Part? {
-        guard path.largestPart == .flight else { return nil }
-        let times = path.times
-        let others = times.parts.filter { $0.part != .flight && $0.span * 10 > times.total }
-        return others.max { $0.span < $1.span }?.part
+    /// The last hop that a repair made; nil if there is none, or if it needs no remark.
+    private var repairWorthRemark: ValuePath.Hop? {
+        // A sentence that blames waiting already gives the cause of the longest wait.
+        if culprit == .waiting { return nil }
+        // If gossip spreads all values, a hop without a push is nothing special.
+        if spreadsByGossipAlone { return nil }
+        return path.hops.last { !$0.isPushed }
     }
 
     private func subject(of part: HopTimes.Part) -> String {
@@ -122,6 +141,8 @@ struct PathCause {
 
     private func name(_ node: NodeID) -> String { snapshot.label(of: node) }
 
+    // MARK: Causes
+
     /// Returns a clause that says why the message of `hop` stood in a queue.
     private func causeOfQueue(before hop: ValuePath.Hop) -> String {
         let source = name(hop.source)
@@ -151,14 +172,16 @@ struct PathCause {
         // A fault that is still in effect ends in the `distantFuture`, and has no time to name.
         if let fault = hop.fault, fault.end != .distantFuture {
             let until = "until \(fault.end.timestamp) s"
-            // Without a faulty node, the fault is a cut of the link.
-            guard let faultyNode = hop.faultyNode else {
-                return "\(source) could not reach \(destination) \(until)"
-            }
             let state = "was \(fault.obstacle.adjective) \(until)"
-            guard faultyNode == hop.destination else { return "\(source) \(state)" }
-            let loss = hop.isRecovery ? " lost the value in a crash," : ""
-            return "\(destination)\(loss) \(state), and then got it from \(source)"
+            if hop.faultyNode == nil {
+                // The link was cut.
+                return "\(source) could not reach \(destination) \(until)"
+            } else if hop.faultyNode == hop.destination {
+                let loss = hop.isRecovery ? " lost the value in a crash," : ""
+                return "\(destination)\(loss) \(state), and then got it from \(source)"
+            } else {
+                return "\(source) \(state)"
+            }
         }
 
         if !hop.isPushed, !spreadsByGossipAlone {

@@ -11,106 +11,22 @@ import Text
 struct SpreadPane: Pane {
     /// The picture; nil if there is no tree to show.
     private let picture: SpreadPicture?
-    /// The trees of all clusters on the screen, as they will be once the value has spread, as far
-    /// as that is known. `SpreadPicture` calls such a tree its `plan`.
-    private let finalTrees: [SpreadTree]
+    /// The plans of all clusters on the screen. A *plan* is the tree as it will be once the value
+    /// has spread or, if that is not known, the tree so far.
+    private let plans: [SpreadTree]
     private let value: ValueID?
     /// The reason why there is no picture; empty if there is a picture.
     private let placeholder: String
     /// The sentence below the picture.
     var caption = StyledText.empty
-    /// The height of the shortest picture on the screen. The hops of all pictures must fit into it.
+    /// The rows of the shortest picture on the screen, which `MapView` sets. The hops of all
+    /// pictures must fit into them.
     var commonLines = Int.max
 
     /// The most hops that the summary considers. It shows those of them that fit into its line.
     private static let maxHopsInSummary = 200
     /// The narrowest summary that has the long form of its heading.
     private static let minColumnsForLongHeading = 32
-
-    /// Returns a pane for each cluster. `map` returns the map of a cluster, from which the tree
-    /// takes the appearance of the nodes.
-    static func panes(
-        _ shown: ShownValue, _ spread: SpreadState, in context: ActionContext,
-        map: (_ side: Int) -> ClusterPane
-    ) -> [SpreadPane] {
-        let cluster = shown.cluster
-        let forecasts = spread.forecasts
-        var pictures: [SpreadPicture?] = shown.arrivals.enumerated().map { side, arrivals in
-            // While a requested value has yet to start, the placeholder announces that value.
-            guard let arrivals, cluster.awaitedValue == nil else { return nil }
-            var map = map(side)
-            map.selectedNode = shown.selection.markedNode
-
-            // A forecast has the arrivals still to come, so that nodes keep their places as the
-            // tree grows. It is used only if it agrees with the arrivals so far.
-            let forecast = side < forecasts.count ? forecasts[side] : nil
-            var expected: ValueArrivals?
-            if let forecast, forecast.agrees(with: arrivals) { expected = forecast.arrivals }
-
-            var picture = SpreadPicture(arrivals, expected: expected, on: map)
-            picture.rival = rivalTopology(from: arrivals.origin, in: cluster)
-            // If the dashboard explains the path of this value to a node, highlight that path.
-            if let path = cluster.details.path, path.value == arrivals.value {
-                picture.highlightedNode = path.destination
-            }
-            return picture
-        }
-
-        // Pictures beside each other must take the same form, so each gets to know all trees.
-        let finalTrees = pictures.compactMap { $0?.plan }
-        if finalTrees.count > 1 {
-            for side in pictures.indices { pictures[side]?.otherPlans = finalTrees }
-        }
-
-        let value = shown.selection.value
-        return pictures.map { picture in
-            SpreadPane(
-                picture: picture, finalTrees: finalTrees, value: value,
-                placeholder: picture == nil ? placeholder(for: value, in: context) : "")
-        }
-    }
-
-    /// Returns the name of the topology with which the screen compares the cluster's topology, and
-    /// the hops that a flood from `origin` needs there; nil if either is unknown. The picture marks
-    /// that depth.
-    private static func rivalTopology(from origin: NodeID, in cluster: ClusterState)
-        -> (name: String, depth: Int)?
-    {
-        guard let other = cluster.comparison?.change.topologies?.graphs.baseline,
-            let flood = other.profile.floods.first(where: { $0.origin == origin })
-        else { return nil }
-        return (other.overlay.title, flood.hopCount)
-    }
-
-    /// Returns the reason why there is no tree, and the key that helps, if any.
-    private static func placeholder(for value: ValueID?, in context: ActionContext) -> String {
-        let cluster = context.cluster
-        /// Returns " <key> <words>." if the key of `action` works at present; otherwise empty.
-        func hint(_ action: Action, _ words: String) -> String {
-            let key = context.keys.label(for: action)
-            let works = context.mode.traits.hasMainKeys && context.refusal(of: action) == nil
-            return works && !key.isEmpty ? " \(key) \(words)." : ""
-        }
-
-        if !cluster.snapshot.hasSpreadingWorkload {
-            return "The nodes of this workload spread no values, so there is no tree."
-                + hint(.view(.toggleSpread), "shows the map")
-        }
-        if let awaited = cluster.awaitedValue {
-            return "The next value starts at \(cluster.snapshot.label(of: awaited.origin))."
-        }
-        // Values are numbered in the order of their broadcasts, so this value has started.
-        if let value, value.index < cluster.snapshot.valueCount {
-            return "The path of value \(value) is unknown: it is too old, or no node accepted it."
-        }
-        let areAllValuesUnfollowed = value == nil && !cluster.snapshot.recentValues.isEmpty
-        if areAllValuesUnfollowed {
-            return "At this speed, no value is followed."
-                + hint(.selection(.toggleValue), "shows the tree of the newest value")
-        }
-        return "No value has started yet. Its tree will grow here, a row for each hop."
-            + hint(.cluster(.broadcast(at: nil)), "broadcasts a value")
-    }
 
     var title: String { title(within: .max) }
 
@@ -167,13 +83,113 @@ struct SpreadPane: Pane {
     }
 
     private func scale(in area: Rect) -> HopScale {
-        // The scale also leaves room for the mark of the rival topology, if there is one.
-        let rivalDepth = picture?.rival?.depth ?? 0
-        return HopScale(finalTrees, lines: min(area.rows, commonLines), otherDepth: rivalDepth)
+        // If topologies are compared, leave room for the mark of the previous topology's depth.
+        let previousDepth = picture?.rival?.depth ?? 0
+        return HopScale(plans, lines: min(area.rows, commonLines), otherDepth: previousDepth)
     }
 }
 
+// MARK: Creating the panes
+
 extension SpreadPane {
+    /// Returns a pane for each cluster.
+    ///
+    /// - Parameters:
+    ///   - shown: The value whose trees are drawn, with its arrivals so far in each cluster.
+    ///   - spread: The forecasts of the value's arrivals, from which the plans are made.
+    ///   - context: The keys and the mode, for the hints in a placeholder.
+    ///   - map: Returns the map of a cluster, from which the tree takes the appearance of nodes.
+    static func panes(
+        _ shown: ShownValue, _ spread: SpreadState, in context: ActionContext,
+        map: (_ side: Int) -> ClusterPane
+    ) -> [SpreadPane] {
+        var pictures: [SpreadPicture?] = shown.arrivals.enumerated().map { side, arrivals in
+            // While a requested value has yet to start, the placeholder announces that value.
+            guard let arrivals, shown.cluster.awaitedValue == nil else { return nil }
+            let forecast = side < spread.forecasts.count ? spread.forecasts[side] : nil
+            return makePicture(of: shown, arrivals: arrivals, forecast: forecast, on: map(side))
+        }
+
+        // Pictures beside each other must take the same form, so each gets to know all plans,
+        // including its own.
+        let plans = pictures.compactMap { $0?.plan }
+        if plans.count > 1 {
+            for side in pictures.indices { pictures[side]?.otherPlans = plans }
+        }
+
+        let value = shown.selection.value
+        return pictures.map { picture in
+            SpreadPane(
+                picture: picture, plans: plans, value: value,
+                placeholder: picture == nil ? placeholder(for: value, in: context) : "")
+        }
+    }
+
+    /// Returns the picture of the shown value's `arrivals` in the cluster of `map`.
+    private static func makePicture(
+        of shown: ShownValue, arrivals: ValueArrivals, forecast: SpreadState.Forecast?,
+        on map: ClusterPane
+    ) -> SpreadPicture {
+        var markedMap = map
+        markedMap.selectedNode = shown.selection.markedNode
+
+        // A forecast includes the arrivals still to come, so that nodes keep their places as the
+        // tree grows. It is used only if it agrees with the arrivals so far.
+        var expected: ValueArrivals?
+        if let forecast, forecast.agrees(with: arrivals) { expected = forecast.arrivals }
+
+        var picture = SpreadPicture(arrivals, expected: expected, on: markedMap)
+        picture.rival = previousTopology(floodedFrom: arrivals.origin, in: shown.cluster)
+        // If the dashboard explains the path of this value to a node, highlight that path.
+        if let path = shown.cluster.details.path, path.value == arrivals.value {
+            picture.highlightedNode = path.destination
+        }
+        return picture
+    }
+
+    /// Returns the name of the topology that the user has switched from, and the hops that a flood
+    /// from `origin` needs there. The picture marks that depth. Nil if no change of topology is
+    /// being compared, or if that flood is unknown.
+    private static func previousTopology(floodedFrom origin: NodeID, in cluster: ClusterState)
+        -> (name: String, depth: Int)?
+    {
+        guard let comparedTopologies = cluster.comparison?.change.topologies else { return nil }
+        let previous = comparedTopologies.graphs.baseline
+        guard let flood = previous.profile.floods.first(where: { $0.origin == origin })
+        else { return nil }
+        return (previous.overlay.title, flood.hopCount)
+    }
+
+    /// Returns the reason why there is no tree, and the key that helps, if any.
+    private static func placeholder(for value: ValueID?, in context: ActionContext) -> String {
+        let cluster = context.cluster
+        /// Returns " <key> <words>." if the key of `action` works at present; otherwise empty.
+        func hint(_ action: Action, _ words: String) -> String {
+            let key = context.keys.label(for: action)
+            let works = context.mode.traits.hasMainKeys && context.refusal(of: action) == nil
+            return works && !key.isEmpty ? " \(key) \(words)." : ""
+        }
+
+        if !cluster.snapshot.hasSpreadingWorkload {
+            return "The nodes of this workload spread no values, so there is no tree."
+                + hint(.view(.toggleSpread), "shows the map")
+        }
+        if let awaited = cluster.awaitedValue {
+            return "The next value starts at \(cluster.snapshot.label(of: awaited.origin))."
+        }
+        // Values are numbered in the order of their broadcasts, so this value has started.
+        if let value, value.index < cluster.snapshot.valueCount {
+            return "The path of value \(value) is unknown: it is too old, or no node accepted it."
+        }
+        let areAllValuesUnfollowed = value == nil && !cluster.snapshot.recentValues.isEmpty
+        if areAllValuesUnfollowed {
+            return "At this speed, no value is followed."
+                + hint(.selection(.toggleValue), "shows the tree of the newest value")
+        }
+        return "No value has started yet. Its tree will grow here, a row for each hop."
+            + hint(.cluster(.broadcast(at: nil)), "broadcasts a value")
+    }
+
     /// Returns the pane ready to take the place of `map`, whose caption it keeps.
     func replacing(_ map: ClusterPane) -> SpreadPane {
         var pane = self

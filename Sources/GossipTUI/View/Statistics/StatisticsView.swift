@@ -10,21 +10,14 @@ import Engine
 enum StatisticsView: DashboardView {
     static let kind = ViewKind.statistics
 
-    static let panes = [
-        // Workloads that broadcast no values have no latencies, and show replies instead. A `name`
-        // of nil keeps the usual name of the pane.
-        PaneSource(.latency, name: { $0.snapshot.hasSpreadingWorkload ? nil : "replies" }) {
-            state, _ in
-            guard state.run.cluster.snapshot.hasSpreadingWorkload else {
-                return AnswersPane(snapshot: state.run.cluster.snapshot)
-            }
+    // MARK: Panes
 
-            // Two histograms if a change is being compared, and otherwise one.
-            let run = state.run
-            return HistogramPairPane(
-                run.cluster, run.mode, state.preferences, in: run.views.current)
-                ?? LatencyPane(run.cluster, run.mode, state.preferences, in: run.views.current)
-        },
+    /// The recipes of the panes. Each gets the dashboard's state, and the layout, which none of
+    /// them needs. A `name` replaces the label of the pane on a small screen, unless it is nil.
+    static let panes = [
+        PaneSource(
+            .latency, name: { cluster in cluster.snapshot.hasSpreadingWorkload ? nil : "replies" }
+        ) { state, _ in latencyOrRepliesPane(in: state) },
         PaneSource(.traffic) { state, _ in
             TrafficPane(
                 snapshot: state.run.cluster.snapshot,
@@ -32,7 +25,8 @@ enum StatisticsView: DashboardView {
         },
         // A simulated cluster is judged by challenges. Real nodes, which are programs under test,
         // get advice on their mistakes instead.
-        PaneSource(.challenge, name: { $0.realNodes == nil ? nil : "advice" }) { state, _ in
+        PaneSource(.challenge, name: { cluster in cluster.realNodes == nil ? nil : "advice" }) {
+            state, _ in
             guard let nodes = state.run.cluster.realNodes else {
                 return ChallengePane(
                     snapshot: state.run.cluster.snapshot, challenges: state.challenges)
@@ -56,56 +50,99 @@ enum StatisticsView: DashboardView {
         },
     ]
 
-    /// The keys for choosing a point of the Pareto front: the settings in the trade-off chart that
-    /// no others beat in both latency and messages.
-    private static let paretoActions: [Key: ParetoAction] = [
-        .left: .choose(-1), .right: .choose(1), .enter: .run,
-    ]
+    /// Returns the histogram of latencies, or two histograms if a change is being compared. A
+    /// workload that broadcasts no values has no latencies, and shows its replies instead.
+    private static func latencyOrRepliesPane(in state: DashboardState) -> any Pane {
+        guard state.run.cluster.snapshot.hasSpreadingWorkload else {
+            return AnswersPane(snapshot: state.run.cluster.snapshot)
+        }
+        let run = state.run
+        return HistogramPairPane(run.cluster, run.mode, state.preferences, in: run.views.current)
+            ?? LatencyPane(run.cluster, run.mode, state.preferences, in: run.views.current)
+    }
+
+    // MARK: Layout
 
     /// The narrowest screen on which the trade-off chart fits beside other panes.
     private static let minColumnsForTradeOff = 96
 
     static func layOut(_ layout: inout ScreenLayout) {
-        let content = layout.content
-        // Only a workload without values has rows for the replies of its nodes.
-        let hasValues = content.answerRows == nil
-
-        let hasRoomForChart = layout.columns >= minColumnsForTradeOff
-        if content.mainPane == .tradeOff, !hasRoomForChart { return layout.fillWithMainPane() }
-
-        // Each pane claims the fewest `rows` in which it is useful, and its `weight` is its share
-        // of the spare rows. A claim of 0 rows omits the pane.
-        let latency =
-            if let answerRows = content.answerRows {
-                PaneClaim(.latency, rows: min(max(2, answerRows), 12))
-            } else {
-                PaneClaim(.latency, rows: 8, weight: 3)
-            }
-        // A run that is measured per delivery needs more rows, for the table of message kinds.
-        let traffic = PaneClaim(.traffic, rows: content.measuresDeliveries ? 8 : 4, weight: 1)
-        let maxTableRows = max(4, layout.body.rows / 4)
-        let table = PaneClaim(.topologies, rows: min(content.topologyRows, maxTableRows))
-        let hasOutcomeToExplain = content.outcomeRows > 0
-        let verdict = PaneClaim(.challenge, rows: hasOutcomeToExplain ? content.verdictRows : 0)
-        let value = PaneClaim(.value, rows: hasValues ? 6 : 0, weight: 2)
-        let path = PaneClaim(.path, rows: content.hasPath ? PathPane.rows.usual : 0, weight: 1)
-
-        // The trade-off chart counts messages per client operation. A run that is measured per
-        // delivery does not count in that way, so it has the chart only if the user asks for it.
-        let wantsTradeOff =
-            (content.hasTradeOff && !content.measuresDeliveries) || content.mainPane == .tradeOff
-        let tradeOff = PaneClaim(
-            .tradeOff, rows: hasValues && hasRoomForChart && wantsTradeOff ? 14 : 0, weight: 2)
+        let isTradeOffMain = layout.content.mainPane == .tradeOff
+        if isTradeOffMain, layout.columns < minColumnsForTradeOff {
+            return layout.fillWithMainPane()
+        }
 
         // If rows are short, earlier panes of a column have priority. Each point of the trade-off
         // chart that the user runs adds a row to the table of topologies. The map comes first in
         // that case, so that the growing table does not displace the map that shows the runs.
-        let mapAndTable = content.mainPane == .tradeOff ? [.map, table] : [table, .map]
-        layout.layOutColumns(
-            layout.isWide
-                ? [[latency, traffic], [path, value, tradeOff], [verdict] + mapAndTable]
-                : [[latency, traffic] + mapAndTable, [verdict, path, value, tradeOff]])
+        let claims = Claims(in: layout)
+        let mapAndTable = isTradeOffMain ? [claims.map, claims.table] : [claims.table, claims.map]
+        if layout.isWide {
+            let left = [claims.latency, claims.traffic]
+            let middle = [claims.path, claims.value, claims.tradeOff]
+            let right = [claims.verdict] + mapAndTable
+            layout.layOutColumns([left, middle, right])
+        } else {
+            let left = [claims.latency, claims.traffic] + mapAndTable
+            let right = [claims.verdict, claims.path, claims.value, claims.tradeOff]
+            layout.layOutColumns([left, right])
+        }
     }
+
+    /// The room that each pane asks for. Its `rows` are the fewest in which it is useful, and its
+    /// `weight` is its share of the spare rows. A claim of 0 rows omits the pane.
+    private struct Claims {
+        let latency: PaneClaim
+        let traffic: PaneClaim
+        /// The table of topologies.
+        let table: PaneClaim
+        let verdict: PaneClaim
+        let value: PaneClaim
+        let path: PaneClaim
+        let tradeOff: PaneClaim
+        let map = PaneClaim.map
+
+        init(in layout: ScreenLayout) {
+            let content = layout.content
+
+            // `answerRows` is set if the latency pane shows replies, for lack of broadcast values.
+            let broadcastsValues = content.answerRows == nil
+            if let answerRows = content.answerRows {
+                latency = PaneClaim(.latency, rows: min(max(2, answerRows), 12))
+            } else {
+                latency = PaneClaim(.latency, rows: 8, weight: 3)
+            }
+            value = PaneClaim(.value, rows: broadcastsValues ? 6 : 0, weight: 2)
+            path = PaneClaim(.path, rows: content.hasPath ? PathPane.rows.usual : 0, weight: 1)
+
+            // A run that is measured per delivery needs more rows, for the table of message kinds.
+            traffic = PaneClaim(.traffic, rows: content.measuresDeliveries ? 8 : 4, weight: 1)
+
+            let maxTableRows = max(4, layout.body.rows / 4)
+            table = PaneClaim(.topologies, rows: min(content.topologyRows, maxTableRows))
+
+            // The verdict explains the result that the `OutcomeBar` shows.
+            let hasOutcomeBar = content.outcomeRows > 0
+            verdict = PaneClaim(.challenge, rows: hasOutcomeBar ? content.verdictRows : 0)
+
+            // The trade-off chart counts messages per client operation. A run that is measured per
+            // delivery does not count in that way, so it has the chart only if the user asks.
+            let wantsChart =
+                (content.hasTradeOff && !content.measuresDeliveries)
+                || content.mainPane == .tradeOff
+            let hasRoomForChart = layout.columns >= minColumnsForTradeOff
+            let showsChart = broadcastsValues && wantsChart && hasRoomForChart
+            tradeOff = PaneClaim(.tradeOff, rows: showsChart ? 14 : 0, weight: 2)
+        }
+    }
+
+    // MARK: Keys
+
+    /// The keys for choosing a point of the Pareto front: the settings in the trade-off chart that
+    /// no others beat in both latency and messages.
+    private static let paretoActions: [Key: ParetoAction] = [
+        .left: .choose(-1), .right: .choose(1), .enter: .run,
+    ]
 
     static func footer(in state: DashboardState) -> FooterKeys {
         var actions: [Action] = [.view(.next), .cluster(.nextTopology)]

@@ -1,0 +1,149 @@
+import Drawing
+import Engine
+import Text
+
+/// The lines below the histogram of `LatencyPane`. Each of them may be absent:
+///
+/// ```
+///  stable  median 470  max 700 ms            the histogram's own figures
+///  ╭╮ earlier median 400  max 800 ms         those of the run before the user changed it
+///  2 values are missing                      a warning
+///  true    median 500  max 800 ms            those of a second measure
+/// ```
+extension LatencyPane {
+    /// The narrowest pane in which the first line of figures begins with the name of its measure.
+    private static let minColumnsForName = 44
+
+    /// Returns the lines, the most important first: the last lines are cut if rows are short.
+    func figureLines(width: Int) -> [StyledText] {
+        let warning = warning(within: width)
+        var lines = [
+            ownLine(width: width, hasWarning: warning != nil),
+            earlierLatencies.map { earlierLine(of: $0, width: width) },
+            secondMeasureLine(width: width),
+        ].compactMap(\.self)
+
+        // At most two lines are more important than the warning.
+        if let warning { lines.insert(warning, at: min(2, lines.count)) }
+        return lines
+    }
+
+    /// True if a second measure is given for comparison, as in the challenges and in judged runs.
+    private var showsTwoMeasures: Bool {
+        (isChallengeLoad || isJudged) && !isBrief && areTrueLatenciesKnown
+    }
+
+    /// Returns the label of a line of quantiles, padded so that the lines of two measures align.
+    private static func name(of measure: LatencyMeasure) -> String {
+        let name =
+            switch measure {
+            case .stable: "stable"
+            case .lastNode: "true"
+            case .delivery: "to each"
+            }
+        return name.padded(to: 8)
+    }
+
+    // MARK: The histogram's own figures
+
+    /// Returns the quantiles or, while the first values spread, their outstanding deliveries.
+    private func ownLine(width: Int, hasWarning: Bool) -> StyledText? {
+        guard measure == .delivery, let outstandingDeliveries else {
+            return quantilesAndLateCount(width: width)
+        }
+
+        // The warning already reports the values whose deliveries are held up.
+        let heldUpCount = firstValues?.backlog.heldUp.deliveries ?? 0
+        let isCoveredByWarning = hasWarning && heldUpCount > 0
+        return isCoveredByWarning ? nil : outstandingDeliveries
+    }
+
+    /// The line that replaces the quantiles while the first values spread: `12 deliveries pending`
+    /// or, if a fault holds some up, `5 deliveries blocked`. Nil if neither applies.
+    var outstandingDeliveries: StyledText? {
+        guard let firstValues else { return nil }
+        let pending = firstValues.backlog.pending
+        let heldUp = firstValues.backlog.heldUp
+        func words(_ count: Backlog.Count, _ state: String) -> String {
+            "\(count.deliveries.grouped("delivery", plural: "deliveries")) \(state)"
+        }
+
+        if heldUp.deliveries > 0 {
+            return StyledText(words(heldUp, firstValues.heldUpWord), .lagging)
+        }
+        let isSpreading = pending.deliveries > 0 && !firstValues.hasFinishedValue
+        return isSpreading ? .label(words(pending, "pending")) : nil
+    }
+
+    /// Returns the quantiles of the histogram, and the number of deliveries that a fault delayed.
+    private func quantilesAndLateCount(width: Int) -> StyledText {
+        let showsOnlyMaximum = omitsMedian || (isNarrated && measure == .delivery)
+        let figures =
+            showsOnlyMaximum
+            ? maximum(of: latencies)
+            : fittingQuantiles(of: latencies, after: .label(ownName(width: width)), width: width)
+
+        let lateCount = snapshot.statistics.lateCount
+        guard measure == .delivery, lateCount > 0, !isNarrated else { return figures }
+        let late = StyledText("\(lateCount.grouped) late", .lagging)
+        // The count is dropped if it does not fit, but the figures always stay.
+        return .joining([figures, late], by: ", ", within: max(width, figures.columns))
+    }
+
+    /// Returns the word before the histogram's quantiles; empty if they need none, or lack room.
+    private func ownName(width: Int) -> String {
+        if showsTwoMeasures && width >= Self.minColumnsForName { return Self.name(of: measure) }
+        return isNarrated && measure == .stable ? "stable " : ""
+    }
+
+    // MARK: Figures for comparison
+
+    /// The legend of the outline in the chart.
+    static var outlineLegend: StyledText {
+        StyledText("╭╮ ", .comparison) + .label("earlier ")
+    }
+
+    /// Returns the quantiles of the earlier run, with a hint on hiding it if there is room.
+    private func earlierLine(of latencies: LatencyHistogram, width: Int) -> StyledText {
+        let title = Self.outlineLegend
+        let hint = StyledText.label(", Esc hides")
+        let choices: [StyledText] = [
+            fittingQuantiles(of: latencies, after: title, width: width - hint.columns) + hint,
+            fittingQuantiles(of: latencies, after: title, width: width),
+        ]
+        return choices.first { $0.columns <= width } ?? title
+    }
+
+    /// Returns the true latencies below a histogram of stable latencies, and the stable latencies
+    /// below any other; nil if no second measure is shown, or the stable latencies are unknown.
+    private func secondMeasureLine(width: Int) -> StyledText? {
+        guard showsTwoMeasures else { return nil }
+        let other: LatencyMeasure = measure == .stable ? .lastNode : .stable
+        if other == .stable && snapshot.stableLatencies == nil { return nil }
+        return fittingQuantiles(
+            of: snapshot.statistics.latencies(other), after: .label(Self.name(of: other)),
+            width: width)
+    }
+
+    // MARK: The warning
+
+    /// Returns a warning about values that have failed to reach every node, and so have no true
+    /// latency; nil if there are none.
+    private func warning(within width: Int) -> StyledText? {
+        let groups = snapshot.missingValues
+        guard let largest = groups.first else { return nil }
+        // The verdict has its own count of lost values, from the clients' reads. The count here
+        // could differ from that, so the warning just says that the stable latency includes them.
+        if isJudged { return StyledText("lost values are only in stable", .fail) }
+
+        let count = groups.reduce(0) { $0 + $1.count }
+        let whole = groups.map(\.text).joined(separator: ", ")
+        let isFinal = snapshot.phase == .finished || groups.allSatisfy(\.state.hasStopped)
+        let brief =
+            "\(count.grouped("value is", plural: "values are")) \(isFinal ? "missing" : "held up")"
+        // A value that has died out, with no message lost and no link cut, gets the milder style.
+        let hasDiedOutByItself = largest.state == .diedOut(isCutOff: false)
+        return StyledText(
+            whole.columns <= width ? whole : brief, hasDiedOutByItself ? .warning : .fail)
+    }
+}

@@ -1,0 +1,76 @@
+import Drawing
+import Engine
+import Text
+
+/// The quantiles of a histogram as text, in forms for various widths:
+///
+/// ```
+///  median 470  p95 700  p99 700  max 700 ms
+///  median 470 max 700
+/// ```
+extension LatencyPane {
+    /// Returns `start`, followed by as many quantiles as fit into `width`, and at least by the
+    /// maximum.
+    func fittingQuantiles(
+        of latencies: LatencyHistogram, after start: StyledText = .empty, width: Int
+    ) -> StyledText {
+        if showsMean, let text = lineWithMean(start, latencies, width: width) { return text }
+
+        // The forms of the line, longest first. A brief pane skips those with more than the median.
+        let choices: [(percents: [Int], isTight: Bool)] = [
+            ([50, 95, 99], false), ([50, 95], false), ([50, 95], true), ([50], false), ([50], true),
+        ]
+        for (percents, isTight) in choices where !isBrief || percents == [50] {
+            let text = start + quantiles(percents, of: latencies, isTight: isTight)
+            if text.columns <= width { return text }
+        }
+        return start + maximum(of: latencies)
+    }
+
+    /// Returns the mean and as many quantiles as fit after `start`; nil if not even p95 fits.
+    private func lineWithMean(_ start: StyledText, _ latencies: LatencyHistogram, width: Int)
+        -> StyledText?
+    {
+        let mean = StyledText.label("mean ") + .metric(latencies.meanMilliseconds?.whole ?? "—")
+        let lines = [[50, 95, 99], [50, 95], [95]].map {
+            start + .joining([mean, quantiles($0, of: latencies)])
+        }
+        let tight =
+            start + .joining([mean, quantiles([95], of: latencies, isTight: true)], by: " ")
+        return (lines + [tight]).first { $0.columns <= width }
+    }
+
+    /// Returns the maximum alone: `max 700 ms`.
+    func maximum(of latencies: LatencyHistogram) -> StyledText {
+        quantiles([], of: latencies)
+    }
+
+    /// Returns these percentiles and the maximum: `median 470  p95 700  max 700 ms`. A tight text
+    /// has single spaces and no unit.
+    func quantiles(
+        _ percents: [Int] = [50], of latencies: LatencyHistogram, isTight: Bool = false
+    ) -> StyledText {
+        let parts = (percents + [100]).map { percent -> StyledText in
+            let name = Self.name(ofPercentile: percent)
+            let latency = latencies.quantile(Double(percent) / 100).map {
+                removesJitter ? snapshot.nominalTime($0) : $0
+            }
+            return .label("\(name) ") + .metric(latency?.wholeMilliseconds ?? "—")
+        }
+        return isTight ? .joining(parts, by: " ") : .joining(parts) + .label(" ms")
+    }
+
+    /// Returns the label of a percentile: `median`, `p95` or `max`.
+    static func name(ofPercentile percent: Int) -> String {
+        switch percent {
+        case 50: "median"
+        case 100: "max"
+        default: "p\(percent)"
+        }
+    }
+
+    /// True if times may be rounded to whole hops, such as 612 ms to 600 ms; see `nominalTime`.
+    /// Stable latencies are estimates, and not multiples of a hop. Challenges and verdicts count
+    /// the jitter, so their times stay as measured too.
+    private var removesJitter: Bool { measure != .stable && !isChallengeLoad && !isJudged }
+}

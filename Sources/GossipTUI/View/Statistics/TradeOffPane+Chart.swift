@@ -1,0 +1,151 @@
+import Charts
+import Drawing
+import Engine
+
+/// The chart of `TradeOffPane`: its points, their signs and labels, and the ranges of its axes. A
+/// *combination* is a set of settings that the search has tried.
+extension TradeOffPane {
+    /// The narrowest chart whose label of the best point also names its settings.
+    private static let minColumnsForLongLabel = 60
+    /// The columns that the caption leaves free for the vertical axis, its labels, and blanks.
+    private static let columnsBesideCaption = 8
+    /// The fixed axis ranges of a chart with limits, in milliseconds and messages per operation.
+    private static let challengeRanges = (latencies: 70.0...12_000.0, messages: 0.25...800.0)
+
+    /// The series of points, in drawing order.
+    private enum Layer: CaseIterable {
+        /// The combinations that others beat.
+        case dominated
+        /// The Pareto front, without the best and the chosen combination.
+        case front
+        /// The recommended combination, unless it is chosen.
+        case best
+        /// The combination under the cursor.
+        case chosen
+        /// The current run.
+        case run
+
+        var style: Style {
+            switch self {
+            case .dominated: .faint
+            case .front: .metric
+            case .best: .best
+            case .chosen: .selected
+            case .run: .bar
+            }
+        }
+    }
+
+    func drawChart(on canvas: inout Canvas, in area: Rect) {
+        // The chart is drawn in Unicode like all panes, and the finished screen is translated if
+        // the terminal needs ASCII.
+        let chart = CellChart(
+            chart(columns: area.columns), columns: area.columns, rows: area.rows, isASCII: false)
+        for (row, cells) in chart.rows.enumerated() {
+            for (column, cell) in cells.enumerated() {
+                guard let cell, let glyph = cell.character.unicodeScalars.first else { continue }
+                canvas[area.column + column, area.row + row] = Cell(
+                    glyph: glyph, style: style(of: cell.part))
+            }
+        }
+    }
+
+    private func style(of part: CellChart.Part) -> Style {
+        switch part {
+        case .frame: .frame
+        case .tickLabel: .label
+        case .reference: .faint
+        case .limit: .label
+        case .series(let index): Layer.allCases[index].style
+        }
+    }
+
+    private func chart(columns: Int) -> TradeOffChart {
+        let latency = showsLimits ? "stable latency" : "true latency"
+        let captions = ["messages per operation, \(latency) in ms", "messages per operation"]
+        let isNarrow = columns < Self.minColumnsForLongLabel
+        let series = Layer.allCases.map { layer in
+            TradeOffChart.Series(
+                sign: Character(sign(of: layer)), points: points(of: layer, isNarrow: isNarrow),
+                isBackground: layer == .dominated)
+        }
+
+        let places = series.flatMap(\.points).map(\.place)
+        let ranges =
+            showsLimits
+            ? Self.challengeRanges
+            : (places.map(\.x).wholeDecades, places.map(\.y).wholeDecades)
+        return TradeOffChart(
+            series, isChallenge: showsLimits, latencies: ranges.latencies,
+            messages: ranges.messages,
+            caption: captions.first { $0.count < columns - Self.columnsBesideCaption } ?? "")
+    }
+
+    private func sign(of layer: Layer) -> Unicode.Scalar {
+        // `pick` takes a sign for each glyph set: full Unicode, block characters, and ASCII.
+        let signs = ClusterGlyphs(glyphs)
+        let dot = signs.pick("●", "•", "o")
+        let star = signs.pick("★", "*", "*")
+        return switch layer {
+        case .dominated: signs.pick("◦", "°", ".")
+        case .front: dot
+        case .best: star
+        case .chosen: search.choice == search.best ? star : dot
+        case .run: signs.pick("◆", "♦", "@")
+        }
+    }
+
+    private func points(of layer: Layer, isNarrow: Bool) -> [TradeOffChart.Point] {
+        let best = search.best
+        let choice = search.choice
+        switch layer {
+        case .dominated: return search.others.map { TradeOffChart.Point($0) }
+        case .front:
+            return search.combinations.filter { $0 != best && $0 != choice }
+                .map { Self.point(at: $0.place, label: $0.label, claim: .usual) }
+        case .best:
+            guard let best, best != choice else { return [] }
+            let label = isNarrow ? "best" : "best: \(best.label)"
+            return [Self.point(at: best.place, label: label, claim: .high)]
+        case .chosen:
+            guard let choice else { return [] }
+            let label = choice == best ? "best: \(choice.label)" : choice.label
+            return [Self.point(at: choice.place, label: label, claim: .absolute)]
+        case .run:
+            guard let runPlace else { return [] }
+            let nodeCount = snapshot.scenario.nodeCount
+            let differsFromFront = choice != nil && nodeCount != search.plan.subject.nodeCount
+            let label = differsFromFront ? "now, \(nodeCount) nodes" : "now"
+            return [Self.point(at: runPlace, label: label, claim: .high)]
+        }
+    }
+
+    /// Returns a labelled point. `claim` is the priority of its label. The point gets the rank of
+    /// the front, even if it is the run, so that it is drawn on top of the dominated points.
+    private static func point(at place: TradeOff, label: String, claim: TradeOffChart.Point.Claim)
+        -> TradeOffChart.Point
+    {
+        var point = TradeOffChart.Point(place, label: label)
+        point.rank = .front
+        point.claim = claim
+        return point
+    }
+}
+
+extension [Double] {
+    /// The smallest range between powers of ten that covers all positive values, such as 10...1,000
+    /// for 25 and 480. An axis with this range stays still while its values move a little.
+    fileprivate var wholeDecades: ClosedRange<Double> {
+        let positive = filter { $0 > 0 }
+        guard let least = positive.min(), let greatest = positive.max() else { return 1...1_000 }
+
+        // Move down, or up, to the largest power of ten that is at most `least`.
+        var lower = 1.0
+        while lower > least { lower /= 10 }
+        while lower * 10 <= least { lower *= 10 }
+
+        var upper = lower * 10
+        while upper < greatest { upper *= 10 }
+        return lower...upper
+    }
+}

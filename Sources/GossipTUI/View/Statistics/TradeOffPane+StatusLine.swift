@@ -1,0 +1,93 @@
+import Drawing
+import Engine
+import Formats
+import Text
+
+/// The row below the chart of `TradeOffPane`. Once the search has found a Pareto front, the row
+/// describes the combination of settings that the user has chosen on it:
+///
+/// ```
+///  star, 200 ms  1.71 messages  485 ms
+/// ```
+///
+/// Before that, it shows the progress of the search, or a hint.
+extension TradeOffPane {
+    /// The width of the progress bar of a search.
+    private static let progressColumns = 8
+
+    func statusLine(within columns: Int) -> StyledText {
+        if let choice = search.choice { return line(about: choice, within: columns) }
+        if search.isSearching { return .joining([progressBar], within: columns) }
+        let hint = hints.first { $0.columns <= columns }
+        return .joining([.faint(hint ?? "")], within: columns)
+    }
+
+    /// Returns the name, the figures and the verdicts of the chosen combination, after the progress
+    /// of the search if that is still running.
+    private func line(about choice: ParetoSearch.Combination, within columns: Int) -> StyledText {
+        func fits(_ parts: [StyledText]) -> Bool { StyledText.joining(parts).columns <= columns }
+
+        let progress = search.isSearching ? [progressBar] : []
+        let figures = Self.figures(of: choice.place)
+        let results = figures + [Self.verdicts(on: choice.results)]
+
+        let fullName = StyledText.metric(choice.name)
+        let shortName = StyledText.metric(choice.label)
+        let name = fits([fullName] + figures) ? fullName : shortName
+
+        // The chart shows the name too, so the line drops the name if that makes room for the
+        // verdicts.
+        let withName = progress + [name] + results
+        let withoutName = progress + results
+        let hasVerdicts = !choice.results.isEmpty
+        let dropsName = hasVerdicts && !fits(withName) && fits(withoutName)
+        return .joining((dropsName ? withoutName : withName) + [searchAgain], within: columns)
+    }
+
+    /// Returns the verdicts and their provisos, such as "without partitions", in one piece, so that
+    /// neither is cut off alone.
+    private static func verdicts(on results: [ChallengeResult]) -> StyledText {
+        let marks: [StyledText] = results.map { result in
+            let status = Outcome(result).status
+            return .label("\(result.name) ") + StyledText(status.glyph, status.style)
+        }
+        let provisos: [StyledText] = results.compactMap(\.proviso).map { .faint($0) }
+        return .joining([.joining(marks, by: " ")] + provisos)
+    }
+
+    /// The key that starts a search, or the reason why the last search found nothing, in ever
+    /// shorter forms. For a protocol defined in a file, the hint names the sweep command instead.
+    private var hints: [String] {
+        if snapshot.runsProtocolFile { return ["gossip-lab sweep compares settings"] }
+        if search.hasFailed && search.plan.isAbout(snapshot.scenario) {
+            return snapshot.scenario.broadcastProtocol.repairsLosses
+                ? [
+                    "no settings bring every value to every node within 10 s",
+                    "no settings are fast enough",
+                ]
+                : [
+                    "every choice loses values: turn on repair in the menu",
+                    "every choice loses values",
+                ]
+        }
+
+        let wouldSearchForChallenge = ParetoPlan.isChallenge(snapshot.scenario)
+        let short =
+            "\(keys.label(for: .pareto(.toggleSearch))) finds the best "
+            + (wouldSearchForChallenge ? "combinations" : "settings")
+        let long = short + (wouldSearchForChallenge ? " for the challenge" : " for this cluster")
+        return ["\(long), in a few seconds", long, short]
+    }
+
+    /// A hint to search again if the front was computed for a different cluster.
+    private var searchAgain: StyledText {
+        search.isSearching || search.plan.isAbout(snapshot.scenario)
+            ? .empty : .faint("\(keys.label(for: .pareto(.toggleSearch))) searches for yours")
+    }
+
+    private var progressBar: StyledText {
+        let filled = Int(search.share * Double(Self.progressColumns))
+        return .bar(filled, of: Self.progressColumns, .bar, isThin: true)
+            + .metric(" \(Int(search.share * 100))") + .label(" %")
+    }
+}
