@@ -26,9 +26,6 @@ struct RaceScreen {
 
     private var cluster: ClusterState { state.run.cluster }
 
-    /// The columns after a cluster's name that a legend in the same edge leaves for the status,
-    /// such as `── first!`.
-    private static let statusColumns = 15
     /// The most rows for the paragraph about the current value.
     private static let maxCommentaryRows = 4
 
@@ -71,7 +68,11 @@ struct RaceScreen {
         for side in race.names.indices {
             lane(side).drawFrame(commentary, on: &canvas, in: layout.lanes[side])
         }
-        drawLegends(on: &canvas, layout)
+        RaceLegends(
+            names: race.names, lanes: layout.lanes,
+            spreads: MapView.spreads(of: state, in: layout.pictures),
+            maps: maps(in: layout.pictures)
+        ).draw(on: &canvas)
         drawClusters(on: &canvas, layout)
 
         RaceHistograms(race: race, roundLength: cluster.snapshots.commonRound).draw(
@@ -138,44 +139,6 @@ struct RaceScreen {
         }
     }
 
-    /// Writes the legends of the pictures. If several pictures have the same legend, it is written
-    /// only once, in the frame with the most room for it.
-    private func drawLegends(on canvas: inout Canvas, _ layout: RaceLayout) {
-        let spreads = MapView.spreads(of: state, in: layout.pictures)
-        let maps = maps(in: layout.pictures)
-        let showsMaps = spreads.isEmpty
-        func legend(_ side: Int, within columns: Int) -> StyledText {
-            showsMaps
-                ? maps[side].legend(ofPictureIn: layout.pictures[side], within: columns)
-                : spreads[side].pane.legend(ofPictureIn: spreads[side].area, within: columns)
-        }
-
-        // A legend without a line of its own stands in the upper edge, after the name and the
-        // status.
-        let areas: [Rect] = zip(layout.lanes, race.names).map { lane, name in
-            let upperEdge = lane.frame.line(0).inset(columns: 2)
-            return lane.legend ?? upperEdge.droppingColumns(name.columns + Self.statusColumns)
-        }
-        let widest = areas.map(\.columns).reduce(0, max)
-        let sidesByRoom = areas.indices.sorted { areas[$0].columns > areas[$1].columns }
-
-        var drawn: [StyledText] = []
-        for side in sidesByRoom {
-            // A legend is shortened to fit, so the same legend reads differently in frames of
-            // different widths. To find repetitions, all legends are made for the same width.
-            let whole = legend(side, within: widest)
-            guard areas[side].rows > 0, !drawn.contains(whole) else { continue }
-            drawn.append(whole)
-
-            let text = legend(side, within: areas[side].columns)
-            guard text.columns > 0 else { continue }
-            let isRightAligned = layout.lanes[side].legend == nil
-            let indent = isRightAligned ? areas[side].columns - text.columns : 0
-            let place = areas[side].droppingColumns(indent).inset(columns: -1)
-            canvas.writeLine(.label(" ") + text + .label(" "), in: place)
-        }
-    }
-
     /// Returns the map of each cluster, for the areas of their `pictures`.
     func maps(in pictures: [Rect]) -> [ClusterPane] {
         ClusterPane.drawnAlike(pictures.indices.map(clusterPane), in: pictures)
@@ -186,19 +149,21 @@ struct RaceScreen {
         pane.selectedNode = state.run.selection.markedNode
 
         // A protocol with a *goal* computes a result, such as an average, and may colour its nodes
-        // by their estimates. Those colours would hide which nodes the raced value has reached. So
-        // if some cluster only spreads values, a built-in protocol loses the coloured markings that
-        // are not about a value.
+        // by their estimates. In a race with a protocol that only spreads values, those colours
+        // would hide which nodes the value has reached.
         let someOnlySpreadValues = cluster.snapshots.contains {
             $0.scenario.broadcastProtocol.traits.goal == nil
         }
-        if someOnlySpreadValues, !pane.snapshot.runsProtocolFile {
-            pane.snapshot.protocolState.markings.removeAll { marking in
-                let isAboutValue = marking.value != nil
-                return marking.hasColors && !isAboutValue
-            }
+        let isBuiltIn = !pane.snapshot.runsProtocolFile
+        if someOnlySpreadValues, isBuiltIn {
+            pane.snapshot.protocolState.markings.removeAll(where: Self.isColoredAndNotAboutValue)
         }
         return pane
+    }
+
+    /// Returns true if a protocol's marks on the nodes have colours, and are not about one value.
+    private static func isColoredAndNotAboutValue(_ marking: Marking) -> Bool {
+        marking.hasColors && marking.value == nil
     }
 
     // MARK: Small screens

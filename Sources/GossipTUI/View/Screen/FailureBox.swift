@@ -56,7 +56,7 @@ struct FailureBox {
 
     /// The height of the box if it spans the screen; at most two fifths of the screen's.
     private var fullWidthRows: Int {
-        // Code is indented by two columns, and needs a third for its text.
+        // Code is indented by two columns, and needs at least one more for its text.
         let textColumns = max(3, state.columns - Self.borderColumns)
         return min(lines(columns: textColumns).count + Self.borderRows, state.rows * 2 / 5)
     }
@@ -116,13 +116,14 @@ struct FailureBox {
         return lines + printed.map { .label("printed ") + .metric($0) }
     }
 
+    // MARK: Placing the box
+
     /// Returns the place of the box, by the first rule that applies:
     ///
     /// 1. The `reservedRows`, above the body (the area of the panes).
     /// 2. Without a map, the bottom of the body.
     /// 3. The panes beside the map, if they are wide enough.
-    /// 4. The bottom of the map, or its top if the code has failed in the run and the box would
-    ///    hide the selected node.
+    /// 4. Across the map.
     private func area(in layout: ScreenLayout) -> Rect {
         let body = layout.body
         let rows = fullWidthRows
@@ -130,24 +131,39 @@ struct FailureBox {
             return Rect(row: body.row - rows, columns: body.columns, rows: rows)
         }
         guard let map = layout.frame(of: .cluster) else { return body.lowest(rows) }
+        return areaBeside(map, in: layout) ?? areaAcross(map, in: body, rows: rows)
+    }
 
-        let framesBesideMap = layout.slots.map(\.frame).filter { $0.column == map.endColumn }
-        if let top = framesBesideMap.first, top.columns >= Self.minColumnsBesideMap {
-            // To leave no pane half covered, the box extends down to just above a pane's lower
-            // edge.
-            let textRows = lines(columns: top.columns - Self.borderColumns).count
-            let neededEndRow = top.row + textRows + Self.borderRows
-            let lowerEdgeRows = framesBesideMap.map { $0.endRow - 1 }
-            let endRow = lowerEdgeRows.first { $0 >= neededEndRow } ?? body.endRow - 1
-            return body.droppingColumns(top.column).highest(endRow - body.row)
-        }
+    /// Returns a place that covers the panes beside the map, from the top one down to the first in
+    /// which the box can end; nil if there are no such panes, or if they are too narrow.
+    private func areaBeside(_ map: Rect, in layout: ScreenLayout) -> Rect? {
+        let body = layout.body
+        let frames = layout.slots.map(\.frame).filter { $0.column == map.endColumn }
+        guard let top = frames.first, top.columns >= Self.minColumnsBesideMap else { return nil }
 
-        let picture = ClusterPane.pictureArea(in: map.inner)
-        let nodes = ClusterLayout(cluster.snapshot, columns: picture.columns, rows: picture.rows)
-        let selectedNode = nodes.area(of: state.run.selection.node.index)
+        let neededRows = lines(columns: top.columns - Self.borderColumns).count + Self.borderRows
+        /// Returns the row of the lower edge, which is also the upper edge of any pane below.
+        func lowerEdge(of frame: Rect) -> Int { frame.endRow - 1 }
+
+        // The box leaves no pane half covered: the first row below it is an edge.
+        let lastCovered = frames.first { lowerEdge(of: $0) - top.row >= neededRows } ?? body
+        return body.droppingColumns(top.column).highest(lowerEdge(of: lastCovered) - body.row)
+    }
+
+    /// Returns `rows` at the bottom of the body, or at its top if the code has failed in the run
+    /// and the box would hide the selected node.
+    private func areaAcross(_ map: Rect, in body: Rect, rows: Int) -> Rect {
         // The last row of the body lists the views, and stays visible.
         let bottom = body.highest(body.rows - 1).lowest(rows)
-        let hidesSelectedNode = picture.row + selectedNode.endRow > bottom.row
+        let hidesSelectedNode = rowBelowSelectedNode(in: map) > bottom.row
         return hidesSelectedNode && hasFailedInRun ? body.highest(rows) : bottom
+    }
+
+    /// Returns the first row of the screen below the selected node.
+    private func rowBelowSelectedNode(in map: Rect) -> Int {
+        let picture = ClusterPane.pictureArea(in: map.inner)
+        let nodes = ClusterLayout(cluster.snapshot, columns: picture.columns, rows: picture.rows)
+        let areaInPicture = nodes.area(of: state.run.selection.node.index)
+        return picture.row + areaInPicture.endRow
     }
 }

@@ -22,151 +22,89 @@ struct HeaderPhrases {
     /// The complete description.
     private let full: [ScenarioPhrase]
 
-    private static let defaultSeed = Scenario().seed
+    static let defaultSeed = Scenario().seed
 
     private var snapshot: ClusterSnapshot { context.cluster.snapshot }
+    private var broadcastProtocol: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
 
     init(_ context: ActionContext) {
         self.context = context
-        full = Self.phrases(in: context, isBrief: false)
+        full = Self.allPhrases(in: context, isBrief: false)
     }
 
     /// The phrase that is dropped last: the bandwidth limit, or else the first phrase.
     var essential: String { (full.first { $0.topic == .bandwidth } ?? full.first)?.text ?? "" }
 
-    /// The descriptions in order of preference. Any form that explains flooding comes before the
-    /// forms that do not.
+    /// The descriptions in order of preference. In a simple cluster, the word "flood" can get an
+    /// explanation, and any form with it is preferred to the forms without it.
     var choices: [String] {
-        let unexplained = [full] + abridgements(of: Self.phrases(in: context, isBrief: true))
-        let all = unexplained.compactMap(explainingFlood) + unexplained
+        let brief = Self.allPhrases(in: context, isBrief: true)
+        let plain = [full] + abridgements(of: brief)
+        let explained = plain.compactMap(explainingFlood)
+        let all = explained + plain
         return all.filter { !$0.isEmpty }.map { $0.map(\.text).joined(separator: " · ") }
     }
 
-    // MARK: The complete description
+    // MARK: Shorter forms
 
-    /// Returns the phrases that describe the scenario, most important first.
-    private static func phrases(in context: ActionContext, isBrief: Bool) -> [ScenarioPhrase] {
-        let cluster = context.cluster
-        let snapshot = cluster.snapshot
-
-        // Real nodes, the user's own programs, have a description of their own.
-        if let real = cluster.realNodes {
-            return real.phrases(in: snapshot, isBrief: isBrief).map { ScenarioPhrase(.other, $0) }
-        }
-
-        // The nodes of a protocol file may use another topology (overlay) than they were given.
-        var scenario = snapshot.scenario
-        let observedOverlay = snapshot.observedOverlay
-        scenario.overlay = observedOverlay ?? scenario.overlay
-
-        // Leave out "no anti-entropy", a topology that has no effect, and the default seed.
-        var omitted: [ScenarioPhrase.Topic] = [.noRepair]
-        let usesNoTopology = snapshot.isTopologyUnused && observedOverlay == nil
-        if usesNoTopology { omitted.append(.topology) }
-        if scenario.seed == defaultSeed { omitted.append(.seed) }
-        let kept = scenario.phrases(isBrief: isBrief).filter { !omitted.contains($0.topic) }
-        // The mode, such as a race, may change the phrases.
-        var phrases = context.mode.behavior.headerPhrases(kept, isBrief: isBrief, in: cluster)
-
-        // `links 100 ms` becomes `100 ms per link` if all links have that latency, and the usual
-        // model of delivery.
-        let network = scenario.network
-        let hasUniformLinks =
-            network.linkLatencies == nil && network.latency.distribution == .constant
-            && network.delivery == .maelstrom
-        if hasUniformLinks, let index = phrases.firstIndex(where: { $0.topic == .latency }) {
-            phrases[index].text = "\(network.latencyPhrase) per link"
-        }
-
-        // Move the loss rate before the latency, where the faults are, so that it is dropped later.
-        // The loss rate has no topic of its own: it is the first `.other` phrase after the latency.
-        if network.loss > 0, let latency = phrases.firstIndex(where: { $0.topic == .latency }),
-            let loss = phrases[latency...].firstIndex(where: { $0.topic == .other })
-        {
-            phrases.insert(phrases.remove(at: loss), at: latency)
-        }
-
-        if scenario.workload.isStream {
-            phrases = emphasizingLoad(in: phrases, of: scenario, isBrief: isBrief)
-        }
-
-        // A scenario that selects a flawed model of an earlier release says so first.
-        if let legacy = scenario.legacyPhrase {
-            phrases.insert(ScenarioPhrase(.legacyModel, legacy), at: 0)
-        }
-        return phrases
-    }
-
-    /// Moves the clients' load from near the end to right after the dissemination, as `20
-    /// values/s`. The dashboard may have started that stream of values by itself, so the user
-    /// should see it even on a narrow screen. If `isBrief`, periodic batches get a shorter phrase
-    /// to make room.
-    private static func emphasizingLoad(
-        in original: [ScenarioPhrase], of scenario: Scenario, isBrief: Bool
-    ) -> [ScenarioPhrase] {
-        guard let load = original.firstIndex(where: { $0.topic == .load }),
-            let dissemination = original[..<load].firstIndex(where: { $0.topic == .dissemination })
-        else { return original }
-
-        var phrases = original
-        phrases.remove(at: load)
-        let rate = scenario.workload.valueRateText
-        phrases.insert(ScenarioPhrase(.load, "\(rate) values/s"), at: dissemination + 1)
-
-        let broadcastProtocol = scenario.broadcastProtocol
-        if isBrief, broadcastProtocol.rule.floods, broadcastProtocol.batchClock == .periodic,
-            case .every(let interval, sendsEmpty: false) = broadcastProtocol.batching
-        {
-            phrases[dissemination].text = "\(interval.spaced) batches"
-        }
-        return phrases
-    }
-
-    // MARK: Shorter and longer forms
-
-    /// Returns ever shorter selections of `phrases`, by dropping phrases from the end. Before a
-    /// phrase is dropped, its shorter wordings are tried. Each selection has the bandwidth, if
-    /// there is one, and none has the phrase for a repair that is part of the protocol.
+    /// Returns ever shorter selections of `phrases`. Each has the bandwidth limit, if there is one,
+    /// and none has the phrase for a repair that is part of the protocol.
     private func abridgements(of phrases: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
-        let rule = snapshot.scenario.broadcastProtocol.rule
-        let hasDissemination = !rule.sendsNothing
-        let ruleName = ScenarioPhrase(.dissemination, rule.name)
         let phrases = phrases.filter { $0.topic != .ownRepair }
-        let bandwidth = phrases.first { $0.topic == .bandwidth }
-        let hasBandwidthLimit = bandwidth != nil
-
-        var selections: [[ScenarioPhrase]] = []
-        for index in phrases.indices.reversed() {
-            let selection = Array(phrases[...index])
-            let earlier = Array(phrases[..<index])
-            let last = phrases[index]
-            selections.append(selection)
-
-            // If anti-entropy alone spreads the values, no phrase gets a shorter wording.
-            guard hasDissemination else { continue }
-
-            // Faults have the topic `.other`. Before a fault or the anti-entropy is dropped, try
-            // the word "gossip" in place of the anti-entropy's settings.
-            if last.topic == .antiEntropy || last.topic == .other {
-                let gossip = ScenarioPhrase(.antiEntropy, "gossip")
-                selections.append(selection.map { $0.topic == .antiEntropy ? gossip : $0 })
-            }
-
-            guard last.topic == .dissemination else { continue }
-            if hasBandwidthLimit {
-                // Drop the earlier phrases, such as the topology, and keep the protocol instead.
-                selections += [[last], [ruleName]]
-                break
-            }
-            if let plainBatches { selections.append(earlier + [plainBatches]) }
-            // The phrase of a protocol that sends in rounds is long, but its name may still fit.
-            let sendsInRounds = rule.roundInterval != nil
-            if sendsInRounds { selections.append(earlier + [ruleName]) }
+        guard let bandwidth = phrases.first(where: { $0.topic == .bandwidth }) else {
+            return droppingFromEnd(phrases, hasBandwidthLimit: false)
         }
 
-        guard let bandwidth else { return selections }
+        let selections = droppingFromEnd(phrases, hasBandwidthLimit: true)
         let withBandwidth = selections.map { $0.contains(bandwidth) ? $0 : $0 + [bandwidth] }
         return withBandwidth + [[bandwidth]]
+    }
+
+    /// Drops the phrases one by one from the end, and returns each stage, followed by its shorter
+    /// wordings: `a · b · c`, that with shorter wordings, `a · b`, and so on.
+    private func droppingFromEnd(_ phrases: [ScenarioPhrase], hasBandwidthLimit: Bool)
+        -> [[ScenarioPhrase]]
+    {
+        let stages = phrases.indices.reversed().map { Array(phrases[...$0]) }
+        // If anti-entropy alone spreads the values, no phrase gets a shorter wording.
+        guard !broadcastProtocol.rule.sendsNothing else { return stages }
+
+        var selections: [[ScenarioPhrase]] = []
+        for stage in stages {
+            selections.append(stage)
+            if hasBandwidthLimit, let last = stage.last, last.topic == .dissemination {
+                // Beside the bandwidth, keep the dissemination rather than the phrases before it.
+                return selections + [[last], [ruleName]]
+            }
+            selections += shorterWordings(of: stage)
+        }
+        return selections
+    }
+
+    /// Returns the wordings of `phrases` to try before the last phrase is dropped.
+    private func shorterWordings(of phrases: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
+        guard let last = phrases.last else { return [] }
+
+        // Faults have the topic `.other`. Before a fault or the anti-entropy is dropped, try the
+        // word "gossip" in place of the anti-entropy's settings.
+        if last.topic == .antiEntropy || last.topic == .other {
+            let gossip = ScenarioPhrase(.antiEntropy, "gossip")
+            return [phrases.map { $0.topic == .antiEntropy ? gossip : $0 }]
+        }
+        guard last.topic == .dissemination else { return [] }
+
+        let earlier = Array(phrases.dropLast())
+        var wordings: [[ScenarioPhrase]] = []
+        if let plainBatches { wordings.append(earlier + [plainBatches]) }
+        // The phrase of a protocol that sends in rounds is long, but its name may still fit.
+        let sendsInRounds = broadcastProtocol.rule.roundInterval != nil
+        if sendsInRounds { wordings.append(earlier + [ruleName]) }
+        return wordings
+    }
+
+    /// The dissemination as its bare name, such as `flood`.
+    private var ruleName: ScenarioPhrase {
+        ScenarioPhrase(.dissemination, broadcastProtocol.rule.name)
     }
 
     /// The phrase for batches without its remark on empty batches; nil if it has no such remark.
@@ -179,12 +117,13 @@ struct HeaderPhrases {
         return scenario.phrases(isBrief: true).first { $0.topic == .dissemination }
     }
 
+    // MARK: The explanation of flooding
+
     /// Returns the phrases with an explanation of flooding in place of the second phrase, which
     /// follows the topology. Returns nil unless the cluster is as simple as the one with which the
     /// dashboard opens: other clusters need the room for their settings.
     private func explainingFlood(_ phrases: [ScenarioPhrase]) -> [ScenarioPhrase]? {
         let scenario = snapshot.scenario
-        let broadcastProtocol = scenario.broadcastProtocol
         guard broadcastProtocol.rule.floods, phrases.count > 1, phrases[1].topic == .dissemination
         else {
             return nil

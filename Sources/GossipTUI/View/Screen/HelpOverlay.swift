@@ -139,26 +139,27 @@ struct HelpOverlay {
     }
 
     /// Distributes the blocks over two or three columns, so that a beginner finds the basics
-    /// without scrolling. It relies on the order of `sections`. These are the blocks in three
-    /// columns:
+    /// without scrolling. It relies on the order of `sections`. With three columns:
     ///
-    ///     0 main keys    1 nodes and mouse     3 next group of keys     the tops
-    ///                    2 commands to type
-    ///     4, 5, …        …                     …                        the rest, balanced
+    ///     tops:   │ main keys │ nodes and the mouse │ next group of keys │
+    ///             │           │ commands to type    │                    │
+    ///     rests:  │ the remaining blocks, balanced over the columns      │
     private static func withBasicsOnTop(_ blocks: [Block], over count: Int) -> [[StyledText]] {
-        let mainKeys = blocks[0]
-        let firstSteps = blocks[1] + [.empty] + blocks[2]
-        let nextKeys = blocks[3]
-        let tops = [mainKeys, firstSteps, nextKeys].prefix(count)
-        // A blank line follows the longest top.
-        let topHeight = tops.map(\.count).reduce(0, max) + 1
+        var remaining = blocks
+        let mainKeys = remaining.removeFirst()
+        let nodesAndMouse = remaining.removeFirst()
+        let commandsToType = remaining.removeFirst()
+        let firstSteps: Block = nodesAndMouse + [.empty] + commandsToType
+        var tops = [mainKeys, firstSteps]
+        if count == 3 { tops.append(remaining.removeFirst()) }
 
-        // The tops have used one block for each column, and one more in the second.
-        let usedCount = count + 1
-        let rests = balanced(Array(blocks[usedCount...]), over: count)
-        // With few blocks, `rests` lacks a column. An empty column keeps `zip` from dropping a top.
-        let emptyColumn: [StyledText] = []
-        return zip(tops, rests + [emptyColumn]).map { top, rest in
+        var rests = balanced(remaining, over: count)
+        // Few blocks may leave the last column unused.
+        if rests.count < count { rests.append([]) }
+
+        // The rests begin in the same row, after a blank line below the longest top.
+        let topHeight = tops.map(\.count).reduce(0, max) + 1
+        return zip(tops, rests).map { top, rest in
             top + Array(repeating: .empty, count: topHeight - top.count) + rest
         }
     }

@@ -11,15 +11,9 @@ struct NoticeLine {
     /// The blank columns that a notice of one line clears: one before it, and two after it.
     private static let marginColumns = 3
 
-    /// Draws the notice so that its last line is in `row`, which it may share with the timeline.
-    ///
-    ///      timeline ◀━━━━━━━━━━━━━━━━━━━━━━━━━━┃▶ live
-    ///     └────────┘ clearColumns.lowerBound
-    ///     └────────────────────────────────────┘ clearColumns.upperBound
-    ///
-    /// A notice of one line clears a width within `clearColumns`, so that it cuts no word of the
-    /// timeline in half. A notice that is wider than that clears the whole row.
-    func draw(on canvas: inout Canvas, endingAt row: Int, clearColumns: ClosedRange<Int>) {
+    /// Draws the notice so that its last line is in `row`. `timeline` is the timeline in that row;
+    /// nil if the screen has none.
+    func draw(on canvas: inout Canvas, endingAt row: Int, over timeline: TimelineBar?) {
         let width = max(0, canvas.columns - 1)
         let splitsIntoParagraphs = text.columns > width && paragraphs.count > 1
         let parts = splitsIntoParagraphs ? paragraphs : [text]
@@ -27,15 +21,27 @@ struct NoticeLine {
 
         let rows = min(lines.count, max(1, canvas.rows / 2))
         var area = canvas.bounds.highest(row + 1).lowest(rows)
-        if lines.count == 1 {
-            let columnsWithMargins = lines[0].columns + Self.marginColumns
-            if columnsWithMargins <= clearColumns.upperBound {
-                area = area.leftmost(max(columnsWithMargins, clearColumns.lowerBound))
-            }
+        if lines.count == 1, let timeline,
+            let columns = Self.columnsToClear(for: lines[0], over: timeline)
+        {
+            area = area.leftmost(columns)
         }
 
         canvas.fill(area, with: .blank)
         canvas.write(lines, in: area.droppingColumns(1))
+    }
+
+    /// Returns the width that a notice of one line clears; nil for the whole row. So that no word
+    /// of the timeline is cut in half, the notice covers the whole label, and none or all of the
+    /// status:
+    ///
+    ///      timeline ◀━━━━━━━━━━━━━━━━━━━━━━━━━━┃▶ live
+    ///     └────────┘ labelColumns                 └──┘ the status
+    ///     └────────────────────────────────────┘ lineColumns
+    private static func columnsToClear(for line: StyledText, over timeline: TimelineBar) -> Int? {
+        let needed = line.columns + marginColumns
+        guard needed <= timeline.lineColumns else { return nil }
+        return max(needed, timeline.labelColumns)
     }
 
     /// Returns the notice, or else the instruction while the user draws a link; nil if there is

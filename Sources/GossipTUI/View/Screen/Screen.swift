@@ -27,9 +27,10 @@ func render(_ state: DashboardState) -> Canvas { Screen(state: state).canvas }
 struct Screen {
     let state: DashboardState
 
-    /// The screen widths at which the row of views names the key for the next view.
+    /// The screen widths at which the row of views names the key for the next view, because the
+    /// map's footer may have no room for it. Narrower screens go without that hint.
     private static let widthsWithKeyInViewBar = 80..<89
-    /// The width for which a summary is chosen even if its line has less room.
+    /// The least width that a pane is offered for its summary. A shorter line cuts the summary off.
     private static let minSummaryColumns = 12
     /// The width from which a window without room for frames is called too low, and not too small.
     private static let minColumnsToAskForHeight = 30
@@ -92,9 +93,7 @@ struct Screen {
     /// next key of the tour for new users.
     private func drawTimelineAndNotice(of layout: ScreenLayout, on canvas: inout Canvas) {
         let notice = NoticeLine.text(of: state)
-        // The widths that a notice can clear without cutting a word of the timeline in half.
-        // Without a timeline, no notice is that narrow, so it clears its whole row.
-        var clearColumns = 0...0
+        var drawnTimeline: TimelineBar?
         if let row = layout.timelineRow {
             let timeline = TimelineBar(
                 cluster, state.run.clock, state.preferences, columns: canvas.columns)
@@ -102,50 +101,13 @@ struct Screen {
             if notice == nil, let step = TourStep.next(in: state.run, state.preferences) {
                 timeline.drawHint(for: step, on: &canvas, row: row)
             }
-            clearColumns = timeline.labelColumns...timeline.lineColumns
+            drawnTimeline = timeline
         }
 
         if let notice {
             NoticeLine(text: notice, paragraphs: state.notice.paragraphs)
-                .draw(on: &canvas, endingAt: layout.noticeRow, clearColumns: clearColumns)
+                .draw(on: &canvas, endingAt: layout.noticeRow, over: drawnTimeline)
         }
-    }
-
-    // MARK: Partial redraws
-
-    /// True if a box, a popup or a long notice may lie over the picture of the cluster.
-    private var mayCoverPicture: Bool {
-        // A notice grows upwards from its row. It counts as long from two screen widths on.
-        let hasLongNotice = (state.notice.text?.columns ?? 0) >= 2 * state.columns
-        let hasMessageBox = state.run.selectedMessage != nil
-        let hasBoxForRejectedSave = cluster.fileStatus.rejectedSave != nil
-        return hasMessageBox || hasBoxForRejectedSave || state.input.popup.isOpen || hasLongNotice
-    }
-
-    /// Redraws only the clusters on the previous frame's canvas. Returns false if the whole screen
-    /// must be redrawn.
-    func drawMotion(on canvas: inout Canvas) -> Bool {
-        let hasSameSize = canvas.columns == state.columns && canvas.rows == state.rows
-        guard hasSameSize, !mayCoverPicture else { return false }
-
-        let layout = ScreenLayout(state)
-        switch state.run.mode {
-        case .intro, .lesson: return false
-        case .race(let mode):
-            return RaceScreen(state: state, race: mode.race).drawMotion(
-                on: &canvas, in: layout.body)
-        case .playground, .minimalRun: break
-        }
-
-        guard let frame = layout.frame(of: .cluster) else { return false }
-        let area = ClusterPane.pictureArea(in: frame.inner)
-        // The spread, the tree along which a value travelled, may take the place of the map.
-        if let spread = MapView.spreads(of: state).first {
-            spread.drawPicture(on: &canvas, in: area)
-        } else {
-            MapView.mainMap(of: state, in: nil).drawPicture(on: &canvas, in: area)
-        }
-        return true
     }
 
     // MARK: Panes
@@ -154,8 +116,6 @@ struct Screen {
     private func drawPanes(of layout: ScreenLayout, on canvas: inout Canvas) {
         for slot in layout.slots { draw(slot, of: layout, on: &canvas) }
 
-        // On a narrow screen, the map's footer may have no room for the key that switches views.
-        // The row of views names that key instead.
         let needsKey =
             state.run.views.current == .map && Self.widthsWithKeyInViewBar.contains(canvas.columns)
         layout.viewBar?.draw(on: &canvas, key: needsKey ? state.keys.label(for: .view(.next)) : nil)

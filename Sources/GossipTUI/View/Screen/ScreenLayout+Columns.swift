@@ -7,9 +7,9 @@ struct PaneClaim {
 
     let pane: PaneKind
     /// The fewest rows in which the pane is useful; 0 if the run has no such pane.
-    var rows: Int
+    let rows: Int
     /// The pane's share of the rows that are left once the panes have their minimum.
-    var weight: Int
+    let weight: Int
 
     init(_ pane: PaneKind, rows: Int, weight: Int = 0) {
         self.pane = pane
@@ -70,48 +70,65 @@ extension ScreenLayout {
         }
     }
 
+    // MARK: The heights in a stack
+
+    /// A pane that has got a place in its stack, with its inner height so far.
+    private struct Grant {
+        let pane: PaneKind
+        var rows: Int
+        var weight: Int
+    }
+
     /// Returns the panes of a stack that fit, in their order, with heights that fill the body.
     private func heights(for claims: [PaneClaim]) -> [PaneHeight] {
-        let main = content.mainPane
-        // A view opens with its usual main pane, so any other main pane was asked for by name.
-        let isRequestedByName = main != main.view.mainPane
-        var claims = claims
         // The stack's lower edge takes a row.
-        var spare = body.rows - 1
+        var spareRows = body.rows - 1
+        var grants = grantMinimums(of: claims, from: &spareRows)
+        Self.share(spareRows, among: &grants)
+        return grants.map { ($0.pane, $0.rows) }
+    }
 
-        // 1. Grant each pane its minimum, or drop it. The main pane is served first. The pane that
-        // is served first is not dropped, but shrinks to the rows that there are.
+    /// Takes each pane's minimum from `spareRows`, the main pane's first, and leaves out the panes
+    /// that do not fit. The pane that is served first shrinks to the available rows instead.
+    private func grantMinimums(of claims: [PaneClaim], from spareRows: inout Int) -> [Grant] {
         let servingOrder =
-            claims.indices.filter { claims[$0].pane == main }
-            + claims.indices.filter { claims[$0].pane != main }
+            claims.indices.filter { claims[$0].pane == content.mainPane }
+            + claims.indices.filter { claims[$0].pane != content.mainPane }
+
+        var grants = claims.map { Grant(pane: $0.pane, rows: 0, weight: $0.weight) }
         for index in servingOrder {
             // Each pane also takes a row for its upper edge.
-            let available = spare - 1
-            var wanted = claims[index].rows
-            if claims[index].pane == main && isRequestedByName {
-                wanted += Self.rowsForRequestedPane
-            }
-            if index == servingOrder.first { wanted = min(wanted, available) }
+            let available = spareRows - 1
+            var rows = minimumRows(of: claims[index])
+            if index == servingOrder.first { rows = min(rows, available) }
+            guard rows <= available else { continue }
 
-            if wanted <= available {
-                claims[index].rows = wanted
-                spare = available - wanted
-            } else {
-                claims[index].rows = 0
-            }
+            grants[index].rows = rows
+            spareRows = available - rows
         }
-        claims.removeAll { $0.rows == 0 }
+        return grants.filter { $0.rows != 0 }
+    }
 
-        // 2. Share the spare rows by weight. If no pane has a weight, the last takes them all.
-        if claims.allSatisfy({ $0.weight == 0 }) { claims[claims.count - 1].weight = 1 }
-        var remainingWeight = claims.reduce(0) { $0 + $1.weight }
-        for index in claims.indices where claims[index].weight != 0 {
+    /// Returns the rows of a claim, and more for a pane that the user has asked for by name.
+    private func minimumRows(of claim: PaneClaim) -> Int {
+        guard claim.pane == content.mainPane else { return claim.rows }
+        // A view opens with its usual main pane, so any other main pane was asked for by name.
+        let usualMainPane = claim.pane.view.mainPane
+        return claim.pane == usualMainPane ? claim.rows : claim.rows + Self.rowsForRequestedPane
+    }
+
+    /// Adds `rows` to the panes by their weights. If no pane has a weight, the last takes them all.
+    private static func share(_ rows: Int, among grants: inout [Grant]) {
+        if grants.allSatisfy({ $0.weight == 0 }) { grants[grants.count - 1].weight = 1 }
+
+        var remainingRows = rows
+        var remainingWeight = grants.reduce(0) { $0 + $1.weight }
+        for index in grants.indices where grants[index].weight != 0 {
             // Each share is taken from what is left, so that no row is lost to rounding.
-            let extra = spare * claims[index].weight / remainingWeight
-            claims[index].rows += extra
-            spare -= extra
-            remainingWeight -= claims[index].weight
+            let extra = remainingRows * grants[index].weight / remainingWeight
+            grants[index].rows += extra
+            remainingRows -= extra
+            remainingWeight -= grants[index].weight
         }
-        return claims.map { ($0.pane, $0.rows) }
     }
 }

@@ -10,9 +10,9 @@ import Engine
 struct ScreenPainter {
     /// The time between full redraws in seconds. It is just under 0.1 to allow for jitter.
     private static let fullRedrawInterval = 0.09
-    /// The longest time between full redraws at the usual frame rate. It exceeds the interval,
-    /// because a redraw waits for the next frame.
-    private static let longestWait = TimeSpan.milliseconds(120)
+    /// The time by which the next full redraw has happened, at the usual frame rate. It exceeds
+    /// `fullRedrawInterval`, because a redraw waits for the next frame.
+    private static let nextRedrawDeadline = TimeSpan.milliseconds(120)
 
     /// The latest frame, in Unicode; nil if the next frame must be a full redraw.
     private var latest: Canvas?
@@ -55,13 +55,11 @@ struct ScreenPainter {
         let new = state.run.cluster.snapshots
         guard old.elementsEqual(new, by: { $0.neighbors == $1.neighbors }) else { return nil }
 
-        // While there are few messages, the frames between full redraws show no new messages (see
-        // `movingMessages`). A message that is sent after one full redraw and arrives before the
-        // next would never be seen, so it forces a full redraw now.
-        let nextRedraw = drawn.cluster.now + state.run.clock.speed.clusterTime(of: Self.longestWait)
+        // A message that would be missed forces a full redraw now.
+        let lastRedraw = drawn.cluster.now
+        let nextRedraw = lastRedraw + state.run.clock.speed.clusterTime(of: Self.nextRedrawDeadline)
         let wouldMissMessage = new.contains {
-            $0.hasFewMessages
-                && $0.hasMessage(sentAfter: drawn.cluster.now, arrivingBefore: nextRedraw)
+            $0.wouldMissMessage(betweenRedrawsAt: lastRedraw, and: nextRedraw)
         }
         guard !wouldMissMessage else { return nil }
 
@@ -85,50 +83,5 @@ struct ScreenPainter {
         // The mode of a race holds its results so far.
         if case .race = state.run.mode, case .race = drawn.mode { state.run.mode = drawn.mode }
         return state
-    }
-}
-
-extension ClusterSnapshot {
-    /// The largest number of messages that the eye can compare with their count on the screen.
-    private static let maxCountableMessages = 24
-    /// The largest number of messages that `movingMessages` searches for the shown value.
-    private static let maxSearchedMessages = 2_000
-
-    /// True if the user could count the messages in flight.
-    fileprivate var hasFewMessages: Bool { messages.count <= Self.maxCountableMessages }
-
-    fileprivate func hasMessage(sentAfter start: Instant, arrivingBefore end: Instant) -> Bool {
-        messages.contains { $0.sentAt > start && $0.arrivesAt < end }
-    }
-
-    /// Returns this snapshot with the time of a `later` snapshot, which moves its messages along
-    /// their links. It also takes over the later messages, as far as they agree with the nodes and
-    /// the counts that stay on the screen. `shownValue` is the value whose holders the map lights.
-    fileprivate func movingMessages(to later: ClusterSnapshot, shownValue: ValueID?)
-        -> ClusterSnapshot
-    {
-        var moved = self
-        moved.now = later.now
-
-        // 1. Few messages stay the same, or the user would see that their count is wrong.
-        if hasFewMessages { return moved }
-
-        // 2. If the shown value has as many holders as before, the later messages fit the nodes.
-        guard let shownValue,
-            spread(of: shownValue)?.holderCount != later.spread(of: shownValue)?.holderCount
-        else {
-            moved.messages = later.messages
-            return moved
-        }
-
-        // 3. Searching very many messages would take long, and nobody misses the newest of them.
-        guard messages.count <= Self.maxSearchedMessages else { return moved }
-
-        // 4. The value has reached nodes that are not lit yet. Keep the old messages with that
-        // value, so that they wait at those nodes until the next full redraw. Replace the others.
-        moved.messages = later.messages
-        moved.messages.removeAll { $0.content.carries(shownValue) }
-        moved.messages += messages.filter { $0.content.carries(shownValue) }
-        return moved
     }
 }

@@ -1,0 +1,58 @@
+import Drawing
+import Text
+
+/// The legends of the clusters' pictures on the `RaceScreen`. If several pictures have the same
+/// legend, it is written only once, in the frame with the most room for it.
+///
+/// A *side* is the index of a cluster, and a *lane* is its frame.
+struct RaceLegends {
+    let names: [String]
+    let lanes: [RaceLayout.Lane]
+    /// The trees along which the value travelled; empty while the lanes show the `maps`.
+    let spreads: [(pane: SpreadPane, area: Rect)]
+    let maps: [ClusterPane]
+
+    /// The columns after a cluster's name that a legend in the same edge leaves for the status,
+    /// such as `── first!`.
+    private static let statusColumns = 15
+
+    func draw(on canvas: inout Canvas) {
+        let areas: [Rect] = zip(lanes, names).map { Self.area(in: $0, name: $1) }
+        let widest = areas.map(\.columns).reduce(0, max)
+        let sidesByRoom = areas.indices.sorted { areas[$0].columns > areas[$1].columns }
+
+        var drawn: [StyledText] = []
+        for side in sidesByRoom where areas[side].rows > 0 {
+            // A legend is shortened to fit, so legends are compared at the same width.
+            let comparable = legend(of: side, within: widest)
+            guard !drawn.contains(comparable) else { continue }
+            drawn.append(comparable)
+            drawLegend(of: side, on: &canvas, in: areas[side])
+        }
+    }
+
+    /// Returns the lane's area for the legend or, if it has none, its upper edge after the name and
+    /// the status.
+    private static func area(in lane: RaceLayout.Lane, name: String) -> Rect {
+        let upperEdge = lane.frame.line(0).inset(columns: 2)
+        return lane.legend ?? upperEdge.droppingColumns(name.columns + statusColumns)
+    }
+
+    private func legend(of side: Int, within columns: Int) -> StyledText {
+        spreads.isEmpty
+            ? maps[side].legend(ofPictureIn: lanes[side].picture, within: columns)
+            : spreads[side].pane.legend(ofPictureIn: spreads[side].area, within: columns)
+    }
+
+    /// Writes a legend: right-aligned in the upper edge, and left-aligned on a line of its own.
+    private func drawLegend(of side: Int, on canvas: inout Canvas, in area: Rect) {
+        let text = legend(of: side, within: area.columns)
+        guard text.columns > 0 else { return }
+
+        let isInUpperEdge = lanes[side].legend == nil
+        let indent = isInUpperEdge ? area.columns - text.columns : 0
+        // The negative inset adds a column on each side, for the spaces around the text.
+        let place = area.droppingColumns(indent).inset(columns: -1)
+        canvas.writeLine(.label(" ") + text + .label(" "), in: place)
+    }
+}

@@ -1,0 +1,100 @@
+import Drawing
+import Engine
+import Formats
+import Text
+
+/// The header's description of the scenario before any phrase is dropped for lack of room.
+///
+/// It starts from the scenario's own phrases, such as `grid`, `flood` and `links 100 ms`, and
+/// rewords and reorders some. The order matters, because a narrow header drops phrases from the
+/// end. A *brief* description only counts the faults, instead of naming them.
+extension HeaderPhrases {
+    /// Returns the phrases that describe the scenario, most important first.
+    static func allPhrases(in context: ActionContext, isBrief: Bool) -> [ScenarioPhrase] {
+        let cluster = context.cluster
+        let snapshot = cluster.snapshot
+
+        // Real nodes, the user's own programs, have a description of their own.
+        if let real = cluster.realNodes {
+            return real.phrases(in: snapshot, isBrief: isBrief).map { ScenarioPhrase(.other, $0) }
+        }
+
+        // The nodes of a protocol file may use another topology (overlay) than they were given.
+        var scenario = snapshot.scenario
+        let observedOverlay = snapshot.observedOverlay
+        scenario.overlay = observedOverlay ?? scenario.overlay
+
+        // Leave out "no anti-entropy", a topology that has no effect, and the default seed.
+        var omitted: [ScenarioPhrase.Topic] = [.noRepair]
+        let usesNoTopology = snapshot.isTopologyUnused && observedOverlay == nil
+        if usesNoTopology { omitted.append(.topology) }
+        if scenario.seed == defaultSeed { omitted.append(.seed) }
+        let kept = scenario.phrases(isBrief: isBrief).filter { !omitted.contains($0.topic) }
+
+        // The mode, such as a race, may change the phrases.
+        var phrases = context.mode.behavior.headerPhrases(kept, isBrief: isBrief, in: cluster)
+        rewordUniformLatency(in: &phrases, of: scenario)
+        if scenario.network.loss > 0 { moveLossBeforeLatency(in: &phrases) }
+        if scenario.workload.isStream {
+            emphasizeLoad(in: &phrases, of: scenario, isBrief: isBrief)
+        }
+
+        // A scenario that selects a flawed model of an earlier release says so first.
+        if let legacy = scenario.legacyPhrase {
+            phrases.insert(ScenarioPhrase(.legacyModel, legacy), at: 0)
+        }
+        return phrases
+    }
+
+    /// Turns `links 100 ms` into `100 ms per link` if all links have that latency, and the usual
+    /// model of delivery.
+    private static func rewordUniformLatency(
+        in phrases: inout [ScenarioPhrase], of scenario: Scenario
+    ) {
+        let network = scenario.network
+        let hasUniformLinks =
+            network.linkLatencies == nil && network.latency.distribution == .constant
+            && network.delivery == .maelstrom
+        if hasUniformLinks, let index = phrases.firstIndex(where: { $0.topic == .latency }) {
+            phrases[index].text = "\(network.latencyPhrase) per link"
+        }
+    }
+
+    /// Moves the loss rate before the latency, where the faults are, so that it is dropped later.
+    private static func moveLossBeforeLatency(in phrases: inout [ScenarioPhrase]) {
+        // The loss rate has no topic of its own: it is the first `.other` phrase after the latency.
+        guard let latency = phrases.firstIndex(where: { $0.topic == .latency }),
+            let loss = phrases[latency...].firstIndex(where: { $0.topic == .other })
+        else { return }
+        phrases.insert(phrases.remove(at: loss), at: latency)
+    }
+
+    /// Moves the clients' load from near the end to right after the dissemination (the way in which
+    /// nodes forward values), as `20 values/s`. The dashboard may have started that stream of
+    /// values by itself, so the user should see it even on a narrow screen.
+    private static func emphasizeLoad(
+        in phrases: inout [ScenarioPhrase], of scenario: Scenario, isBrief: Bool
+    ) {
+        guard let load = phrases.firstIndex(where: { $0.topic == .load }),
+            let dissemination = phrases[..<load].firstIndex(where: { $0.topic == .dissemination })
+        else { return }
+
+        phrases.remove(at: load)
+        let rate = scenario.workload.valueRateText
+        phrases.insert(ScenarioPhrase(.load, "\(rate) values/s"), at: dissemination + 1)
+
+        // A shorter phrase for the batches makes room for the load.
+        if isBrief, let text = shortBatchText(of: scenario.broadcastProtocol) {
+            phrases[dissemination].text = text
+        }
+    }
+
+    /// Returns a text such as `200 ms batches`; nil unless the protocol floods in periodic batches,
+    /// and sends no empty batches.
+    private static func shortBatchText(of broadcastProtocol: BroadcastProtocol) -> String? {
+        guard broadcastProtocol.rule.floods, broadcastProtocol.batchClock == .periodic,
+            case .every(let interval, sendsEmpty: false) = broadcastProtocol.batching
+        else { return nil }
+        return "\(interval.spaced) batches"
+    }
+}
