@@ -6,7 +6,7 @@ package import Engine
 /// `rows`. Each cell records the `Part` that it belongs to, so that the caller can colour it.
 ///
 /// In this example, `a` and `●` are points of two series, and the dots are the reference curve. The
-/// dashed corner encloses the results that the challenge allows.
+/// dashed corner encloses the results that a challenge, an exercise with limits, allows.
 ///
 /// ```
 ///   50┤         a
@@ -70,88 +70,14 @@ package struct CellChart {
         drawAxes()
         for limits in chart.limits.reversed() { drawBorder(of: limits) }
         for place in layout.reference { draw("·", at: place, .reference) }
-        let hasAxesChosenByUser = chart.axes != nil
-        if hasAxesChosenByUser { drawLines() }
+        if chart.hasChosenAxes { drawLines() }
         for mark in layout.marks { draw(mark) }
         if layout.joinsLabels { writeLabelsAfterSigns() }
         write(chart.caption, column: Self.margin + 1, row: 0, .tickLabel)
-        for label in layout.labels {
-            if chart.isSmall { clearBackground(beside: label) }
-            write(label.text, column: Int(label.box.x), row: Int(label.box.y), part(of: label))
-        }
+        for label in layout.labels { write(label) }
     }
 
-    /// Draws a point as the sign of its series, such as `a`. On the Pareto front, where no other
-    /// point is better, the sign is a capital. A point is an `x` if some of its runs lost values or
-    /// could not be measured.
-    private mutating func draw(_ mark: ChartLayout.Mark) {
-        let sign = layout.chart.series[mark.series].sign
-        let character: Character =
-            switch mark.point.rank {
-            case .front: sign.uppercased().first ?? sign
-            case .dominated: sign
-            case .incomparable: "x"
-            }
-        draw(character, at: mark.place, .series(mark.series))
-    }
-
-    /// Returns the series or the challenge that `label` belongs to.
-    private func part(of label: ChartLayout.Label) -> Part {
-        if let series = label.series { return .series(series) }
-
-        // Any other label is the name of a challenge.
-        let chart = layout.chart
-        let limits = chart.limits.first { chart.name(of: $0) == label.text }
-        return limits.map(Part.limit) ?? .frame
-    }
-
-    /// Connects the points of each series with dots.
-    private mutating func drawLines() {
-        for (start, end) in layout.lines.flatMap({ zip($0, $0.dropFirst()) }) {
-            let width = end.x - start.x
-            let height = end.y - start.y
-            let count = max(abs(width), abs(height))
-            for step in stride(from: 1, to: count, by: 1) {
-                let place = ChartLayout.Point(
-                    x: start.x + width * step / count, y: start.y + height * step / count)
-                draw(isASCII ? "." : "·", at: place, .frame)
-            }
-        }
-    }
-
-    /// Writes the label of each visible point after its sign, unless the label would leave
-    /// the grid, or cover anything but the `frame`.
-    private mutating func writeLabelsAfterSigns() {
-        // Of several marks in one place, the last is visible, so go through the marks backwards.
-        var seenPlaces: Set<ChartLayout.Point> = []
-        for mark in layout.marks.reversed() {
-            let isVisible = seenPlaces.insert(mark.place).inserted
-            guard isVisible else { continue }
-
-            let row = Int(mark.place.y)
-            let start = Int(mark.place.x) + 1
-            let label = mark.point.label
-            let cells = rows[row].dropFirst(start).prefix(label.count)
-            let areCellsFree = cells.allSatisfy { $0 == nil || $0?.part == .frame }
-            let fitsInRow = cells.count == label.count
-            guard fitsInRow, areCellsFree else { continue }
-            write(label, column: start, row: row, .series(mark.series))
-        }
-    }
-
-    /// Empties the cells directly before and after `label` if they hold points of a background
-    /// series, whose points labels may cover.
-    private mutating func clearBackground(beside label: ChartLayout.Label) {
-        let row = Int(label.box.y)
-        let start = Int(label.box.x)
-        let adjacentColumns = [start - 1, start + label.text.count]
-        for column in adjacentColumns where rows[row].indices.contains(column) {
-            guard case .series(let index)? = rows[row][column]?.part,
-                layout.chart.series[index].isBackground
-            else { continue }
-            rows[row][column] = nil
-        }
-    }
+    // MARK: Facts for the legend
 
     /// The character of the reference curve; nil if no part of it is visible.
     package var referenceSign: Character? {
@@ -166,6 +92,8 @@ package struct CellChart {
         else { return nil }
         return rows[Int(mark.place.y)][Int(mark.place.x)]?.character
     }
+
+    // MARK: Drawing
 
     private mutating func drawAxes() {
         let axisColumn = Self.margin - 1
@@ -206,6 +134,83 @@ package struct CellChart {
         for row in row..<axisRow { draw("┊", column: column, row: row, .limit(limits)) }
         draw("┐", column: column, row: row, .limit(limits))
     }
+
+    /// Connects the points of each series with dots. In cells, a chart with the default axes goes
+    /// without these lines.
+    private mutating func drawLines() {
+        for (start, end) in layout.lines.flatMap({ zip($0, $0.dropFirst()) }) {
+            let width = end.x - start.x
+            let height = end.y - start.y
+            let count = max(abs(width), abs(height))
+            for step in stride(from: 1, to: count, by: 1) {
+                let place = ChartLayout.Point(
+                    x: start.x + width * step / count, y: start.y + height * step / count)
+                draw(isASCII ? "." : "·", at: place, .frame)
+            }
+        }
+    }
+
+    /// Draws a point as the sign of its series, such as `a`. On the Pareto front, where no other
+    /// point is better, the sign is a capital. A point is an `x` if some of its runs lost values or
+    /// could not be measured.
+    private mutating func draw(_ mark: ChartLayout.Mark) {
+        let sign = layout.chart.series[mark.series].sign
+        let character: Character =
+            switch mark.point.rank {
+            case .front: sign.uppercased().first ?? sign
+            case .dominated: sign
+            case .incomparable: "x"
+            }
+        draw(character, at: mark.place, .series(mark.series))
+    }
+
+    /// Writes the label of each visible point after its sign, unless the label would leave
+    /// the grid, or cover anything but the `frame`.
+    private mutating func writeLabelsAfterSigns() {
+        // Of several marks in one place, the last is visible, so go through the marks backwards.
+        var seenPlaces: Set<ChartLayout.Point> = []
+        for mark in layout.marks.reversed() {
+            let isVisible = seenPlaces.insert(mark.place).inserted
+            guard isVisible else { continue }
+
+            let row = Int(mark.place.y)
+            let start = Int(mark.place.x) + 1
+            let label = mark.point.label
+            let cells = rows[row].dropFirst(start).prefix(label.count)
+            let areCellsFree = cells.allSatisfy { $0 == nil || $0?.part == .frame }
+            let fitsInRow = cells.count == label.count
+            guard fitsInRow, areCellsFree else { continue }
+            write(label, column: start, row: row, .series(mark.series))
+        }
+    }
+
+    /// Writes a label that the layout has placed. In a small chart, which is the one in the
+    /// dashboard, it is set off from the background points.
+    private mutating func write(_ label: ChartLayout.Label) {
+        if layout.chart.isSmall { clearBackground(beside: label) }
+        let part: Part =
+            switch label.owner {
+            case .series(let index): .series(index)
+            case .challenge(let limits): .limit(limits)
+            }
+        write(label.text, column: Int(label.box.x), row: Int(label.box.y), part)
+    }
+
+    /// Empties the cells directly before and after `label` if they hold points of a background
+    /// series, whose points labels may cover.
+    private mutating func clearBackground(beside label: ChartLayout.Label) {
+        let row = Int(label.box.y)
+        let start = Int(label.box.x)
+        let adjacentColumns = [start - 1, start + label.text.count]
+        for column in adjacentColumns where rows[row].indices.contains(column) {
+            guard case .series(let index)? = rows[row][column]?.part,
+                layout.chart.series[index].isBackground
+            else { continue }
+            rows[row][column] = nil
+        }
+    }
+
+    // MARK: Cells
 
     private mutating func draw(_ character: Character, at place: ChartLayout.Point, _ part: Part) {
         draw(character, column: Int(place.x), row: Int(place.y), part)

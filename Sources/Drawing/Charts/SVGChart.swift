@@ -45,8 +45,6 @@ private struct SVGChart {
     private var svg: SVGDocument
     /// The y coordinate of the next line below the plots.
     private var nextLineY = 0.0
-    /// True if the last plot shows the reference curve, which then needs a note.
-    private var hasReference = false
 
     init(_ chart: TradeOffChart) {
         self.chart = chart
@@ -59,19 +57,20 @@ private struct SVGChart {
 
         let panels = chart.panels
         let height = panels.count > 1 ? Self.stackedPlotHeight : Self.singlePlotHeight
+        var lastPlotHasCurve = false
         for (index, panel) in panels.enumerated() {
             let plot = ChartLayout.Box(
                 x: Self.left,
                 y: Self.firstPlotTop + Double(index) * (height + Self.gapBetweenPlots),
                 width: Self.right - Self.left, height: height)
-            draw(
-                ChartLayout(panel.chart, in: plot, unit: .pixel), called: panel.name,
-                isLast: index == panels.count - 1)
+            let layout = ChartLayout(panel.chart, in: plot, unit: .pixel)
+            draw(layout, called: panel.name, isLast: index == panels.count - 1)
+            lastPlotHasCurve = !layout.reference.isEmpty
             nextLineY = plot.y + height + Self.keyOffset
         }
 
         drawKey()
-        drawNotes()
+        drawNotes(explainsCurve: lastPlotHasCurve)
     }
 
     var text: String { svg.text(height: nextLineY) }
@@ -100,20 +99,26 @@ private struct SVGChart {
         }
 
         drawReferenceCurve(through: layout.reference)
-        hasReference = !layout.reference.isEmpty
 
         for (index, line) in layout.lines.enumerated() where !line.isEmpty {
             svg.draw(SVGDocument.line(line), as: "line", color: SVGDocument.color(ofSeries: index))
         }
 
         for mark in layout.marks { draw(mark, in: layout) }
-        for label in layout.labels {
-            let baseline = label.box.y + 10
-            svg.write(
-                label.text, at: Point(x: label.box.x, y: baseline),
-                as: label.isBold ? "note strong" : "note",
-                color: label.series.map(SVGDocument.color))
-        }
+        for label in layout.labels { write(label) }
+    }
+
+    /// Writes a label, in the colour of its series if it has one.
+    private mutating func write(_ label: ChartLayout.Label) {
+        let color: String? =
+            switch label.owner {
+            case .series(let index): SVGDocument.color(ofSeries: index)
+            case .challenge: nil
+            }
+        let topToBaseline = 10.0
+        svg.write(
+            label.text, at: Point(x: label.box.x, y: label.box.y + topToBaseline),
+            as: label.isBold ? "note strong" : "note", color: color)
     }
 
     /// Draws the grey curve that shows, for comparison, the messages that an efficient hub needs.
@@ -160,8 +165,8 @@ private struct SVGChart {
         if !isLineEmpty { nextLineY += Self.keyToNotes }
     }
 
-    /// Writes the limits and the meaning of the symbols.
-    private mutating func drawNotes() {
+    /// Writes the limits and the meaning of the symbols, and optionally of the reference curve.
+    private mutating func drawNotes(explainsCurve: Bool) {
         var notes = chart.limits.map { limits in
             "\(limits.name): below \(limits.messagesPerOperation.fixed(0)) msgs/op, "
                 + "median below \(limits.median.inMilliseconds.fixed(0)) ms, "
@@ -182,9 +187,12 @@ private struct SVGChart {
         let hasErrorBars = points.contains { !$0.yBounds.isEmpty }
         if hasErrorBars { notes.append("Bars: 95 % confidence intervals.") }
         if points.contains(where: { $0.rank == .incomparable }) {
+            // The axes need not cover these points. A point beyond an axis is drawn at the edge.
             notes.append("Crosses: values were lost or not measured; at an edge, beyond it.")
         }
-        if hasReference {
+        if explainsCurve {
+            // The curve shows the true time until all nodes have a value. The points show an
+            // estimate of it from the clients' reads, which tends to be lower.
             notes.append("Grey curve: a well-run hub by true latencies, which are never lower.")
         }
         for note in notes {

@@ -65,7 +65,7 @@ package struct TradeOffChart {
         package var rank = Rank.dominated
         /// The names of the challenges for which this point needs the fewest messages, among the
         /// points whose runs are all within the limits. The name `both` stands for meeting the
-        /// limits of the two challenges at once.
+        /// limits of both challenges, 3d and 3e, at once.
         package var bestFor: [String] = []
         package var claim = Claim.usual
         /// The name of the plot that has the point; empty if the chart has a single plot.
@@ -89,11 +89,11 @@ package struct TradeOffChart {
             guard let xMean = x.mean, let yMean = y.mean else { return nil }
 
             // The factors that convert each metric to the unit of its axis.
-            let xScale = axes.x.metric.scale
-            let yScale = axes.y.metric.scale
-            place = TradeOff(x: xMean * xScale, y: yMean * yScale)
-            xBounds = x.interval.map { [$0.lowerBound * xScale, $0.upperBound * xScale] } ?? []
-            yBounds = y.interval.map { [$0.lowerBound * yScale, $0.upperBound * yScale] } ?? []
+            let xFactor = axes.x.metric.scale
+            let yFactor = axes.y.metric.scale
+            place = TradeOff(x: xMean * xFactor, y: yMean * yFactor)
+            xBounds = x.interval.map { [$0.lowerBound * xFactor, $0.upperBound * xFactor] } ?? []
+            yBounds = y.interval.map { [$0.lowerBound * yFactor, $0.upperBound * yFactor] } ?? []
             self.label = label
             self.name = name
             if !combination.isComparable(by: axes) { rank = .incomparable }
@@ -189,26 +189,9 @@ package struct TradeOffChart {
         return (comparable.isEmpty ? points : comparable).map(\.place)
     }
 
-    /// The plots of the chart, one for each distinct `Point.panel`. Each is a copy of the chart
-    /// with only that panel's points, and with a vertical scale that fits them.
-    package var panels: [(name: String, chart: TradeOffChart)] {
-        var names: [String] = []
-        for point in points where !names.contains(point.panel) { names.append(point.panel) }
-        guard names.count > 1 else { return [(names.first ?? "", self)] }
-
-        return names.map { name in
-            var chart = self
-            for index in series.indices {
-                chart.series[index].points.removeAll { $0.panel != name }
-            }
-            let values = Self.shownPlaces(in: chart.series).map(\.y)
-            chart.yScale = Self.scale(of: axes?.y, covering: values)
-            return (name, chart)
-        }
-    }
-
     /// Returns the scale of an axis. `quantity` is nil for a default axis, which is logarithmic. An
-    /// axis that the user chose is linear, unless its values are positive and far apart.
+    /// axis that the user chose is linear, unless its values are positive and the greatest is at
+    /// least 20 times the least; for times, 4 times is enough.
     private static func scale(of quantity: Quantity?, covering values: [Double]) -> AxisScale {
         guard let quantity else { return AxisScale(.logarithmic, covering: values) }
         let least = values.min() ?? 0
@@ -219,8 +202,8 @@ package struct TradeOffChart {
             return AxisScale(.logarithmic, covering: [least, greatest])
         }
 
-        // A margin of 5 % at each end leaves room for labels. The axis extends below 0 only if a
-        // value is negative.
+        // Leave room for labels: 5 % at each end, in addition to the margin that `AxisScale` adds.
+        // The axis extends below 0 only if a value is negative.
         let margin = (greatest - least) / 20
         let start = least < 0 ? least - margin : max(0, least - margin)
         return AxisScale(.linear, covering: [start, greatest + margin])
@@ -231,8 +214,8 @@ package struct TradeOffChart {
     /// The title of the horizontal axis.
     package var xTitle: String {
         if let axes { return axes.x.title }
-        // The limits of a challenge apply to the stable latency, which is measured by clients'
-        // reads, so a chart with limits plots that latency.
+        // A latency is the time until all nodes have a value. The *stable* latency is an estimate
+        // of it from the clients' reads, and is the latency that the challenges limit.
         return limits.isEmpty ? "longest latency" : "maximum stable latency"
     }
     var yTitle: String { axes?.y.title ?? "messages per operation" }
@@ -275,10 +258,29 @@ package struct TradeOffChart {
     /// The points of all series.
     package var points: [Point] { series.flatMap(\.points) }
 
+    /// The plots of the chart, one for each distinct `Point.panel`. Each is a copy of the chart
+    /// with only that panel's points, and with a vertical scale that fits them.
+    package var panels: [(name: String, chart: TradeOffChart)] {
+        var names: [String] = []
+        for point in points where !names.contains(point.panel) { names.append(point.panel) }
+        guard names.count > 1 else { return [(names.first ?? "", self)] }
+
+        return names.map { name in
+            var chart = self
+            for index in series.indices {
+                chart.series[index].points.removeAll { $0.panel != name }
+            }
+            let values = Self.shownPlaces(in: chart.series).map(\.y)
+            chart.yScale = Self.scale(of: axes?.y, covering: values)
+            return (name, chart)
+        }
+    }
+
     /// Returns the point of the reference curve at a `position`, 0...1, along the latency axis.
     ///
-    /// Returns nil if the chart or that latency has no curve, if the point is above or below the
-    /// chart, or if a point on the Pareto front is at least as good on both axes.
+    /// The curve is shown only where it needs fewer messages than the points of the Pareto front
+    /// that are at least as fast. Returns nil elsewhere, and also if the chart or that latency has
+    /// no curve, or if the point is above or below the chart.
     func reference(at position: Double) -> TradeOff? {
         let milliseconds = xScale.value(at: position)
         let isChallenge = !limits.isEmpty

@@ -9,6 +9,8 @@
 /// All points are in the units of `CellBox.point`: a column counts as 1 and a row as 2, because a
 /// cell is twice as high as wide. The constants are tuned values.
 struct CellAnnealing {
+    /// The height of a row, in the units of points.
+    private static var rowHeight: Int { 2 }
     /// The number of moves that a *sweep*, which is one pass over all nodes, tries for each node.
     private static let movesPerNode = 3
     private static let maxSweepCount = 240
@@ -20,7 +22,7 @@ struct CellAnnealing {
     private static let coolingShare = 0.75
     /// The fewest sweeps for which the temperature starts above 0.
     private static let minSweepCountForCooling = 40
-    /// The number of free columns between two boxes from which they cost nothing for being close.
+    /// Two boxes side by side count as too close if they have fewer free columns between them.
     private static let ampleColumnGap = 3
 
     /// Entry i is the box of node i.
@@ -50,9 +52,10 @@ struct CellAnnealing {
         let greatestWidth = boxes.reduce(0) { max($0, $1.size.columns) }
         let greatestHeight = boxes.reduce(0) { max($0, $1.size.rows) }
         margin = LayoutPoint(
-            x: Double(greatestWidth + Self.ampleColumnGap), y: Double(2 * (greatestHeight + 1)))
+            x: Double(greatestWidth + Self.ampleColumnGap),
+            y: Double(Self.rowHeight * (greatestHeight + 1)))
 
-        let areaPerBox = Double(2 * area.columns * area.rows) / Double(boxes.count)
+        let areaPerBox = Double(area.columns * Self.rowHeight * area.rows) / Double(boxes.count)
         spacing = areaPerBox.squareRoot()
     }
 
@@ -86,20 +89,24 @@ struct CellAnnealing {
     }
 
     /// The number of sweeps that fit into the limit on work; 0 for a very large graph.
-    private var affordableSweepCount: Int {
+    private var affordableSweepCount: Int { min(Self.maxSweepCount, Self.maxWork / workPerSweep) }
+
+    /// An estimate of the work of one sweep: the number of nodes times the work for each.
+    private var workPerSweep: Int {
         // Computing the cost of one node means going through all boxes and all links.
         let workPerNode = boxes.count + links.count
+        return (boxes.count + extraNodesForLinks) * workPerNode
+    }
 
-        // Long links add work, because they pass many boxes and links that need an exact test. A
-        // link as long as the area's width plus its height counts as 30 further nodes.
+    /// The extra work that long links cause, as a number of nodes. Such links pass many boxes and
+    /// links that need an exact test. A link as long as the area's width plus its height counts as
+    /// 30 nodes.
+    private var extraNodesForLinks: Int {
         let totalLength: Double = links.reduce(0) {
             $0 + (points[$1.first] - points[$1.second]).length
         }
-        let widthPlusHeight = Double(area.columns + 2 * area.rows)
-        let linksAsNodes = Int(30 * totalLength / widthPlusHeight)
-
-        let workPerSweep = (boxes.count + linksAsNodes) * workPerNode
-        return min(Self.maxSweepCount, Self.maxWork / workPerSweep)
+        let widthPlusHeight = Double(area.columns + Self.rowHeight * area.rows)
+        return Int(30 * totalLength / widthPlusHeight)
     }
 
     // MARK: Moves
@@ -128,12 +135,13 @@ struct CellAnnealing {
         // One move in three is a long jump, of up to a little more than the `spacing`. The others
         // go at most one row, and two columns.
         let isLongJump = random.next(below: 3) == 0
-        let maxRows = isLongJump ? 2 + Int(spacing / 2) : 1
+        let maxRows = isLongJump ? 2 + Int(spacing / Double(Self.rowHeight)) : 1
+        let maxColumns = Self.rowHeight * maxRows
         let startsAtTarget = random.next(below: 10) == 0
 
         var point = startsAtTarget ? targets[node] : points[node]
-        point.x += Double(randomOffset(upTo: 2 * maxRows))
-        point.y += Double(2 * randomOffset(upTo: maxRows))
+        point.x += Double(randomOffset(upTo: maxColumns))
+        point.y += Double(Self.rowHeight * randomOffset(upTo: maxRows))
         return point
     }
 
@@ -155,8 +163,10 @@ struct CellAnnealing {
             obstacle(to: boxes[node], of: node) == nil
             && obstacle(to: boxes[other], of: other) == nil
         if bothFit {
+            // The limits only save time: the exact costs do not matter once they reach `oldSum`.
             let newCost = cost(of: node, limit: oldSum)
-            if newCost + cost(of: other, limit: oldSum - newCost) < oldSum {
+            let otherNewCost = cost(of: other, limit: oldSum - newCost)
+            if newCost + otherNewCost < oldSum {
                 currentCost = newCost
                 return
             }
@@ -174,7 +184,7 @@ struct CellAnnealing {
     /// Returns the box within the area whose centre is nearest to `point`.
     private func box(_ size: CellBox.Size, at point: LayoutPoint) -> CellBox {
         let column = Int(point.x + 0.5) - size.columns / 2
-        let row = Int(point.y / 2 + 0.5) - size.rows / 2
+        let row = Int(point.y / Double(Self.rowHeight) + 0.5) - size.rows / 2
         return CellBox(
             column: max(0, min(column, area.columns - size.columns)),
             row: max(0, min(row, area.rows - size.rows)), size: size)
@@ -221,21 +231,29 @@ struct CellAnnealing {
     /// Returns the sum of the costs that depend on the place of `node`. To save time, it may stop
     /// adding once the sum has reached `limit`.
     private func cost(of node: Int, limit: Double = .infinity) -> Double {
-        // 1. The distance of the box from its target, and the shapes of its links.
-        let box = boxes[node]
-        let drift = (box.point - targets[node]).length / spacing
+        let drift = (boxes[node].point - targets[node]).length / spacing
         var cost = Penalty.drift * drift + Penalty.squaredDrift * drift * drift
-        var region = Region(points[node])
+        var regionOfLinks = Region(points[node])
         for other in neighbors[node] {
             cost += shapeCost(ofLinkFrom: node, to: other)
-            region = region.including(points[other])
+            regionOfLinks = regionOfLinks.including(points[other])
         }
         if cost >= limit { return cost }
 
-        // 2. Other boxes that are too close, or lie on the node's links. `region` now encloses
-        // those links, and a box or a link far outside it can be skipped.
-        region = region.widened(by: margin)
-        let linkEnds = neighbors[node]
+        // Only the boxes and links near the node or its links can add to the cost.
+        let nearby = regionOfLinks.widened(by: margin)
+        addCostsOfOtherBoxes(in: nearby, for: node, to: &cost)
+        if cost >= limit { return cost }
+
+        addCostsOfOtherLinks(in: nearby, for: node, to: &cost)
+        return cost
+    }
+
+    /// Adds the costs of the boxes that are too close to `node`, or lie on its links.
+    @inline(__always)
+    private func addCostsOfOtherBoxes(in region: Region, for node: Int, to cost: inout Double) {
+        let box = boxes[node]
+        let ownNeighbors = neighbors[node]
         for other in points.indices where region.meets(Region(points[other])) && other != node {
             let gap = box.gap(to: boxes[other])
             let sharesRow = gap.rows < 0
@@ -248,15 +266,21 @@ struct CellAnnealing {
             }
             let touchesAboveOrBelow = gap.rows == 0 && gap.columns < 1
             if touchesAboveOrBelow { cost += Penalty.noRowBetween }
-            for end in linkEnds where end != other {
-                if boxes[other].isOnLink(from: box, to: boxes[end]) {
+
+            for neighbor in ownNeighbors where neighbor != other {
+                if boxes[other].isOnLink(from: box, to: boxes[neighbor]) {
                     cost += Penalty.linkThroughBox
                 }
             }
         }
-        if cost >= limit { return cost }
+    }
 
-        // 3. Other links that run through the box, or cross the node's links.
+    /// Adds the costs of the other nodes' links that run through the box of `node`, or cross its
+    /// links.
+    @inline(__always)
+    private func addCostsOfOtherLinks(in region: Region, for node: Int, to cost: inout Double) {
+        let box = boxes[node]
+        let ownNeighbors = neighbors[node]
         for (first, second) in links where first != node && second != node {
             let a = points[first]
             let b = points[second]
@@ -264,11 +288,12 @@ struct CellAnnealing {
             if box.isOnLink(from: boxes[first], to: boxes[second]) {
                 cost += Penalty.linkThroughBox
             }
-            for end in linkEnds where LayoutPoint.segmentsCross(a, b, points[node], points[end]) {
-                cost += Penalty.crossingLinks
+            for neighbor in ownNeighbors {
+                if LayoutPoint.segmentsCross(a, b, points[node], points[neighbor]) {
+                    cost += Penalty.crossingLinks
+                }
             }
         }
-        return cost
     }
 
     /// Returns the cost of a link that is too short to see, or has turned from the direction that
@@ -290,6 +315,8 @@ struct CellAnnealing {
         let wanted = targets[node] - targets[other]
         let projectedLength = link.dot(wanted) / max(1, link.length)
         let lostLength = wanted.length - projectedLength
+        // The cost is in proportion to the share of the length that is lost. A link that should be
+        // shorter than `spacing` is measured against that, so its direction matters less.
         cost += Penalty.turnedLink * lostLength / max(wanted.length, spacing)
 
         // A link should be exactly level or upright if it is nearly so between the targets.

@@ -18,10 +18,9 @@ extension CellPlacement {
     /// the picture closer to the layout, and leaves it more crowded.
     private static let distortionCost = 0.3
 
-    /// The most by which one axis may be stretched more than the other at blend 0, and the amount
-    /// by which that limit grows up to blend 1.
-    private static let baseStretchLimit = 1.5
-    private static let stretchLimitPerBlend = 3.0
+    /// The most by which one axis may be stretched more than the other: 1.5 times at blend 0,
+    /// growing to 4.5 times at blend 1.
+    private static func stretchLimit(at blend: Double) -> Double { 1.5 + 3 * blend }
 
     /// The ratio of the sides up to which a layout counts as a vertical or horizontal line.
     private static let maxLineThickness = 0.01
@@ -42,23 +41,11 @@ extension CellPlacement {
         let xRanks = Self.ranks(of: xs)
         let yRanks = Self.ranks(of: ys)
 
-        // The largest scale at which the layout fits with its proportions unchanged.
         let room = roomForCenters
-        let undistortedScale = min(
-            room.x / max(size.x, .leastDivisor), room.y / max(size.y, .leastDivisor))
-
-        // The middle of the area, nudged up and to the left. The nudge decides the tie for a target
-        // that would otherwise lie exactly between two cells.
-        let nudge = 0.01
-        let middle = LayoutPoint(
-            x: Double(area.columns / 2) - nudge, y: Double(area.rows - 1) - nudge)
+        let middle = middleOfArea
 
         func blendedTargets(_ blend: Double) -> [LayoutPoint] {
-            // An axis with room to spare is stretched to fill it, but only up to a limit.
-            let stretchLimit = Self.baseStretchLimit + Self.stretchLimitPerBlend * blend
-            let maxScale = undistortedScale * stretchLimit
-            let extent = LayoutPoint(
-                x: min(room.x, size.x * maxScale), y: min(room.y, size.y * maxScale))
+            let extent = Self.extent(of: size, in: room, stretchLimit: Self.stretchLimit(at: blend))
             return points.indices.map { node in
                 // The blended coordinates, shifted from 0...1 to -0.5...0.5.
                 let x: Double = xs[node] + blend * (xRanks[node] - xs[node]) - 0.5
@@ -69,7 +56,7 @@ extension CellPlacement {
         guard sizes.count <= Self.maxComparedCount else { return blendedTargets(1) }
 
         var leastCost = Double.infinity
-        var bestTargets = points
+        var bestTargets = points  // A placeholder until the first blend replaces it.
         for step in 0...Self.blendStepCount {
             let blend = Double(step) / Double(Self.blendStepCount)
             let targets = blendedTargets(blend)
@@ -83,9 +70,34 @@ extension CellPlacement {
         return bestTargets
     }
 
+    /// Returns the width and height to which a layout of `size` is scaled in `room`. An axis with
+    /// room to spare is stretched to fill it, but at most by the factor `stretchLimit`.
+    ///
+    /// For example, a square in a room of 100 × 20 fits as 20 × 20, and with a limit of 1.5 it
+    /// becomes 30 × 20.
+    private static func extent(
+        of size: LayoutPoint, in room: LayoutPoint, stretchLimit: Double
+    ) -> LayoutPoint {
+        // The largest scale at which the layout fits with its proportions unchanged.
+        let fittingScale = min(
+            room.x / max(size.x, .leastDivisor), room.y / max(size.y, .leastDivisor))
+        let maxScale = fittingScale * stretchLimit
+        return LayoutPoint(x: min(room.x, size.x * maxScale), y: min(room.y, size.y * maxScale))
+    }
+
+    /// The middle of the area, nudged up and to the left. The nudge decides the tie for a target
+    /// that would otherwise lie exactly between two cells.
+    private var middleOfArea: LayoutPoint {
+        let middleColumn = area.columns / 2
+        // A row counts as 2, so the first row is at y = 0, and the last at this y.
+        let lastRowY = 2 * (area.rows - 1)
+        let nudge = 0.01
+        return LayoutPoint(x: Double(middleColumn) - nudge, y: Double(lastRowY / 2) - nudge)
+    }
+
     /// The width and height over which the centres may spread: the area less the size of one box,
-    /// because half a box sticks out beyond the outermost centres on each side. The width of that
-    /// box is the upper quartile of all widths, and its height is the greatest height.
+    /// because half a box sticks out beyond the outermost centres on each side. That box has the
+    /// greatest height, and the upper quartile of the widths, which disregards the widest boxes.
     private var roomForCenters: LayoutPoint {
         let widths = sizes.map { Double($0.columns) }
         let width = widths[sortedIndices(by: widths)[widths.count * 3 / 4]]

@@ -3,6 +3,10 @@
 ///
 /// A layout starts from a guess. `StressModel` then moves the nodes, so that their distances in the
 /// plane approach their distances in hops; the remaining error is the layout's stress.
+///
+/// The `firstStep` of `StressModel.relax` sets how drastic the moves are. The distance between two
+/// nodes that are h hops apart is corrected at once if the step is at least h², and otherwise only
+/// gradually. So the square of the longest distance can rearrange the whole layout.
 extension LayoutGraph {
     // MARK: Without given positions
 
@@ -24,7 +28,7 @@ extension LayoutGraph {
         // of one parent can have the same distances, and so the same place, until noise is added.
         let guess = model.scaled(Pivots(of: self, count: layoutPivotCount).roughLayout())
         var first = guess.map { $0 + random.point() * Self.startNoise }
-        // This step corrects short distances at once, but long distances only gradually.
+        // The guess has a rough shape already, and is relaxed with a moderate step.
         model.relax(&first, firstStep: max(4, model.longestDistance))
         var layouts = [first]
 
@@ -36,7 +40,6 @@ extension LayoutGraph {
         let affordableCount = Int(timeShare * Self.maxRandomStartWork / workPerLayout)
         for _ in 0..<min(Self.maxRandomStartCount, affordableCount) {
             var points: [LayoutPoint] = neighbors.map { _ in random.point() }
-            // A step of the longest distance squared is large enough to rearrange everything.
             model.relax(&points, firstStep: model.longestDistance * model.longestDistance)
             layouts.append(points)
         }
@@ -52,67 +55,13 @@ extension LayoutGraph {
     private var layoutPivotCount: Int { max(6, min(40, 2_000_000 / nodeCount)) }
 
     /// Returns the cost by which layouts are compared: the stress times the fourth root of the
-    /// number of crossing links. Halving many crossings thus makes up for a fifth more stress.
+    /// number of crossings. Sixteen times as many crossings are thus about as bad as twice the
+    /// stress.
     private func cost(of points: [LayoutPoint], in model: StressModel) -> Double {
         // Both factors are kept above 0, so that the other factor still counts if one is perfect.
         let crossings = Double(crossingCount(at: points) + 2)
         let stress = model.stress(of: points) + 0.01
         return stress * crossings.squareRoot().squareRoot()
-    }
-
-    /// Returns the layout centred, turned so that its main axis is horizontal, and mirrored so that
-    /// the first node is in the upper left.
-    private func upright(_ points: [LayoutPoint]) -> [LayoutPoint] {
-        let center = points.centroid
-        let axis = mainAxis(of: points, around: center)
-        let reverseRotation = LayoutPoint(x: axis.x, y: -axis.y)
-        let turned = points.map { ($0 - center).rotated(by: reverseRotation) }
-
-        let flip = LayoutPoint(x: turned[0].x > 0 ? -1 : 1, y: turned[0].y < 0 ? -1 : 1)
-        return turned.map { LayoutPoint(x: $0.x * flip.x, y: $0.y * flip.y) }
-    }
-
-    /// Returns the unit vector that should become horizontal: the direction in which the points
-    /// spread most. If there is no such direction, or if the links form a grid, it is instead the
-    /// direction that makes the links level and upright.
-    ///
-    /// Directions are averaged as complex numbers. `v.rotated(by: v)` is the square of v, and has
-    /// twice its angle. Opposite vectors, such as those at 10° and 190°, have squares with the same
-    /// angle, 20°, so the squares add up instead of cancelling. In the same way, vectors at right
-    /// angles have fourth powers with the same angle. `halfAngle` undoes one squaring.
-    private func mainAxis(of points: [LayoutPoint], around center: LayoutPoint) -> LayoutPoint {
-        // The angle of `offsetSquares` is twice that of the direction of the greatest spread. Its
-        // length is `spread` if the points lie on a line, and near 0 if they form a disc.
-        var offsetSquares = LayoutPoint.zero
-        var spread = 0.0
-        for point in points {
-            let offset = point - center
-            offsetSquares = offsetSquares + offset.rotated(by: offset)
-            spread += offset.length * offset.length
-        }
-
-        // The angle of `linkFourthPowers` is four times that of the links. Each link adds a unit
-        // vector, so the sum is long only if most links are parallel or at right angles.
-        var linkFourthPowers = LayoutPoint.zero
-        let links = links
-        for (first, second) in links {
-            let link = points[first] - points[second]
-            let squaredLength = max(.leastDivisor, link.length * link.length)
-            let unitSquare = link.rotated(by: link) * (1 / squaredLength)
-            linkFourthPowers = linkFourthPowers + unitSquare.rotated(by: unitSquare)
-        }
-
-        // Compare each sum with the greatest length that it could have.
-        let spreadsEvenly = offsetSquares.length < 0.05 * spread
-        let isGrid = linkFourthPowers.length > 0.8 * Double(links.count)
-        guard spreadsEvenly || isGrid else { return offsetSquares.halfAngle }
-
-        // The links run in two directions at right angles, whose squares are opposite vectors. Take
-        // the direction that is nearer to that of the greatest spread.
-        let linkSquare = linkFourthPowers.halfAngle
-        let otherLinkSquare = linkSquare * -1
-        let isOtherNearer = linkSquare.dot(offsetSquares) < 0
-        return isOtherNearer ? otherLinkSquare.halfAngle : linkSquare.halfAngle
     }
 
     // MARK: Around given positions

@@ -1,0 +1,79 @@
+/// Turning a finished layout, which may lie at any angle, into a standard orientation.
+///
+/// This needs the average of many directions, in which opposite vectors count as the same. A plain
+/// sum would cancel them, so the angles are doubled first, and the angle of the sum is halved:
+///
+///     10° and 190°   ──double──▶   20° and 20°   ──add──▶   20°   ──halve──▶   10°
+///
+/// Doubling twice does the same for vectors at right angles, such as those at 10° and 100°.
+extension LayoutGraph {
+    /// Returns the layout centred, turned so that its main axis is horizontal, and mirrored so that
+    /// the first node is in the upper left. y grows upwards.
+    func upright(_ points: [LayoutPoint]) -> [LayoutPoint] {
+        let center = points.centroid
+        let axis = mainAxis(of: points, around: center)
+        let reverseRotation = LayoutPoint(x: axis.x, y: -axis.y)
+        let turned = points.map { ($0 - center).rotated(by: reverseRotation) }
+
+        let isFirstOnRight = turned[0].x > 0
+        let isFirstBelow = turned[0].y < 0
+        let flip = LayoutPoint(x: isFirstOnRight ? -1 : 1, y: isFirstBelow ? -1 : 1)
+        return turned.map { LayoutPoint(x: $0.x * flip.x, y: $0.y * flip.y) }
+    }
+
+    /// Returns the unit vector that should become horizontal: the direction in which the points
+    /// spread most. If there is no such direction, or if the links form a grid, it is instead the
+    /// direction that makes the links level and upright.
+    private func mainAxis(of points: [LayoutPoint], around center: LayoutPoint) -> LayoutPoint {
+        let (doubledSpread, spreadsEvenly) = spreadDirection(of: points, around: center)
+        let (quadrupledLinks, isGrid) = linkDirection(at: points)
+        guard spreadsEvenly || isGrid else { return doubledSpread.halfAngle }
+
+        // The links give two candidates at right angles, say 10° and 100°. Doubled, these are
+        // opposite vectors, at 20° and 200°. Take the candidate that is nearer to the spread.
+        let doubledFirst = quadrupledLinks.halfAngle
+        let doubledSecond = doubledFirst * -1
+        let isSecondNearer = doubledFirst.dot(doubledSpread) < 0
+        return isSecondNearer ? doubledSecond.halfAngle : doubledFirst.halfAngle
+    }
+
+    /// Returns a vector at twice the angle at which the points spread most. `isEven` is true if
+    /// they spread about equally in all directions.
+    private func spreadDirection(
+        of points: [LayoutPoint], around center: LayoutPoint
+    ) -> (doubled: LayoutPoint, isEven: Bool) {
+        var sum = LayoutPoint.zero
+        // The length that `sum` would have if all points lay on a line.
+        var greatestLength = 0.0
+        for point in points {
+            let offset = point - center
+            sum = sum + offset.squared
+            greatestLength += offset.length * offset.length
+        }
+        return (sum, sum.length < 0.05 * greatestLength)
+    }
+
+    /// Returns a vector at four times the average angle of the links. `isGrid` is true if most
+    /// links are parallel or at right angles.
+    private func linkDirection(at points: [LayoutPoint]) -> (quadrupled: LayoutPoint, isGrid: Bool)
+    {
+        var sum = LayoutPoint.zero
+        let links = links
+        for (first, second) in links {
+            let link = points[first] - points[second]
+            let squaredLength = max(.leastDivisor, link.length * link.length)
+            let doubledUnitVector = link.squared * (1 / squaredLength)
+            sum = sum + doubledUnitVector.squared
+        }
+
+        // Each link adds a unit vector. In a perfect grid, these all point the same way.
+        let greatestLength = Double(links.count)
+        return (sum, sum.length > 0.8 * greatestLength)
+    }
+}
+
+extension LayoutPoint {
+    /// The vector with twice the angle and the square of the length: the square as a complex
+    /// number.
+    fileprivate var squared: LayoutPoint { rotated(by: self) }
+}
