@@ -40,45 +40,18 @@ struct StressModel {
     /// limit, with a few far-apart nodes, the `Pivots`. Each pivot stands for the nodes around it
     /// (Ortmann, Klimenta and Brandes, "A sparse stress model", 2016).
     init(_ graph: LayoutGraph, isFixed: [Bool]? = nil, maxHops: Int = .max) {
-        let count = graph.nodeCount
-        let isFixed = isFixed ?? [Bool](repeating: false, count: count)
-        let isDense = count <= Self.denseLimit
-        let nearCount = isDense ? count : Self.sparseNearCount(nodeCount: count)
+        let isFixed = isFixed ?? [Bool](repeating: false, count: graph.nodeCount)
+        let isDense = graph.nodeCount <= Self.denseLimit
 
-        var hops = [Int](repeating: LayoutGraph.unreached, count: count)
-        for node in 0..<count where !isFixed[node] {
-            // The search finds at least the node itself and all its neighbours.
-            let limit = max(nearCount, graph.neighbors[node].count + 1)
-            for other in graph.search(from: [node], hops: &hops, limit: limit) {
-                // If there is a search from `other` too, and it is sure to find `node`, the two
-                // share one term that moves both, and the node with the lower number adds it.
-                // Otherwise the term moves only `node`.
-                let isMutual = (isDense || hops[other] == 1) && !isFixed[other]
-                let isAddedByOther = isMutual && other < node
-                if other != node, hops[other] <= maxHops, !isAddedByOther {
-                    addTerm(
-                        node, other, hops: hops[other], firstFactor: 1,
-                        secondFactor: isMutual ? 1 : 0)
-                }
-                // Reset the entry for the next search.
-                hops[other] = LayoutGraph.unreached
-            }
-        }
-
+        addNearTerms(of: graph, isFixed: isFixed, maxHops: maxHops, isDense: isDense)
         if !isDense && maxHops == .max { addPivotTerms(of: graph, isFixed: isFixed) }
         shuffle()
     }
 
-    /// Returns the number of nearest nodes with which each node of a large graph has terms. It
-    /// aims at 300,000 such terms in all, which limits the time of `relax`.
-    private static func sparseNearCount(nodeCount: Int) -> Int {
-        max(4, min(100, 300_000 / nodeCount))
-    }
+    // MARK: Creating the terms
 
-    /// Returns the number of pivots of a large graph. It aims at 600,000 terms with pivots in all.
-    private static func pivotCount(nodeCount: Int) -> Int { max(6, min(150, 600_000 / nodeCount)) }
-
-    /// Adds a term whose weights are the two factors divided by the square of `hops`.
+    /// Adds a term that wants two nodes `hops` apart. Its weight for each of them is 1 / hops²,
+    /// times that node's factor. A factor of 0 thus leaves the node in place.
     private mutating func addTerm(
         _ first: Int, _ second: Int, hops: Int, firstFactor: Float, secondFactor: Float
     ) {
@@ -89,6 +62,37 @@ struct StressModel {
             Term(
                 first: Int32(first), second: Int32(second), distance: distance,
                 firstWeight: firstFactor * weight, secondWeight: secondFactor * weight))
+    }
+
+    /// Searches from each movable node, and adds terms with the nodes that it finds: all nodes in
+    /// a dense model, and otherwise the nearest ones.
+    ///
+    /// Two movable nodes that are sure to find each other share one term, which moves both. Any
+    /// other term moves only the node from which the search started.
+    private mutating func addNearTerms(
+        of graph: LayoutGraph, isFixed: [Bool], maxHops: Int, isDense: Bool
+    ) {
+        let count = graph.nodeCount
+        let nearCount = isDense ? count : Self.sparseNearCount(nodeCount: count)
+
+        // Each search writes its distances into this array, and needs it to be all `unreached`.
+        var hops = [Int](repeating: LayoutGraph.unreached, count: count)
+        for node in 0..<count where !isFixed[node] {
+            // The search finds at least the node itself and all its neighbours.
+            let limit = max(nearCount, graph.neighbors[node].count + 1)
+            for other in graph.search(from: [node], hops: &hops, limit: limit) {
+                let distance = hops[other]
+                hops[other] = LayoutGraph.unreached
+                guard other != node, distance <= maxHops else { continue }
+
+                let findEachOther = (isDense || distance == 1) && !isFixed[other]
+                if !findEachOther {
+                    addTerm(node, other, hops: distance, firstFactor: 1, secondFactor: 0)
+                } else if node < other {  // The lower node adds the shared term.
+                    addTerm(node, other, hops: distance, firstFactor: 1, secondFactor: 1)
+                }
+            }
+        }
     }
 
     /// Adds terms that move each node to its distance from each pivot, but do not move the pivot.
@@ -117,10 +121,21 @@ struct StressModel {
         }
     }
 
+    /// Returns the number of nearest nodes with which each node of a large graph has terms. It
+    /// aims at 300,000 such terms in all, which limits the time of `relax`.
+    private static func sparseNearCount(nodeCount: Int) -> Int {
+        max(4, min(100, 300_000 / nodeCount))
+    }
+
+    /// Returns the number of pivots of a large graph. It aims at 600,000 terms with pivots in all.
+    private static func pivotCount(nodeCount: Int) -> Int { max(6, min(150, 600_000 / nodeCount)) }
+
     /// Puts the terms in random order (Fisher–Yates).
     private mutating func shuffle() {
         for index in terms.indices { terms.swapAt(index, random.next(below: index + 1)) }
     }
+
+    // MARK: Moving the nodes
 
     /// Moves the points towards less stress, with links of length 1.
     ///

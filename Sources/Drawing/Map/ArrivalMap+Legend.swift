@@ -10,14 +10,6 @@ import Engine
 /// A colour index selects a colour in `Style.heard`, and is also the digit that replaces the colour
 /// where a terminal cannot show it. Indices 0 to 5 are blue, and 6 to 9 orange.
 extension ArrivalMap {
-    private struct LegendParts {
-        var onTime: StyledText
-        /// Empty if no arrival was late.
-        var late = StyledText.empty
-
-        var both: [StyledText] { [onTime, late] }
-    }
-
     /// Returns the longest version of the scale that fits into `columns`; empty if none does. Here
     /// is one for colours, and one for digits:
     ///
@@ -32,46 +24,114 @@ extension ArrivalMap {
     /// Returns the versions of the scale, longest first. The last two have no heading.
     func legends(_ form: ArrivalScale) -> [StyledText] {
         guard namesTimes else { return orderLegends(form) }
+        return form == .colors ? colorLegends : digitLegends(form)
+    }
 
-        let wide: LegendParts
-        let medium: LegendParts
-        let narrow: LegendParts
-        let brief: LegendParts
-        if form == .colors {
-            wide = colorScale("reached after ", width: 2)
-            medium = colorScale("reached after ")
-            narrow = colorScale("latency ")
-            brief = colorScale("")
-        } else {
-            wide = digitKey("latency digits: ", form)
-            medium = digitKey("arrival digit ", form)
-            narrow = digitKey("digit ", form)
-            brief = digitKey("", form)
-        }
+    // MARK: Colours
 
-        // The sign is explained only if repairs are anti-entropy, and have no name of their own.
-        let hasAntiEntropy = !repairedNodes.isEmpty && repairName == nil
-        let repairSign: StyledText =
-            hasAntiEntropy ? StyledText("◆", .repair) + .faint(" anti-entropy") : .empty
+    private var colorLegends: [StyledText] {
+        let wide = [blueScale("reached after ", width: 2), orangeScale(width: 2)]
         let headed: [[StyledText]] = [
-            wide.both + [repairSign], wide.both, medium.both, narrow.both,
+            wide + [antiEntropySign],
+            wide,
+            [blueScale("reached after "), orangeScale()],
+            [blueScale("latency "), orangeScale()],
         ]
 
         // The shortest version has room for only one part. If an arrival was late, it says
         // what orange means, which matters more than the times of the blue colours.
-        let explainsOrange = form == .colors && hasLateArrivals
-        let shortest = explainsOrange ? brief.late : brief.onTime
-        return headed.map { .joining($0, by: "   ") } + [.joining(brief.both), shortest]
+        let blue = blueScale("")
+        let orange = hasLateArrivals ? Self.orangeWithoutTimes : .empty
+        let shortest = hasLateArrivals ? orange : blue
+        return headed.map { .joining($0, by: "   ") } + [.joining([blue, orange]), shortest]
     }
 
     /// The versions of the colour scale for a value that a cut (a partition) has held up, longest
     /// first. They say that orange means late, but give no times for it. The last two have no
     /// heading.
     var legendsAfterCut: [StyledText] {
-        let late = Self.bar(of: Style.heard.dropFirst(Self.blueCount)) + .faint(" late")
+        let late = Self.orangeWithoutTimes
         let headings = ["reached after ", "latency ", ""]
-        return headings.map { .joining([colorScale($0).onTime, late]) } + [late]
+        return headings.map { .joining([blueScale($0), late]) } + [late]
     }
+
+    /// Returns `reached after 0 ██████ 2.6 s`, with `width` cells for each colour. In a large tree,
+    /// it returns `hop 1-3 ██████ 8+` instead, whatever the heading.
+    private func blueScale(_ heading: String, width: Int = 1) -> StyledText {
+        let blue = Self.bar(of: Style.heard.prefix(Self.blueCount), width: width)
+        guard let hops else { return .faint("\(heading)0 ") + blue + .faint(" \(blueSpan.brief)") }
+
+        // The first colour includes all earlier hops. A `+` says that the last includes later hops.
+        let colored = hops.coloredHops
+        let first = colored.lowerBound > 1 ? "1-\(colored.lowerBound)" : "1"
+        let lastHopReached = hops.newNodeCounts.count
+        let more = lastHopReached > colored.upperBound ? "+" : ""
+        return .faint("hop \(first) ") + blue + .faint(" \(colored.upperBound)\(more)")
+    }
+
+    /// Returns `late: 4.8 s ████ over 7.0 s`, with `width` cells for each colour; empty if no
+    /// arrival was late.
+    private func orangeScale(width: Int = 1) -> StyledText {
+        guard let lateTimes else { return .empty }
+        let orange = Self.bar(of: Style.heard.dropFirst(Self.blueCount), width: width)
+        return .faint("late: \(lateTimes.lowerBound.brief) ") + orange
+            + .faint(" over \(lateTimes.upperBound.brief)")
+    }
+
+    /// The text `████ late`.
+    private static var orangeWithoutTimes: StyledText {
+        bar(of: Style.heard.dropFirst(blueCount)) + .faint(" late")
+    }
+
+    // MARK: Digits
+
+    private func digitLegends(_ form: ArrivalScale) -> [StyledText] {
+        // Both stay empty if no arrival was late.
+        var briefLate = StyledText.empty  // 6 = 4.8 s
+        var late = StyledText.empty  // late: 6 = 4.8 s, 9 = over 7.0 s
+        if let lateTimes {
+            let lastOrange = Self.blueCount + Self.orangeBounds.count
+            let last = Self.digitEntry(lastOrange, "over \(lateTimes.upperBound.brief)", form)
+            briefLate = Self.digitEntry(Self.blueCount, lateTimes.lowerBound.brief, form)
+            late = .faint("late: ") + briefLate + .faint(", ") + last
+        }
+
+        let longest = [onTimeDigits("latency digits: ", form), late]
+        let headed: [[StyledText]] = [
+            longest + [antiEntropySign],
+            longest,
+            [onTimeDigits("arrival digit ", form), late],
+            [onTimeDigits("digit ", form), late],
+        ]
+        let shortest = onTimeDigits("", form)
+        return headed.map { .joining($0, by: "   ") } + [
+            .joining([shortest, briefLate]), shortest,
+        ]
+    }
+
+    /// Returns `latency digits: 3 = 1.0 s, 4-5 more`. In a large tree, it returns `digit: hop`
+    /// instead, whatever the heading.
+    private func onTimeDigits(_ heading: String, _ form: ArrivalScale) -> StyledText {
+        if let hops {
+            // From hop 10 on, letters take the place of digits.
+            let lastHop = max(hops.coloredHops.upperBound, hops.newNodeCounts.count)
+            return .faint(lastHop < 10 ? "digit: hop" : "digit: hop (A = 10)")
+        }
+
+        // The digits 0 to 3 count units of `markUnit`, so one example explains them all. The digits
+        // 4 and 5 stand for wider ranges, and the legend only says that they mean more.
+        return .faint(heading) + Self.digitEntry(3, "\((markUnit * 3).brief), 4-5 more", form)
+    }
+
+    /// Returns the digit for `colorIndex`, as the map draws it, and its meaning: `6 = 4.8 s`.
+    private static func digitEntry(_ colorIndex: Int, _ meaning: String, _ form: ArrivalScale)
+        -> StyledText
+    {
+        let cell = Self.cell(colorIndex: colorIndex, form)
+        return .sign(cell.glyph, cell.style) + .faint(" = \(meaning)")
+    }
+
+    // MARK: Other legends
 
     /// Returns the explanations of the marks `+4` and `++` that `mark(at:)` gives the nodes,
     /// longest first. The last two have no heading.
@@ -98,58 +158,13 @@ extension ArrivalMap {
         return ["reached first ", "first ", ""].map { .faint($0) + steps + .faint(" later") }
     }
 
-    /// Returns the blue and the orange colours with their time ranges. Each colour is `width` cells
-    /// wide. An empty `heading` asks for the brief version, in which orange has no times.
-    private func colorScale(_ heading: String, width: Int = 1) -> LegendParts {
-        let blue = Self.bar(of: Style.heard.prefix(Self.blueCount), width: width)
-        var parts = LegendParts(
-            onTime: .faint("\(heading)0 ") + blue + .faint(" \(blueSpan.brief)"))
-        if let hops {
-            // In a large tree, the colours stand for hops: `hop 1-3 ██████ 8+`. The first colour
-            // includes all earlier hops, and `+` says that the last includes later hops.
-            let colored = hops.coloredHops
-            let first = colored.lowerBound > 1 ? "1-\(colored.lowerBound)" : "1"
-            let lastHopReached = hops.newNodeCounts.count
-            let more = lastHopReached > colored.upperBound ? "+" : ""
-            parts.onTime = .faint("hop \(first) ") + blue + .faint(" \(colored.upperBound)\(more)")
-        }
-        guard let lateTimes else { return parts }
+    // MARK: Shared parts
 
-        let orange = Self.bar(of: Style.heard.dropFirst(Self.blueCount), width: width)
-        if heading.isEmpty {
-            parts.late = orange + .faint(" late")
-        } else {
-            parts.late =
-                .faint("late: \(lateTimes.lowerBound.brief) ") + orange
-                + .faint(" over \(lateTimes.upperBound.brief)")
-        }
-        return parts
-    }
-
-    /// Returns the times for which some of the digits stand. An empty `heading` asks for the brief
-    /// version, which explains only the first of the digits for late arrivals.
-    private func digitKey(_ heading: String, _ form: ArrivalScale) -> LegendParts {
-        func entry(colorIndex: Int, _ time: String) -> StyledText {
-            let cell = Self.cell(colorIndex: colorIndex, form)
-            return .sign(cell.glyph, cell.style) + .faint(" = \(time)")
-        }
-
-        // The digits 0 to 3 count units of `markUnit`, so one example explains them all. The digits
-        // 4 and 5 stand for wider ranges, and the legend only says that they mean more.
-        let example = entry(colorIndex: 3, "\((markUnit * 3).brief), 4-5 more")
-        var parts = LegendParts(onTime: .faint(heading) + example)
-        if let hops {
-            // In a large tree, the digits stand for hops, with letters from hop 10 on.
-            let lastHop = max(hops.coloredHops.upperBound, hops.newNodeCounts.count)
-            parts.onTime = .faint(lastHop < 10 ? "digit: hop" : "digit: hop (A = 10)")
-        }
-        guard let lateTimes else { return parts }
-
-        let lastColorIndex = Self.blueCount + Self.orangeBounds.count
-        let first = entry(colorIndex: Self.blueCount, lateTimes.lowerBound.brief)
-        let last = entry(colorIndex: lastColorIndex, "over \(lateTimes.upperBound.brief)")
-        parts.late = heading.isEmpty ? first : .faint("late: ") + first + .faint(", ") + last
-        return parts
+    /// The text `◆ anti-entropy`; empty if no node was repaired, or if the protocol has its own
+    /// name for repairs.
+    private var antiEntropySign: StyledText {
+        guard !repairedNodes.isEmpty, repairName == nil else { return .empty }
+        return StyledText("◆", .repair) + .faint(" anti-entropy")
     }
 
     /// Returns `width` blank cells in each of the styles.

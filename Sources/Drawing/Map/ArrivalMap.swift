@@ -86,43 +86,48 @@ package struct ArrivalMap: Hashable, Sendable {
         rivals: [ValueArrivals] = [], hasRepairs: Bool = true, repairName: String? = nil
     ) {
         value = arrivals.value
+        origin = arrivals.origin
+        lateNodes = arrivals.lateNodes
         self.repairName = repairName
 
         var times = [TimeSpan?](repeating: nil, count: nodeCount)
         var repairedNodes = NodeSet()
-        // A node that lost the value in a crash may get it again; the latest arrival counts.
         for arrival in arrivals.arrivals {
-            let hasArrivedBefore = times[arrival.node.index] != nil
-            if hasRepairs && arrival.isByAntiEntropy {
-                repairedNodes.insert(arrival.node)
-            } else if hasArrivedBefore {
-                repairedNodes.remove(arrival.node)
-            }
+            // A node that lost the value in a crash may get it again. Forget its earlier arrival.
+            if times[arrival.node.index] != nil { repairedNodes.remove(arrival.node) }
+
             times[arrival.node.index] = arrival.at - arrivals.acceptedAt
+            if hasRepairs && arrival.isByAntiEntropy { repairedNodes.insert(arrival.node) }
         }
         self.times = times
         self.repairedNodes = repairedNodes
-        origin = arrivals.origin
-        lateNodes = arrivals.lateNodes
 
-        // Fit the blue and the orange scale to the arrivals in all clusters.
-        var longestOnTime = TimeSpan.zero
-        var firstLateTime: TimeSpan?
-        for path in [arrivals] + rivals {
-            // Going backwards, the latest arrival at each node is the first to be seen.
+        let extremes = Self.extremeTimes(in: [arrivals] + rivals)
+        firstLateTime = extremes.firstLate
+        blueSpan = Self.scale(expectedTime, covering: extremes.lastOnTime)
+    }
+
+    /// Returns the times to which the blue and the orange colours are fitted: that of the last
+    /// arrival on time, and that of the first late arrival, in any of the clusters.
+    private static func extremeTimes(in clusters: [ValueArrivals])
+        -> (lastOnTime: TimeSpan, firstLate: TimeSpan?)
+    {
+        var lastOnTime = TimeSpan.zero
+        var firstLate: TimeSpan?
+        for cluster in clusters {
+            // Only the latest arrival at each node counts. Going backwards, it is seen first.
             var seen = NodeSet()
-            for arrival in path.arrivals.reversed() where !seen.contains(arrival.node) {
+            for arrival in cluster.arrivals.reversed() where !seen.contains(arrival.node) {
                 seen.insert(arrival.node)
-                let time = arrival.at - path.acceptedAt
-                if path.lateNodes.contains(arrival.node) {
-                    firstLateTime = min(firstLateTime ?? time, time)
+                let time = arrival.at - cluster.acceptedAt
+                if cluster.lateNodes.contains(arrival.node) {
+                    firstLate = min(firstLate ?? time, time)
                 } else {
-                    longestOnTime = max(longestOnTime, time)
+                    lastOnTime = max(lastOnTime, time)
                 }
             }
         }
-        self.firstLateTime = firstLateTime
-        blueSpan = Self.scale(expectedTime, covering: longestOnTime)
+        return (lastOnTime, firstLate)
     }
 
     /// Gives the nodes of a large tree the colours of their hops. `path` must be the arrivals from
@@ -147,6 +152,8 @@ package struct ArrivalMap: Hashable, Sendable {
 
     /// True if a repair has brought the value to a node that was late.
     package var isRepaired: Bool { !lateNodes.intersection(repairedNodes).isEmpty }
+
+    // MARK: The colours, digits and marks of nodes
 
     /// Returns the arrival time at a node as an index into `ArrivalColor.all`; nil if the value has
     /// not arrived.

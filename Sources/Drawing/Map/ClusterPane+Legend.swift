@@ -14,14 +14,9 @@ import Engine
 /// - Symbol entries explain signs such as `▶`. They are the first to be left out in a narrow pane.
 ///
 /// The scale and the entries each come as a list of alternatives, of which at most one is shown.
-/// The functions here put the alternatives in order of preference, and `line(of:after:within:)`
-/// picks the first that fits.
+/// `ClusterPane+LegendChoices.swift` lists the entries. The functions here combine them in order of
+/// preference, and a `LegendRow` picks the first combination that fits.
 extension ClusterPane {
-    /// The width of the space between two parts of the legend.
-    private static let gapColumns = 2
-    /// The number of scales, at the end of their list, that lack a heading such as `reached after`.
-    private static let bareScaleCount = 2
-
     /// Returns a brief legend for a picture in `area`, at most `columns` wide: the scale, the
     /// number entries, and the symbols with which the protocol marks nodes, such as `* hub`.
     package func legend(ofPictureIn area: Rect, within columns: Int) -> StyledText {
@@ -32,7 +27,7 @@ extension ClusterPane {
         let numbers = numberEntries(in: layout)
         let withMarking = numbers.map { StyledText.joining([symbolMarkingLegend, $0]) }
         let choices = withMarking + numbers + [symbolMarkingLegend]
-        return line(of: choices, after: scales(in: layout), within: columns)
+        return LegendRow(scales: scales(in: layout), columns: columns).text(withFirstOf: choices)
     }
 
     /// Returns the full legend for a picture in `area`, with symbol entries if there is room.
@@ -54,7 +49,7 @@ extension ClusterPane {
             return lines.first { $0.columns <= columns } ?? scale
         }
 
-        let line = lineWithEntries(in: layout, after: scales, within: columns)
+        let line = scaleWithEntries(of: layout, in: LegendRow(scales: scales, columns: columns))
         return line.columns > 0 ? line : scale
     }
 
@@ -64,95 +59,6 @@ extension ClusterPane {
         let count = shown + groups.hiddenLinkCount
         return ["the busiest \(shown) of \(count) links are drawn", "\(shown) of \(count) links"]
     }
-
-    // MARK: Fitting the line
-
-    /// Returns one of `scales` with as many entries as fit; empty if nothing has room.
-    private func lineWithEntries(
-        in layout: ClusterLayout, after scales: [StyledText], within columns: Int
-    ) -> StyledText {
-        // The best number entry may already include the sign of a repair, which has its own style.
-        let numbers = numberEntries(in: layout)
-        let numbersExplainRepair = numbers.first?.spans.contains { $0.style == .repair } ?? false
-        let symbols = symbolEntries(in: layout, includingRepair: !numbersExplainRepair)
-
-        if numbers.isEmpty {
-            return lineWithoutNumbers(symbols: symbols, in: layout, after: scales, within: columns)
-        }
-        return line(numbers: numbers, symbols: symbols, after: scales, within: columns)
-    }
-
-    /// Returns the legend for a picture that needs no number entries.
-    private func lineWithoutNumbers(
-        symbols: [StyledText], in layout: ClusterLayout, after scales: [StyledText],
-        within columns: Int
-    ) -> StyledText {
-        // Nodes may show their values as a set such as `{0-4}`. That nearly explains itself, so the
-        // entry for sets is only added to the symbols, and never replaces them.
-        let setEntries = tileValues(in: layout)?.legends ?? []
-        let withSets = (symbols.isEmpty ? [.empty] : symbols).flatMap { symbol in
-            setEntries.map { StyledText.joining([$0, symbol]) }
-        }
-        let choices = leavingRoomForHeading(withSets, of: scales, within: columns) + symbols
-
-        // The scale normally keeps its heading, even if symbols must go. Once the value has crossed
-        // a healed cut, the symbols may also use the first scale without a heading.
-        let hasCrossedCut = crossing != nil
-        let allowedScales = scales.dropLast(hasCrossedCut ? 1 : Self.bareScaleCount)
-        return line(of: choices, after: Array(allowedScales), within: columns)
-    }
-
-    /// Returns the legend for a picture with numbers. The entries are the first of these that fit:
-    ///
-    /// 1. numbers and symbols, beside a scale with a heading;
-    /// 2. the protocol's marks and the numbers, in any wording but the last, beside such a scale;
-    /// 3. the protocol's marks and the numbers, beside any scale;
-    /// 4. the numbers alone.
-    private func line(
-        numbers: [StyledText], symbols: [StyledText], after scales: [StyledText],
-        within columns: Int
-    ) -> StyledText {
-        // The explanation of batches is never shortened to make room for symbols.
-        let numbersBesideSymbols = snapshot.sendsBatches ? [numbers[0]] : numbers
-        let withSymbols = numbersBesideSymbols.flatMap { number in
-            symbols.map { StyledText.joining([number, $0]) }
-        }
-        let withMarking = numbers.map { StyledText.joining([symbolMarkingLegend, $0]) }
-        let besideHeading = leavingRoomForHeading(
-            withSymbols + withMarking.dropLast(), of: scales, within: columns)
-        let choices = besideHeading + withMarking + numbers
-
-        // An unexplained number on the map is worse than colours without a scale. So the scale goes
-        // if the numbers fit only without it.
-        let leastColumnsForBoth =
-            (numbers.last?.columns ?? 0) + Self.gapColumns + (scales.last?.columns ?? 0)
-        let dropsScale = leastColumnsForBoth > columns && numbers.contains { $0.columns <= columns }
-        return line(of: choices, after: dropsScale ? [] : scales, within: columns)
-    }
-
-    /// Returns the `entries` that fit beside the shortest of the `scales` that has a heading.
-    private func leavingRoomForHeading(
-        _ entries: [StyledText], of scales: [StyledText], within columns: Int
-    ) -> [StyledText] {
-        let scaleColumns = scales.dropLast(Self.bareScaleCount).last?.columns ?? 0
-        let room = columns - Self.gapColumns - scaleColumns
-        return entries.filter { $0.columns <= room }
-    }
-
-    /// Picks the first of `entries` that leaves room for the shortest of `scales`, and returns it
-    /// after the longest scale that still fits.
-    private func line(of entries: [StyledText], after scales: [StyledText], within columns: Int)
-        -> StyledText
-    {
-        let entryRoom = columns - (scales.last.map { $0.columns + Self.gapColumns } ?? 0)
-        let entry = entries.first { $0.columns <= entryRoom } ?? .empty
-
-        let scaleRoom = entry.columns > 0 ? columns - Self.gapColumns - entry.columns : columns
-        let scale = scales.first { $0.columns <= scaleRoom } ?? .empty
-        return .joining([scale, entry])
-    }
-
-    // MARK: Listing the alternatives
 
     /// Returns the forms of the scale of arrival times, longest first.
     private func scales(in layout: ClusterLayout) -> [StyledText] {
@@ -172,71 +78,97 @@ extension ClusterPane {
         return lacksRoomForMarks ? [] : arrivalMap.markLegends(form)
     }
 
-    /// Returns the entries for the numbers in the picture, best first; empty if it has none. These
-    /// are the sizes of batches, and the counts of missing values that nodes show, such as `-8`.
-    private func numberEntries(in layout: ClusterLayout) -> [StyledText] {
-        var counts: [StyledText] = []
-        if let values = tileValues(in: layout), values.areCounts { counts = values.legends }
+    // MARK: Combining the entries
 
-        // No batch is drawn in a territory, which has no links, or if batches take no time.
-        let hasNoLatency = snapshot.scenario.network.meanLatencies.upperBound == .zero
-        let hidesBatches = layout.isTerritory || (hasFastLinks && hasNoLatency)
-        let batches = hidesBatches ? [] : batchEntries(in: layout)
-        guard let longBatch = batches.first, let shortBatch = batches.last else { return counts }
+    /// Returns a scale with as many entries as fit; empty if nothing has room.
+    private func scaleWithEntries(of layout: ClusterLayout, in row: LegendRow) -> StyledText {
+        // The best number entry may already include the sign of a repair, which has its own style.
+        let numbers = numberEntries(in: layout)
+        let numbersExplainRepair = numbers.first?.spans.contains { $0.style == .repair } ?? false
+        let symbols = symbolEntries(in: layout, includingRepair: !numbersExplainRepair)
 
-        // The wording for counts is shortened first, and then that for batches.
-        let longCount = counts.first ?? .empty
-        let shortCount = counts.last ?? .empty
-        let entries: [StyledText] =
-            [.joining([longCount, longBatch])] + batches.map { .joining([shortCount, $0]) }
-        guard snapshot.scenario.broadcastProtocol.antiEntropy != nil else { return entries }
-
-        // With anti-entropy, the wordings above the shortest width are also offered with its sign
-        // appended. These combinations are preferred to all wordings without the sign.
-        let shortestColumns = shortCount.columns + shortBatch.columns + Self.gapColumns
-        let withAntiEntropy = entries.filter { $0.columns > shortestColumns }
-            .flatMap { entry in antiEntropyEntries.map { StyledText.joining([entry, $0]) } }
-        return withAntiEntropy.sorted { $0.columns > $1.columns } + entries
+        if numbers.isEmpty { return scaleWithSymbols(symbols, of: layout, in: row) }
+        return scaleWithNumbers(numbers, symbols: symbols, in: row)
     }
 
-    /// Returns the entries for symbols, best first. Each has a start, for the nodes, and an ending,
-    /// for the messages. The ending is shortened first.
-    ///
-    /// ```
-    /// ══ mesh of n3  s silent  ◆ repair  ▶ new ▷ redundant
-    /// └ mesh, marked nodes ─┘  └── repair, mainEntries ──┘
-    /// ```
-    private func symbolEntries(in layout: ClusterLayout, includingRepair: Bool) -> [StyledText] {
-        let signs = ClusterGlyphs(glyphs)
-        let main = mainEntries(in: layout)
-        let mesh = meshEntries(in: layout)
-        let markedNodes = symbolMarkingLegend
+    /// Returns the legend for a picture that needs no number entries.
+    private func scaleWithSymbols(
+        _ symbols: [StyledText], of layout: ClusterLayout, in row: LegendRow
+    ) -> StyledText {
+        // Nodes may show their values as a set such as `{0-4}`. That nearly explains itself, so the
+        // entry for sets is only added to the symbols, and never replaces them.
+        let sets = tileValues(in: layout)?.legends ?? []
+        let withSets =
+            symbols.isEmpty
+            ? sets.map { StyledText.joining([$0]) }
+            : symbols.flatMap { symbol in sets.map { StyledText.joining([$0, symbol]) } }
+        let choices = row.fittingBesideHeading(withSets) + symbols
 
-        // A repair that is built into the protocol has a name, and gets an entry once it has
-        // brought the value to some node.
-        var repair: StyledText?
-        if includingRepair, let arrivalMap, !arrivalMap.repairedNodes.isEmpty,
-            let name = arrivalMap.repairName
-        {
-            // If anti-entropy has brought the value across a cut, its sign is the only entry.
-            let hasAntiEntropy = snapshot.scenario.broadcastProtocol.antiEntropy != nil
-            if hasAntiEntropy, let crossing, crossing.isByAntiEntropy { return antiEntropyEntries }
-            repair = StyledText.sign(signs.repair, .repair) + .faint(" \(name)")
+        // The scale normally keeps its heading, even if symbols must go. Once the value has crossed
+        // a healed cut, only the very shortest scale is ruled out.
+        let hasCrossedCut = crossing != nil
+        let allowedScales = hasCrossedCut ? row.scales.dropLast() : row.scalesWithHeading
+        return LegendRow(scales: Array(allowedScales), columns: row.columns)
+            .text(withFirstOf: choices)
+    }
+
+    /// Returns the legend for a picture with numbers, whose entries outrank those for symbols.
+    private func scaleWithNumbers(
+        _ numbers: [StyledText], symbols: [StyledText], in row: LegendRow
+    ) -> StyledText {
+        // Best: numbers and symbols. The explanation of batches is not shortened to allow that.
+        let numbersBesideSymbols = snapshot.sendsBatches ? [numbers[0]] : numbers
+        var choices = row.fittingBesideHeading(numbersBesideSymbols.each(followedBy: symbols))
+
+        // Next: the protocol's marks, such as `* hub`, and numbers. The scale gives up its heading
+        // before the numbers fall back on their last wording.
+        let withMarking = numbers.map { StyledText.joining([symbolMarkingLegend, $0]) }
+        choices += row.fittingBesideHeading(Array(withMarking.dropLast()))
+        choices += withMarking
+
+        // Last: the numbers alone.
+        choices += numbers
+
+        // An unexplained number on the map is worse than colours without a scale. So the scale goes
+        // if the numbers fit only without it.
+        let leastColumnsForBoth =
+            (numbers.last?.columns ?? 0) + LegendRow.gapColumns + (row.scales.last?.columns ?? 0)
+        let fitsWithoutScale = numbers.contains { $0.columns <= row.columns }
+        if leastColumnsForBoth > row.columns && fitsWithoutScale {
+            return LegendRow(scales: [], columns: row.columns).text(withFirstOf: choices)
         }
-        let hasOnlyMainEntries = mesh.isEmpty && markedNodes.columns == 0 && repair == nil
-        if hasOnlyMainEntries { return main }
+        return row.text(withFirstOf: choices)
+    }
+}
 
-        // A protocol with a mesh also sends control messages, which are explained if there is room.
-        let control = StyledText.sign(signs.control, .label) + .faint(" control")
-        let showsControl = snapshot.hasMesh && !layout.isTerritory
-        var endings = main.map { showsControl ? .joining([$0, control]) : $0 } + main
-        if let repair { endings = (endings + [.empty]).map { .joining([repair, $0]) } }
+extension ClusterPane {
+    /// The room for a legend, which one scale and one entry share.
+    struct LegendRow {
+        /// The width of the space between two parts of the legend.
+        static let gapColumns = 2
 
-        // Only the two longest starts get an ending. After those come the starts alone.
-        let starts = (mesh.isEmpty ? [.empty] : mesh).map { StyledText.joining([$0, markedNodes]) }
-        let withEndings = starts.prefix(2).flatMap { start in
-            endings.map { StyledText.joining([start, $0]) }
+        /// The alternatives for the scale, longest first. The last two lack a heading such as
+        /// `reached after`.
+        let scales: [StyledText]
+        let columns: Int
+
+        var scalesWithHeading: ArraySlice<StyledText> { scales.dropLast(2) }
+
+        /// Returns the `entries` that fit beside the shortest scale that has a heading.
+        func fittingBesideHeading(_ entries: [StyledText]) -> [StyledText] {
+            let room = columns - Self.gapColumns - (scalesWithHeading.last?.columns ?? 0)
+            return entries.filter { $0.columns <= room }
         }
-        return withEndings + starts + [markedNodes]
+
+        /// Picks the first of `entries` that leaves room for the shortest scale, and returns it
+        /// after the longest scale that still fits.
+        func text(withFirstOf entries: [StyledText]) -> StyledText {
+            let entryRoom = columns - (scales.last.map { $0.columns + Self.gapColumns } ?? 0)
+            let entry = entries.first { $0.columns <= entryRoom } ?? .empty
+
+            let scaleRoom = entry.columns > 0 ? columns - Self.gapColumns - entry.columns : columns
+            let scale = scales.first { $0.columns <= scaleRoom } ?? .empty
+            return .joining([scale, entry])
+        }
     }
 }

@@ -1,7 +1,7 @@
 import Engine
 
-/// The entries from which `ClusterPane+Legend.swift` composes the legend. An entry is a sample of a
-/// symbol with its meaning, such as `▷ redundant`.
+/// The entries from which the legend below the map is composed. An entry is a sample of a symbol
+/// with its meaning, such as `▷ redundant`.
 ///
 /// Each list here holds alternative wordings, best first, of which the legend shows at most one.
 /// The `focus` is the value that the picture is about.
@@ -40,20 +40,7 @@ extension ClusterPane {
         }
 
         let valuesOverlap = snapshot.scenario.workload.isUnderLoad && snapshot.phase == .operating
-        if valuesOverlap, !snapshot.hasMesh {
-            // Most messages then carry other values than the one in focus. They are dots, which are
-            // solid or hollow like the arrowheads.
-            let otherNew = StyledText.sign(signs.useful, .label)
-            let otherCopy = StyledText.sign(signs.hollow, .redundant)
-            return [
-                .joining([
-                    new + otherNew + .faint(" useful message"),
-                    copy + otherCopy + .faint(" redundant"),
-                ]),
-                .joining([otherNew + .faint(" message"), otherCopy + .faint(" redundant")]),
-                otherNew + otherCopy + .faint(" messages"),
-            ]
-        }
+        if valuesOverlap, !snapshot.hasMesh { return entriesUnderLoad(new: new, copy: copy) }
 
         let showsValuePath = followed != nil
         if showsValuePath {
@@ -64,6 +51,22 @@ extension ClusterPane {
         }
         return [
             new + .faint(" new to its receiver  ") + redundant, new + .faint(" new ") + redundant,
+        ]
+    }
+
+    /// Returns the entries for messages while many values spread at once. Messages with other
+    /// values than the one in focus are dots, solid or hollow like the arrowheads `new` and `copy`.
+    private func entriesUnderLoad(new: StyledText, copy: StyledText) -> [StyledText] {
+        let signs = ClusterGlyphs(glyphs)
+        let solidDot = StyledText.sign(signs.useful, .label)
+        let hollowDot = StyledText.sign(signs.hollow, .redundant)
+
+        let useful = new + solidDot + .faint(" useful message")
+        let redundant = copy + hollowDot + .faint(" redundant")
+        return [
+            .joining([useful, redundant]),
+            .joining([solidDot + .faint(" message"), hollowDot + .faint(" redundant")]),
+            solidDot + hollowDot + .faint(" messages"),
         ]
     }
 
@@ -137,30 +140,40 @@ extension ClusterPane {
     }
 
     /// Returns the entries for batches that are not empty, and for the values queued at a node.
+    /// They are put together from parts such as these:
+    ///
+    /// ```
+    /// [3] batch of 3     any batch
+    /// [3] with value 5   a batch with the value in focus, which has a style of its own
+    /// (3) queued         the values that wait at a node
+    /// ```
     private func loadedBatchEntries(in layout: ClusterLayout) -> [StyledText] {
         let samples = batchSamples(in: layout)
         let sample = StyledText.label(samples.joined(separator: " "))
+        let anyBatch = sample + .faint(" batch")
         // A second sample is `■`, which shows no size, so the words then name none either.
-        let long = sample + .faint(samples.count == 1 ? " batch of 3" : " batch")
-        let short = sample + .faint(" batch")
-        guard let value = focus?.value else { return [long, short] }
+        let anyBatchWithSize = samples.count == 1 ? sample + .faint(" batch of 3") : anyBatch
+        let general = [anyBatchWithSize, anyBatch]
+        guard let value = focus?.value else { return general }
 
-        let inFocus = StyledText(ClusterGlyphs.batch(of: 3), .batch)
+        let focusSample = StyledText(ClusterGlyphs.batch(of: 3), .batch)
         let queue = StyledText.label("(3)") + .faint(" queued")
+
+        // With one value at a time, nearly all batches carry the value in focus.
         let workload = snapshot.scenario.workload
         let hasOneValueAtATime = workload.isPaced && !workload.isStream
         if hasOneValueAtATime {
-            // Nearly all batches then carry the value in focus, so only their style is explained.
             return [
-                .joining([inFocus + .faint(" batch of 3"), queue]),
-                .joining([inFocus + .faint(" batch"), queue]), short,
+                .joining([focusSample + .faint(" batch of 3"), queue]),
+                .joining([focusSample + .faint(" batch"), queue]),
+                anyBatch,
             ]
         }
 
-        let withValue = StyledText.joining([short, inFocus + .faint(" with value \(value)")])
-        let entries = [withValue, long, short]
+        let bothKinds = StyledText.joining([anyBatch, focusSample + .faint(" with value \(value)")])
+        let entries = [bothKinds] + general
         guard mayShowQueues(in: layout) else { return entries }
-        return entries.map { .joining([$0, queue]) } + [long, short]
+        return entries.map { .joining([$0, queue]) } + general
     }
 
     /// Returns true if the legend should explain queues, such as `(3)` beside a node.

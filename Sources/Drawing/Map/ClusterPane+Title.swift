@@ -24,19 +24,16 @@ extension ClusterPane {
         // Links to nodes that are down are a fault, and so matter more than the number of nodes.
         let briefSize = deadLinkCount.map { $0.grouped("dead link") } ?? nodesPhrase
 
-        func title(_ size: String, _ partition: [String], _ impairments: [String]) -> String {
-            let phrases = [[size], partition, outages, impairments].joined()
-            return "cluster ── " + phrases.joined(separator: ", ")
-        }
         // Each form shortens one more subject than the form above it.
         var plainTitles = [
-            title(size, partition, fullImpairments),
-            title(size, partition, briefImpairments),
-            title(size, briefPartition, briefImpairments),
-            title(briefSize, briefPartition, briefImpairments),
+            Self.listing([size], partition, outages, fullImpairments),
+            Self.listing([size], partition, outages, briefImpairments),
+            Self.listing([size], briefPartition, outages, briefImpairments),
+            Self.listing([briefSize], briefPartition, outages, briefImpairments),
         ]
         if !briefImpairments.isEmpty {
-            plainTitles.append(title(briefSize, briefPartition, ["\(briefImpairments.count) more"]))
+            let count = ["\(briefImpairments.count) more"]
+            plainTitles.append(Self.listing([briefSize], briefPartition, outages, count))
         }
 
         // A title that explains an unusual picture is preferred, if it fits.
@@ -46,11 +43,18 @@ extension ClusterPane {
         return titles.first { $0.columns <= columns } ?? titles[titles.count - 1]
     }
 
+    /// Returns a title that lists the phrases of all `subjects`.
+    private static func listing(_ subjects: [String]...) -> String {
+        "cluster ── " + subjects.joined().joined(separator: ", ")
+    }
+
     /// The cluster in one line, for screens without room for a picture.
     package var summary: String {
         let flight = snapshot.messages.count.grouped("message") + " in flight"
         return ([size] + partition + outages + [flight]).joined(separator: ", ")
     }
+
+    // MARK: Titles that explain the picture
 
     /// The titles, longest first, for a cut that does not stop values, because anti-entropy
     /// ("gossip") also connects nodes that have no link. Empty for any other cluster.
@@ -58,9 +62,7 @@ extension ClusterPane {
         guard snapshot.gossipBypassesCut else { return [] }
         let faults = outages + impairments.map(\.brief)
         let choices: [[String]] = [[size] + partition, partition, ["links cut"]]
-        return choices.map {
-            "cluster ── " + [$0, ["gossip goes around"], faults].joined().joined(separator: ", ")
-        }
+        return choices.map { Self.listing($0, ["gossip goes around"], faults) }
     }
 
     /// The titles, longest first, for a user who has chosen a topology although the nodes gossip
@@ -80,6 +82,8 @@ extension ClusterPane {
         ]
     }
 
+    // MARK: Size
+
     /// The number of nodes and, if values follow links, of links: `25 nodes, 40 links`.
     package var size: String {
         if snapshot.ignoresLinks { return nodesPhrase }
@@ -97,8 +101,8 @@ extension ClusterPane {
             snapshot.hasImplicitLinks
             ? count * (count - 1) : snapshot.neighbors.reduce(0) { $0 + $1.count }
 
-        // Real nodes can run other workloads than broadcast, for which a snapshot has `answers`.
-        // Those nodes may talk only to services, or to nobody. Name the services, not `0 links`.
+        // In a workload that spreads no values, real nodes may talk only to services, or to nobody.
+        // Name the services, not `0 links`.
         if arcs == 0 && !snapshot.hasSpreadingWorkload {
             let services = snapshot.services.map { snapshot.names[$0.service] }
             return ([nodesPhrase] + services).joined(separator: " and ")
@@ -124,6 +128,8 @@ extension ClusterPane {
 
     /// The number of nodes as a phrase: `25 nodes`.
     var nodesPhrase: String { snapshot.neighbors.count.grouped("node") }
+
+    // MARK: Faults
 
     /// The phrase about cut links: `2 parts of 13 and 12`, or `cut n0|n3`.
     private var partition: [String] {

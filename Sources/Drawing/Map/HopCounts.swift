@@ -69,8 +69,6 @@ extension ClusterSnapshot {
     /// needs a large tree over which values are broadcast, and no latency map.
     package var isLargeTree: Bool {
         guard neighbors.count >= Self.smallestLargeTree, treeArity != nil else { return false }
-
-        // Real nodes have `answers` only in other workloads than broadcast.
         guard hasSpreadingWorkload, scenario.network.latencyMap == nil else { return false }
 
         // A protocol with a goal, such as push-sum, computes a result and spreads no values.

@@ -21,14 +21,16 @@ extension ClusterLayout.Region {
         if size.rows > 1 { return turning(inAtMost: rows, gap: gap) }
 
         // If nodes are one row high, prefer a free row between their rows, for the line's turns.
+        // Dots may move as close together as one column to make that possible.
         let maxSpacedRows = (rows + 1) / 2
         let leastGap = size == .dot ? 1 : gap
-        let fitsSpaced = rowCount(gap: leastGap) <= maxSpacedRows
-        let canSpareOuterColumns = columns > 2
-        if fitsSpaced || !canSpareOuterColumns { return turning(inAtMost: maxSpacedRows, gap: gap) }
+        if rowCount(gap: leastGap) <= maxSpacedRows {
+            return turning(inAtMost: maxSpacedRows, gap: gap)
+        }
 
         // The rows may have to touch. The line then turns beside the nodes, so keep the first and
-        // the last column free.
+        // the last column free. A region that is too narrow for that stays with spaced rows.
+        guard columns > 2 else { return turning(inAtMost: maxSpacedRows, gap: gap) }
         var inner = self
         inner.columns -= 2
         return inner.turning(inAtMost: rows, gap: gap).map { $0.moved(.right) }

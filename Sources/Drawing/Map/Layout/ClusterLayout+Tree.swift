@@ -20,6 +20,20 @@ extension ClusterLayout.Region {
         }
     }
 
+    /// Returns the nodes of each layer, from the root down.
+    static func layers(nodeCount: Int, arity: Int) -> [Range<Int>] {
+        var layers: [Range<Int>] = []
+        var first = 0
+        while first < nodeCount {
+            let next = arity * first + 1
+            layers.append(first..<min(next, nodeCount))
+            first = next
+        }
+        return layers
+    }
+
+    // MARK: Rows
+
     /// Entry i is the row of layer i. Spare rows go to the lower layers, whose links are the most
     /// crowded.
     private func rowsOfTree(_ count: Int) -> [Int] {
@@ -41,65 +55,41 @@ extension ClusterLayout.Region {
     /// The layers start without any rows between them. The spare rows are then handed out in the
     /// order of the steps below, so that a low picture gets what matters most.
     private func rowsAboveLabels(_ layers: [Range<Int>], arity: Int) -> [Int] {
-        // Entry i is the number of free rows between layers i and i + 1.
-        var gaps = [Int](repeating: 0, count: layers.count - 1)
-        var spare = max(0, rows - 1 - gaps.count * size.rows)
-        /// Widens a gap to `wanted` rows if the spare rows suffice; otherwise does nothing.
-        func widen(_ index: Int, to wanted: Int) {
-            guard gaps.indices.contains(index) else { return }
-            let extra = wanted - gaps[index]
-            guard extra >= 0, extra <= spare else { return }
-            spare -= extra
-            gaps[index] = wanted
-        }
+        let gapCount = layers.count - 1
+        var gaps = LayerGaps(count: gapCount, spare: max(0, rows - 1 - gapCount * size.rows))
 
         // 1. The forks, from the bottom up. In a deep tree, the root's fork waits for step 4: the
         // root's links can leave at its sides, and so can do without a free row.
         let forkRows = size.rows > 1 ? 2 : 1
         let isDeep = layers.count > 3
-        for index in gaps.indices.dropFirst(isDeep ? 1 : 0).reversed() {
-            widen(index, to: forkRows)
+        for index in (0..<gapCount).dropFirst(isDeep ? 1 : 0).reversed() {
+            gaps.widen(index, to: forkRows)
         }
 
         // 2. The labels below the last layer. These rows simply stay free at the bottom.
-        if spare >= LinkLabel.rows { spare -= LinkLabel.rows }
+        gaps.setAside(LinkLabel.rows)
 
-        // 3. The labels of the layer above, which has leaves unless the last layer is full. They
-        // share the last gap with a row for the forks.
-        let lastGap = gaps.count - 1
-        let startOfNextLayer = arity * layers[layers.count - 1].lowerBound + 1
-        let isLastLayerFull = nodeCount == startOfNextLayer
+        // 3. The labels of the layer above, unless the last layer is full, that is, ends where the
+        // children of its first node would begin. They share the last gap with a row for the forks.
+        let isLastLayerFull = nodeCount == arity * layers[layers.count - 1].lowerBound + 1
         let labelRows = isLastLayerFull ? 0 : LinkLabel.rows
-        widen(lastGap, to: labelRows + 1)
+        gaps.widen(gapCount - 1, to: labelRows + 1)
 
-        // 4. Each further row goes to the shortest fork.
-        func forkHeight(_ index: Int) -> Int { gaps[index] - (index == lastGap ? labelRows : 0) }
-        while spare > 0, let index = gaps.indices.min(by: { forkHeight($0) < forkHeight($1) }),
-            forkHeight(index) < Self.tallestFork
-        {
-            widen(index, to: gaps[index] + 1)
-        }
+        // 4. Taller forks.
+        gaps.growForks(upTo: Self.tallestFork, labelRows: labelRows)
 
         // The rows that are still left centre the tree.
-        var layerRows = [spare / 2]
-        for gap in gaps { layerRows.append(layerRows[layerRows.count - 1] + size.rows + gap) }
+        var layerRows = [gaps.spare / 2]
+        for gap in gaps.heights {
+            layerRows.append(layerRows[layerRows.count - 1] + size.rows + gap)
+        }
         return layerRows
     }
 
     /// The largest number of rows for the links between two layers of a tree with labels.
     private static let tallestFork = 7
 
-    /// Returns the nodes of each layer, from the root down.
-    static func layers(nodeCount: Int, arity: Int) -> [Range<Int>] {
-        var layers: [Range<Int>] = []
-        var first = 0
-        while first < nodeCount {
-            let next = arity * first + 1
-            layers.append(first..<min(next, nodeCount))
-            first = next
-        }
-        return layers
-    }
+    // MARK: Columns
 
     /// The least distance between the columns of two nodes of a layer: a node and a blank cell.
     private var separation: Int { size.columns + 1 }
@@ -109,8 +99,9 @@ extension ClusterLayout.Region {
         let tree = TidyTree(nodeCount: nodeCount, arity: arity)
         let widestCount = layers.map(\.count).max() ?? 1
 
-        // The tidy form is scaled to the picture's width. If that would make nodes touch, squeeze
-        // the tree instead, provided that its widest layer fits at all.
+        // The tidy tree centres each parent above its children, and keeps the nodes of a layer at
+        // least 1 apart. It is scaled to the picture's width. If that would make nodes touch,
+        // squeeze the tree instead, provided that its widest layer fits at all.
         let fitsTidily = Double(columns - 1) >= tree.width * Double(separation)
         if fitsTidily || widestCount == 1 { return tree.columns(over: columns) }
         let fitsSqueezed = columns - 1 >= (widestCount - 1) * separation
@@ -152,52 +143,40 @@ extension ClusterLayout.Region {
     }
 }
 
-extension ClusterLayout {
-    /// Returns true if each parent of a tree in heap order is above the middle of its children.
-    func hasCenteredParents(arity: Int) -> Bool {
-        stride(from: 1, to: positions.count, by: arity).allSatisfy { firstChild in
-            let lastChild = min(firstChild + arity, positions.count) - 1
-            let parent = (firstChild - 1) / arity
-            let middle = (positions[firstChild].column + positions[lastChild].column) / 2
-            // Allow one column for rounding.
-            return abs(positions[parent].column - middle) <= 1
-        }
+/// The free rows between the layers of a tree, while the picture's spare rows are handed out.
+private struct LayerGaps {
+    /// Entry i is the number of free rows between layers i and i + 1.
+    private(set) var heights: [Int]
+    /// The rows that have not been handed out yet.
+    private(set) var spare: Int
+
+    init(count: Int, spare: Int) {
+        heights = [Int](repeating: 0, count: count)
+        self.spare = spare
     }
 
-    /// Returns true if each parent of a tree in heap order has room for its own fork. Tall nodes
-    /// must also leave room for the labels.
-    func isLegibleTree(arity: Int, in bounds: Rect) -> Bool {
-        let last = positions.count - 1
-        let firstLeaf = (last + arity - 1) / arity
+    /// Widens a gap to `wanted` rows if it exists and the spare rows suffice.
+    mutating func widen(_ index: Int, to wanted: Int) {
+        guard heights.indices.contains(index) else { return }
+        let extra = wanted - heights[index]
+        guard extra >= 0, extra <= spare else { return }
+        spare -= extra
+        heights[index] = wanted
+    }
 
-        // Two forks of one layer must not share a column. This is the right end of the previous
-        // fork, in the row of its parent; at first, a point outside the picture.
-        var previousEnd = Point(column: -1, row: -1)
-        for parent in 0..<firstLeaf {
-            let children = arity * parent + 1...min(last, arity * parent + arity)
-            let box = area(of: parent)
-            let childColumns = children.map { positions[$0].column }
-            let forkColumns = (childColumns + [box.middle.column]).sorted()
+    /// Keeps `rows` spare rows out of the gaps, if there are that many.
+    mutating func setAside(_ rows: Int) { if spare >= rows { spare -= rows } }
 
-            let overlapsPrevious =
-                previousEnd.row == box.row && previousEnd.column >= forkColumns[0]
-            if overlapsPrevious { return false }
-            previousEnd = Point(column: forkColumns[forkColumns.count - 1], row: box.row)
-
-            // A child right below its parent, with no row between them, leaves no cell for a line.
-            let layersTouch = area(of: children.lowerBound).row == box.endRow
-            if layersTouch && childColumns.contains(where: box.columnRange.contains) {
-                return false
-            }
+    /// Gives one spare row after another to the shortest fork, until all forks have `limit` rows.
+    /// In the last gap, `labelRows` do not count towards the fork.
+    mutating func growForks(upTo limit: Int, labelRows: Int) {
+        while spare > 0 {
+            var forks = heights
+            if !forks.isEmpty { forks[forks.count - 1] -= labelRows }
+            guard let shortest = forks.indices.min(by: { forks[$0] < forks[$1] }),
+                forks[shortest] < limit
+            else { return }
+            widen(shortest, to: heights[shortest] + 1)
         }
-        guard size.rows > 1 else { return true }
-
-        // The labels of the last layer must fit above the bottom of the picture. If the layer above
-        // it has leaves too, their labels must fit between the two layers, with a row to spare.
-        let lowestLeaf = area(of: last)
-        let highestLeaf = area(of: firstLeaf)
-        guard lowestLeaf.endRow + LinkLabel.rows <= bounds.rows else { return false }
-        let areLeavesInOneLayer = highestLeaf.row == lowestLeaf.row
-        return areLeavesInOneLayer || highestLeaf.endRow + LinkLabel.rows < lowestLeaf.row
     }
 }

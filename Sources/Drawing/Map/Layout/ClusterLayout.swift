@@ -28,19 +28,21 @@ package struct ClusterLayout: Hashable, Sendable {
     package let isTerritory: Bool
     /// The boxes, below the nodes, of the services that real nodes call, such as a key-value store;
     /// empty if there are none, or if there is no room for them.
-    private(set) var services: [Rect] = []
+    var services: [Rect] = []
     /// The latency map's groups of nodes; nil if there is no map, or no room for the groups.
     private(set) var groups: GroupLayout?
     /// The bands of a territory that is drawn as the levels of a tree; nil for any other layout.
-    private(set) var levels: TreeLevels?
+    var levels: TreeLevels?
     /// The rows of the `HopBar` below the nodes; nil if there is none.
-    private(set) var hopBar: Rect?
+    var hopBar: Rect?
 
     init(size: NodeSize, positions: [Point], isTerritory: Bool = false) {
         self.size = size
         self.positions = positions
         self.isTerritory = isTerritory
     }
+
+    // MARK: Laying out a topology
 
     /// Lays out `nodeCount` nodes in a picture of `columns` by `rows` cells, at least one each. The
     /// nodes are as large as the picture allows.
@@ -88,10 +90,15 @@ package struct ClusterLayout: Hashable, Sendable {
         return nil
     }
 
+    /// The largest grid that is drawn with names. Larger grids are territories.
+    private static let largestNamedGrid = 15 * 15
+
     private init(territoryOf nodeCount: Int, in area: Rect) {
         let territory = TileGrid(nodeCount: nodeCount, columns: area.columns, rows: area.rows)
         self.init(size: .dot, positions: (0..<nodeCount).map(territory.middle), isTerritory: true)
     }
+
+    // MARK: Laying out a running cluster
 
     /// Lays out a snapshot's cluster, including its services and latency groups if they fit.
     package init(_ snapshot: ClusterSnapshot, columns: Int, rows: Int, options: Options = Options())
@@ -108,60 +115,80 @@ package struct ClusterLayout: Hashable, Sendable {
         let key = Key(
             snapshot, bounds: Rect(columns: columns, rows: rows), options: options)
         self = Self.cache.value(for: key) {
-            ClusterLayout(
-                arranging: snapshot, columns: columns, rows: rows, options: options)
+            Self.arrange(snapshot, columns: columns, rows: rows, options: options)
         }
     }
 
-    /// Computes a layout that the cache lacks.
-    private init(arranging snapshot: ClusterSnapshot, columns: Int, rows: Int, options: Options) {
-        // 1. The services or the hop bar may take rows at the bottom. The nodes get the rest.
-        let serviceCount = snapshot.services.count
-        let service = Self.serviceSize
-        let hasServices =
-            serviceCount > 0 && rows >= Self.minRowsWithServices
-            && columns >= serviceCount * (service.columns + 1)
-        let hasHopBar =
-            snapshot.isLargeTree && !options.hasRivals && !hasServices
-            && rows >= Self.minRowsWithHopBar
-        var nodeRows = rows
-        if hasServices { nodeRows -= service.rows + 1 }
-        if hasHopBar { nodeRows -= HopBar.rows }
-
-        // 2. Place the nodes.
-        if let groups = GroupLayout(snapshot, in: Rect(columns: columns, rows: nodeRows)) {
-            let lacksRoomForNames = groups.nodeSize == nil
-            self.init(
-                size: groups.nodeSize ?? .dot, positions: groups.nodeAreas.map(\.middle),
-                isTerritory: lacksRoomForNames)
-            self.groups = groups
-        } else {
-            let nodeCount = snapshot.neighbors.count
-            self.init(
-                overlay: snapshot.drawnOverlay, nodeCount: nodeCount, columns: columns,
-                rows: nodeRows, content: NodeContent(snapshot, hasOnlyNames: options.hasOnlyNames))
-
-            // The territory of a tree is drawn level by level. Beside other clusters ("rivals") it
-            // stays a grid of equal patches, so that the eye can compare the areas.
-            if isTerritory, !options.hasRivals, let arity = snapshot.treeArity {
-                let area = Rect(columns: columns, rows: nodeRows)
-                levels = TreeLevels(nodeCount: nodeCount, arity: arity, in: area)
-                if let levels { positions = (0..<nodeCount).map(levels.middle) }
+    /// Computes a layout that the cache lacks. Either the services or the hop bar may take rows at
+    /// the bottom, and the nodes get the rest.
+    private static func arrange(
+        _ snapshot: ClusterSnapshot, columns: Int, rows: Int, options: Options
+    ) -> ClusterLayout {
+        func placeNodes(leavingRows reserved: Int) -> ClusterLayout {
+            let nodeRows = rows - reserved
+            if let groups = GroupLayout(snapshot, in: Rect(columns: columns, rows: nodeRows)) {
+                return grouped(as: groups)
             }
-
-            // A protocol with a hub is drawn as a star, whose layout has node 0 in the middle. Give
-            // that position to the hub, and keep the other positions in order.
-            if let hub = snapshot.protocolState.center, !isTerritory {
-                let middle = positions.removeFirst()
-                positions.insert(middle, at: hub.index)
-            }
+            return ungrouped(snapshot, columns: columns, rows: nodeRows, options: options)
         }
 
-        // 3. Place what is below the nodes.
-        if hasHopBar { hopBar = Rect(columns: columns, rows: rows).lowest(HopBar.rows) }
-        guard hasServices else { return }
-        services = Region.evenly(serviceCount, over: columns - service.columns + 1).map {
-            Rect(column: $0, row: rows - service.rows, columns: service.columns, rows: service.rows)
+        let services = serviceBoxes(count: snapshot.services.count, columns: columns, rows: rows)
+        if !services.isEmpty {
+            var layout = placeNodes(leavingRows: serviceSize.rows + 1)
+            layout.services = services
+            return layout
+        }
+        if snapshot.isLargeTree, !options.hasRivals, rows >= minRowsWithHopBar {
+            var layout = placeNodes(leavingRows: HopBar.rows)
+            layout.hopBar = Rect(columns: columns, rows: rows).lowest(HopBar.rows)
+            return layout
+        }
+        return placeNodes(leavingRows: 0)
+    }
+
+    private static func grouped(as groups: GroupLayout) -> ClusterLayout {
+        let lacksRoomForNames = groups.nodeSize == nil
+        var layout = ClusterLayout(
+            size: groups.nodeSize ?? .dot, positions: groups.nodeAreas.map(\.middle),
+            isTerritory: lacksRoomForNames)
+        layout.groups = groups
+        return layout
+    }
+
+    /// Returns the nodes in the shape of the topology, or else as a territory.
+    private static func ungrouped(
+        _ snapshot: ClusterSnapshot, columns: Int, rows: Int, options: Options
+    ) -> ClusterLayout {
+        let nodeCount = snapshot.neighbors.count
+        var layout = ClusterLayout(
+            overlay: snapshot.drawnOverlay, nodeCount: nodeCount, columns: columns, rows: rows,
+            content: NodeContent(snapshot, hasOnlyNames: options.hasOnlyNames))
+
+        // The territory of a tree is drawn level by level. Beside other clusters ("rivals") it
+        // stays a grid of equal patches, so that the eye can compare the areas.
+        if layout.isTerritory, !options.hasRivals, let arity = snapshot.treeArity {
+            let area = Rect(columns: columns, rows: rows)
+            layout.levels = TreeLevels(nodeCount: nodeCount, arity: arity, in: area)
+            if let levels = layout.levels { layout.positions = (0..<nodeCount).map(levels.middle) }
+        }
+
+        // A protocol with a hub is drawn as a star, whose layout has node 0 in the middle. Give
+        // that position to the hub, and keep the other positions in order.
+        if let hub = snapshot.protocolState.center, !layout.isTerritory {
+            let middle = layout.positions.removeFirst()
+            layout.positions.insert(middle, at: hub.index)
+        }
+        return layout
+    }
+
+    /// Returns the boxes of `count` services along the bottom of a picture; empty without room.
+    private static func serviceBoxes(count: Int, columns: Int, rows: Int) -> [Rect] {
+        let size = serviceSize
+        guard count > 0, rows >= minRowsWithServices, columns >= count * (size.columns + 1) else {
+            return []
+        }
+        return Region.evenly(count, over: columns - size.columns + 1).map {
+            Rect(column: $0, row: rows - size.rows, columns: size.columns, rows: size.rows)
         }
     }
 
@@ -171,8 +198,7 @@ package struct ClusterLayout: Hashable, Sendable {
     private static let minRowsWithServices = 9
     private static let minRowsWithHopBar = 11
 
-    /// The largest grid that is drawn with names. Larger grids are territories.
-    private static let largestNamedGrid = 15 * 15
+    // MARK: The size of nodes
 
     /// The largest cluster whose nodes show their value sets, such as `{0-4}`, even if that leaves
     /// little room for links.
@@ -203,63 +229,4 @@ package struct ClusterLayout: Hashable, Sendable {
     /// True if the nodes are in groups, and are so tall that each is drawn smaller than its
     /// `area(of:)`: the top row and a column on either side stay free.
     var hasTileMargins: Bool { isGrouped && size.rows > 2 }
-
-    // MARK: Animation
-
-    /// Creates the layout at which the animation `transition` starts.
-    package init(before transition: LayoutTransition, nodeCount: Int, columns: Int, rows: Int) {
-        let bounds = Rect(columns: columns, rows: rows)
-        self = Self.animationStarts.value(
-            for: AnimationStart(overlay: transition.from, nodeCount: nodeCount, bounds: bounds)
-        ) {
-            ClusterLayout(
-                overlay: transition.from, nodeCount: nodeCount, columns: columns, rows: rows)
-        }
-    }
-
-    /// Everything that the layout at the start of an animation depends on.
-    private struct AnimationStart: Equatable {
-        let overlay: Overlay
-        let nodeCount: Int
-        let bounds: Rect
-    }
-
-    private static let animationStarts = Cache<AnimationStart, ClusterLayout>()
-
-    /// Returns the layout partway through the animation `transition`.
-    func interpolated(_ transition: LayoutTransition, columns: Int, rows: Int) -> ClusterLayout {
-        let previous = ClusterLayout(
-            before: transition, nodeCount: positions.count, columns: columns, rows: rows)
-        // The "smoothstep" curve makes the nodes start and stop gently.
-        let share = transition.share * transition.share * (3 - 2 * transition.share)
-        func between(_ start: Int, _ end: Int) -> Int {
-            start + Int((Double(end - start) * share).rounded())
-        }
-
-        // Only the positions move. The nodes have their final size and text from the start.
-        var layout = ClusterLayout(
-            size: size,
-            positions: zip(previous.positions, positions).map { start, end in
-                Point(column: between(start.column, end.column), row: between(start.row, end.row))
-            }, isTerritory: isTerritory)
-        layout.services = services
-        layout.widths = widths
-        layout.labels = labels
-        layout.levels = levels
-        layout.hopBar = hopBar
-        return layout
-    }
-}
-
-/// The animation that moves the nodes from the layout of the previous topology.
-package struct LayoutTransition: Hashable, Sendable {
-    /// The previous topology.
-    package let from: Overlay
-    /// The part of the movement that is done, 0...1.
-    package var share: Double
-
-    package init(from: Overlay, share: Double) {
-        self.from = from
-        self.share = share
-    }
 }
