@@ -36,11 +36,11 @@ struct GraphPlacement: Sendable {
         // A file's coordinates may be so large that squaring them for a distance would overflow, so
         // scale them to at most 1. The tiny minimum avoids a division by zero if all are 0.
         let tinyMinimum = 1e-100
-        let largest: Double = source.positions.reduce(tinyMinimum) {
-            max($0, abs($1?.x ?? 0), abs($1?.y ?? 0))
+        let largestCoordinate: Double = source.positions.reduce(tinyMinimum) { largest, position in
+            max(largest, abs(position?.x ?? 0), abs(position?.y ?? 0))
         }
         let given = source.positions.map { position in
-            position.map { LayoutPoint(x: $0.x / largest, y: $0.y / largest) }
+            position.map { LayoutPoint(x: $0.x / largestCoordinate, y: $0.y / largestCoordinate) }
         }
         points = graph.points(keeping: given)
 

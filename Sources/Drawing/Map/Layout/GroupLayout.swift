@@ -65,32 +65,18 @@ struct GroupLayout: Hashable {
         }
         guard groups.count > 1 else { return nil }
 
-        // 1. Place the frames. Links need gaps that are wide enough for their labels, such as
-        // `80 ms`, and for a cell of the line on either side.
+        // 1. Place the frames.
         let candidateLinks = GroupLink.all(between: groups, in: map)
         let nameColumns = NodeID(nodeCount - 1).description.columns
-        func arrange(isLinked: Bool) -> [Group]? {
-            let gap = isLinked ? (candidateLinks.map(\.label.columns).max() ?? 0) + 2 : 1
-            return Self.placed(groups, in: picture, gap: gap, isLinked: isLinked)
-        }
-        func hasRoomForNames(_ arrangement: [Group]?) -> Bool {
-            guard let arrangement else { return false }
-            return Self.nodeSize(in: arrangement, nameColumns: nameColumns) != nil
-        }
-
-        var isLinked = groups.count <= Self.maxLinkedGroups
-        var arrangement = arrange(isLinked: isLinked)
-        // With many groups, give up the links if their gaps leave the nodes no room for names.
-        if isLinked && groups.count > Self.maxFewGroups && !hasRoomForNames(arrangement) {
-            isLinked = false
-            arrangement = arrange(isLinked: false)
-        }
-        guard let placed = arrangement else { return nil }
+        guard
+            let (placed, isLinked) = Self.arrange(
+                groups, in: picture, links: candidateLinks, nameColumns: nameColumns)
+        else { return nil }
         self.groups = placed
 
         // 2. Place the nodes within their frames.
         let size = Self.nodeSize(in: placed, nameColumns: nameColumns)
-        // The loop overwrites these placeholders.
+        // Each node is in one group, so the loop overwrites these placeholders.
         var groupOfNode = [Int](repeating: 0, count: nodeCount)
         var areas = [Rect](repeating: picture, count: nodeCount)
         for (index, group) in placed.enumerated() {
@@ -120,11 +106,30 @@ struct GroupLayout: Hashable {
     /// The number of pairs of groups without a line.
     var hiddenLinkCount: Int { groups.count * (groups.count - 1) / 2 - links.count }
 
-    // MARK: Groups
+    // MARK: Frames
+
+    /// Returns the groups with their frames, and whether there are gaps for links between them; nil
+    /// if the frames do not fit. `nameColumns` is the width of the longest node name.
+    private static func arrange(
+        _ groups: [Group], in picture: Rect, links: [GroupLink], nameColumns: Int
+    ) -> (groups: [Group], isLinked: Bool)? {
+        if groups.count <= maxLinkedGroups {
+            // A gap must hold a label, such as `80 ms`, and a cell of the line on either side.
+            let gap = (links.map(\.label.columns).max() ?? 0) + 2
+            let linked = framed(groups, in: picture, gap: gap, isLinked: true)
+
+            // Few groups keep their links in any case. More keep them only if names fit too.
+            if groups.count <= maxFewGroups { return linked.map { ($0, true) } }
+            if let linked, nodeSize(in: linked, nameColumns: nameColumns) != nil {
+                return (linked, true)
+            }
+        }
+        return framed(groups, in: picture, gap: 1, isLinked: false).map { ($0, false) }
+    }
 
     /// Returns the groups with their frames, all of one size; nil if there is no room for them.
     /// `gap` is the least number of columns between two frames.
-    private static func placed(
+    private static func framed(
         _ groups: [Group], in picture: Rect, gap: Int, isLinked: Bool
     ) -> [Group]? {
         // Between few groups, the gap grows to a sixth of the picture's width, but stays between
@@ -200,12 +205,14 @@ struct GroupLayout: Hashable {
     /// Returns the number of rows for `count` nodes that leaves the fewest places empty, and of
     /// those the smallest; nil if there is no room.
     private static func rowCount(of count: Int, _ size: NodeSize, in area: Rect) -> Int? {
+        // Nodes are a column apart. The last node of a row needs no gap after it, hence `+ 1`.
         let maxPerRow = (area.columns + 1) / (size.columns + 1)
         // Tall nodes would merge without a gap.
         let gap = size.rows > 1 ? 1 : 0
         let maxRows = (area.rows + gap) / (size.rows + gap)
         guard maxPerRow > 0, maxRows > 0, maxPerRow * maxRows >= count else { return nil }
 
+        // Both divisions round up. Seven nodes in three rows take 3 × 3 = 9 places.
         func placeCount(rows: Int) -> Int { (count + rows - 1) / rows * rows }
         let minRows = (count + maxPerRow - 1) / maxPerRow
         return (minRows...max(minRows, maxRows)).min { placeCount(rows: $0) < placeCount(rows: $1) }
@@ -215,6 +222,7 @@ struct GroupLayout: Hashable {
     private static func areas(of count: Int, _ size: NodeSize, in area: Rect) -> [Rect] {
         let rowCount = rowCount(of: count, size, in: area) ?? 1
         let length = (count + rowCount - 1) / rowCount
+        // Spread the top left cells of the nodes over the offsets at which a node still fits.
         let across = ClusterLayout.Region.evenly(length, over: area.columns - size.columns + 1)
         let down = ClusterLayout.Region.evenly(rowCount, over: area.rows - size.rows + 1)
         return (0..<count).map { index in

@@ -15,6 +15,7 @@ extension Overlay {
     }
 
     private func firstHalf(nodeCount: Int) -> NodeSet {
+        // Any unedited line, star or tree counts as built in, whether or not `all` lists it.
         let isBuiltIn = Self.all.contains(self) || isTree
         // A graph may be made for a fixed number of nodes, while a real cluster has another number.
         // The graph then says nothing about that cluster.

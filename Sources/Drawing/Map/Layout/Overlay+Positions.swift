@@ -21,7 +21,8 @@ extension Overlay {
         }
         let hasOwnPositions = given.contains { $0 != nil }
         if !hasOwnPositions {
-            // A node's edit number is its index in the base. Added nodes have higher numbers.
+            // Removing a node renumbers the later ones. A node's edit number is the index that it
+            // had in the base; added nodes have higher numbers, and so get no position here.
             let points = base.pointsOnMap(nodeCount: baseNodeCount ?? nodeCount)
             given = (0..<graph.nodeCount).map { index in
                 let number = editNumber(of: NodeID(index))

@@ -26,6 +26,7 @@ struct TerritoryMap: Sendable {
     let nodes: CellMap<[Range<Int>]>
 
     private struct Key: Equatable {
+        /// The territory of a tree; nil for a `TileGrid`, which the other two fields determine.
         let levels: TreeLevels?
         let nodeCount: Int
         let area: Rect
@@ -35,7 +36,7 @@ struct TerritoryMap: Sendable {
 
     /// Creates the map for a layout that is a territory in a picture of this size.
     init(_ layout: ClusterLayout, in bounds: Rect) {
-        // The territory ends above the `HopBar`, if there is one.
+        // The territory ends above the `HopBar`, a chart below the nodes, if there is one.
         let area = bounds.highest(layout.hopBar?.row ?? bounds.rows)
         let key = Key(levels: layout.levels, nodeCount: layout.positions.count, area: area)
         self = Self.cache.value(for: key) {

@@ -32,6 +32,7 @@ struct TidyTree {
     ///     `-1...2`. Positions are then whole numbers. Nil for nodes without width.
     ///   - firstCovering: The nodes from this index on count as at least as wide as the span from
     ///     their first to their last child, so that no other node of their layer is placed there.
+    ///     By default, no node does.
     init(parents: [Int?], cells: [ClosedRange<Int>]? = nil, firstCovering: Int = .max) {
         var children = [[Int]](repeating: [], count: parents.count)
         for case (let node, let parent?) in parents.enumerated() { children[parent].append(node) }
@@ -65,11 +66,12 @@ struct TidyTree {
         }
 
         // 2. From the root down, add the offsets up to positions.
+        var fromRoot = offsets
         for case (let node, let parent?) in parents.enumerated() {
-            offsets[node] += offsets[parent]
+            fromRoot[node] += fromRoot[parent]
         }
-        let leftmost = offsets.min() ?? 0
-        positions = offsets.map { $0 - leftmost }
+        let leftmost = fromRoot.min() ?? 0
+        positions = fromRoot.map { $0 - leftmost }
         width = positions.max() ?? 0
     }
 

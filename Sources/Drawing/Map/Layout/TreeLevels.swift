@@ -30,6 +30,7 @@ struct TreeLevels: Hashable, Sendable {
     /// Entry i holds the nodes of level i. Only the last level may lack some.
     private let levels: [Range<Int>]
     /// The number of top levels that are drawn as a tree: single cells with forks between them.
+    /// It is at least 1, because the root qualifies even in the `smallest` area.
     private let forkedLevelCount: Int
     /// All rows with nodes, from the top. Each forked level counts as a band of one row.
     private var bands: [Band] = []
@@ -46,11 +47,12 @@ struct TreeLevels: Hashable, Sendable {
             levels.count > 1
         else { return nil }
 
-        // A forked level needs a free column between two nodes. It takes two rows, one for its
-        // nodes and one for the forks, and these levels get at most half of the rows.
+        // A forked level needs a free column between two nodes. The last level is never forked.
         let field = area.droppingColumns(Self.labelColumns)
         let narrowLevelCount = levels.dropLast().count { 2 * $0.count <= field.columns }
-        forkedLevelCount = min(narrowLevelCount, (area.rows + 1) / 4)
+        // Forked levels get at most half of the rows, and take two each: for nodes and for forks.
+        let halfOfRows = (area.rows + 1) / 2
+        forkedLevelCount = min(narrowLevelCount, halfOfRows / 2)
 
         bands = (0..<forkedLevelCount).map { level in
             Band(levels: level..<level + 1, area: field.line(2 * level))
@@ -92,7 +94,8 @@ struct TreeLevels: Hashable, Sendable {
     }
 
     /// Returns the number of nodes that a level has when it is full, which is `arity` to the power
-    /// of `level`. The sum of the geometric series gives that from the number of nodes above.
+    /// of `level`. That follows from the number of nodes above: in a ternary tree, level 2 has
+    /// 1 + 3 = 4 nodes above it, and 4 × 2 + 1 = 9 slots.
     private func slotCount(of level: Int) -> Int {
         let nodesAbove = levels[level].lowerBound
         return nodesAbove * (arity - 1) + 1
@@ -103,8 +106,9 @@ struct TreeLevels: Hashable, Sendable {
         let area = band.area
         let slotsOfColumn = Self.part(
             cell.column - area.column, of: area.columns, in: slotCount(of: level))
-        let withinColumn = Self.part(
-            max(0, cell.row - area.row), of: area.rows, in: slotsOfColumn.count)
+        // `owner(of:)` also asks for the empty row above the band, which counts as its first row.
+        let rowInBand = max(0, cell.row - area.row)
+        let withinColumn = Self.part(rowInBand, of: area.rows, in: slotsOfColumn.count)
         let first = levels[level].lowerBound + slotsOfColumn.lowerBound + withinColumn.lowerBound
         return (first..<first + withinColumn.count).clamped(to: levels[level])
     }
@@ -136,14 +140,14 @@ struct TreeLevels: Hashable, Sendable {
             let unit = row == 0 ? " node" : ""  // The root's label says what the numbers count.
             canvas.write(label + unit, column: 0, row: row, style: .label)
             if band.levels.count > 1 {
+                // The label counts only the lowest level. A `⋮` above it stands for the others.
                 canvas[Self.labelColumns - 2, row - 1] = Cell(glyph: "⋮", style: .label)
             }
         }
 
-        let lastForkedLevel = levels[forkedLevelCount - 1]
-        for parent in 0..<lastForkedLevel.lowerBound {
-            drawFork(below: parent, on: &canvas)
-        }
+        // The nodes above the last forked level have a fork.
+        let parents = 0..<levels[forkedLevelCount - 1].lowerBound
+        for parent in parents { drawFork(below: parent, on: &canvas) }
     }
 
     /// Draws a line such as `╭──┴──╮` from a node to its children.
@@ -168,14 +172,14 @@ extension TreeLevels: Territory {
         let level = levels.firstIndex { node < $0.upperBound } ?? levels.count - 1
         let area = (bands.first { $0.levels.contains(level) } ?? bands[0]).area
         let slot = node - levels[level].lowerBound
-        let slotCount = slotCount(of: level)
-        guard slotCount > area.columns else {
+        let slotsInLevel = slotCount(of: level)
+        guard slotsInLevel > area.columns else {
             return Point(column: column(ofSlot: slot, in: level), row: area.middle.row)
         }
 
         // Several nodes share a column, and are spread over its rows.
-        let column = slot * area.columns / slotCount
-        let slots = Self.part(column, of: area.columns, in: slotCount)
+        let column = slot * area.columns / slotsInLevel
+        let slots = Self.part(column, of: area.columns, in: slotsInLevel)
         let row = (slot - slots.lowerBound) * area.rows / slots.count
         return Point(column: area.column + column, row: area.row + row)
     }
@@ -185,13 +189,15 @@ extension TreeLevels: Territory {
         else { return [] }
 
         return band.levels.compactMap { level in
-            let nodes = nodes(of: level, at: cell, in: band)
-            guard let first = nodes.first else { return nil }
+            let candidates = nodes(of: level, at: cell, in: band)
+            guard let first = candidates.first else { return nil }
 
-            // Only the last level of a band below the forks has nodes wider than a cell. A node of
-            // any other level shows only in its middle column.
+            // Below the forks, the lowest level of a band is spread over the band's whole width.
             let fillsBand = level >= forkedLevelCount && level == band.levels.upperBound - 1
-            return fillsBand || middle(of: first).column == cell.column ? nodes : nil
+            if fillsBand { return candidates }
+
+            // A node of any other level shows only in its middle column.
+            return middle(of: first).column == cell.column ? candidates : nil
         }
     }
 

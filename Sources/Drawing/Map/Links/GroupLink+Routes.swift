@@ -59,7 +59,8 @@ extension GroupLink {
         let left = max(upper.column, lower.column)
         let right = min(upper.endColumn, lower.endColumn)
         let middle = (left + right) / 2
-        guard left < middle && middle < right - 1 else { return nil }
+        let lastSharedColumn = right - 1
+        guard left < middle && middle < lastSharedColumn else { return nil }
         return (upper.endRow..<lower.row).map { Point(column: middle, row: $0) }
     }
 

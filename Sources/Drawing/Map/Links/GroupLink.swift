@@ -24,6 +24,9 @@ struct GroupLink: Hashable {
     /// The first cell of the label; nil if there is no room for it.
     private(set) var labelPosition: Point?
 
+    var firstGroup: Int { ends[0] }
+    var secondGroup: Int { ends[1] }
+
     /// The largest number of groups for which there is room for a line between any two.
     private static let maxFullyLinkedGroups = 4
     /// The cells of a line that must stay visible on each side of a label that is written on it.
@@ -43,33 +46,22 @@ struct GroupLink: Hashable {
         }
     }
 
-    /// Estimates the traffic between two groups from the number of links between their nodes.
-    private static func load(
-        between one: NodeSet, _ other: NodeSet, of snapshot: ClusterSnapshot
-    ) -> Int {
-        let mayAllPairsTalk = !snapshot.showsLinks || snapshot.drawnOverlay == .total
-        if mayAllPairsTalk { return one.count * other.count }
-
-        func arcs(from sources: NodeSet, to destinations: NodeSet) -> Int {
-            sources.reduce(0) {
-                $0 + snapshot.drawnLinks[$1.index].count(where: destinations.contains)
-            }
-        }
-        return arcs(from: one, to: other) + arcs(from: other, to: one)
-    }
+    // MARK: Routing
 
     /// Returns those of `unrouted` that get a line, with their cells and labels. The busiest links
     /// are routed first, and no line may cross a group or an earlier line.
     static func routed(
         _ unrouted: [GroupLink], between groups: [GroupLayout.Group], of snapshot: ClusterSnapshot,
-        in screen: Rect
+        in picture: Rect
     ) -> [GroupLink] {
-        let ranked = unrouted.map { (link: $0, key: $0.sortKey(among: groups, of: snapshot)) }
-            .sorted { $0.key.lexicographicallyPrecedes($1.key) }
+        let ranked = unrouted.map {
+            (link: $0, order: $0.routingOrder(among: groups, of: snapshot))
+        }
+        .sorted { $0.order < $1.order }
 
         var links: [GroupLink] = []
         func isFree(_ cell: Point) -> Bool {
-            screen.contains(cell) && !groups.contains { $0.frame.contains(cell) }
+            picture.contains(cell) && !groups.contains { $0.frame.contains(cell) }
                 && !links.contains { $0.cells.contains(cell) }
         }
         for var link in ranked.map(\.link) {
@@ -88,7 +80,7 @@ struct GroupLink: Hashable {
         for index in links.indices {
             let link = links[index]
             let free = link.labelPositions.first { position in
-                link.hasRoomForLabel(at: position, among: links, groups, in: screen)
+                link.hasRoomForLabel(at: position, among: links, groups, in: picture)
             }
             links[index].labelPosition = free ?? link.inlineLabelPosition
         }
@@ -98,16 +90,18 @@ struct GroupLink: Hashable {
     private func endGroups(among groups: [GroupLayout.Group])
         -> (first: GroupLayout.Group, second: GroupLayout.Group)
     {
-        (groups[ends[0]], groups[ends[1]])
+        (groups[firstGroup], groups[secondGroup])
     }
 
-    /// Returns the key by which links are sorted for routing, lowest first. Its elements are:
+    /// Returns the values by which links are sorted for routing, lowest first.
     ///
     /// 1. The load, negated so that the busiest link comes first. It is ignored if all links fit.
     /// 2. The number of rows between the groups. A link that must pass above another group of its
     ///    row counts as longer than any other.
     /// 3. The indices of the groups, which break ties.
-    private func sortKey(among groups: [GroupLayout.Group], of snapshot: ClusterSnapshot) -> [Int] {
+    private func routingOrder(among groups: [GroupLayout.Group], of snapshot: ClusterSnapshot)
+        -> (negatedLoad: Int, length: Int, firstGroup: Int, secondGroup: Int)
+    {
         let (one, other) = endGroups(among: groups)
         let doAllLinksFit = groups.count <= Self.maxFullyLinkedGroups
         let load = doAllLinksFit ? 0 : Self.load(between: one.nodes, other.nodes, of: snapshot)
@@ -115,8 +109,26 @@ struct GroupLink: Hashable {
         let rowsApart = other.position.row - one.position.row
         let passesAboveGroup = rowsApart == 0 && other.position.column - one.position.column > 1
         let length = passesAboveGroup ? groups.count : rowsApart
-        return [-load, length] + ends
+        return (-load, length, firstGroup, secondGroup)
     }
+
+    /// Estimates the traffic between two groups from the number of links between their nodes.
+    private static func load(
+        between one: NodeSet, _ other: NodeSet, of snapshot: ClusterSnapshot
+    ) -> Int {
+        // A map shows no links if the protocol ignores them. `.total` links every pair of nodes.
+        let mayAllPairsTalk = !snapshot.showsLinks || snapshot.drawnOverlay == .total
+        if mayAllPairsTalk { return one.count * other.count }
+
+        func arcs(from sources: NodeSet, to destinations: NodeSet) -> Int {
+            sources.reduce(0) {
+                $0 + snapshot.drawnLinks[$1.index].count(where: destinations.contains)
+            }
+        }
+        return arcs(from: one, to: other) + arcs(from: other, to: one)
+    }
+
+    // MARK: Drawing
 
     /// Returns the character for `cells[position]`.
     func glyph(at position: Int) -> Unicode.Scalar {
@@ -142,13 +154,14 @@ struct GroupLink: Hashable {
         Rect(column: position.column, row: position.row, columns: label.columns, rows: 1)
     }
 
-    /// True if a label at `position` is on the screen, covers no line, and touches no frame or
-    /// other label.
+    /// True if a label at `position` is in the picture, covers no line, and touches neither a
+    /// frame, nor another label, nor the picture's right edge.
     private func hasRoomForLabel(
-        at position: Point, among links: [GroupLink], _ groups: [GroupLayout.Group], in screen: Rect
+        at position: Point, among links: [GroupLink], _ groups: [GroupLayout.Group],
+        in picture: Rect
     ) -> Bool {
         let area = labelArea(at: position)
-        guard screen.contains(position), area.endColumn < screen.endColumn else { return false }
+        guard picture.contains(position), area.endColumn < picture.endColumn else { return false }
         if groups.contains(where: { $0.frame.touches(area) }) { return false }
 
         for link in links {
@@ -163,7 +176,7 @@ struct GroupLink: Hashable {
     /// The position of a label that is written on the line itself, as in `──80 ms──`, in the middle
     /// of the longest horizontal segment; nil if that segment is too short.
     private var inlineLabelPosition: Point? {
-        // Of equally long segments, the lowest wins.
+        // Of equally long segments, the one furthest down wins.
         let segments = Dictionary(grouping: cells, by: \.row).values
         let longest = segments.max { ($0.count, $0[0].row) < ($1.count, $1[0].row) }
         guard let longest, longest.count >= label.columns + 2 * Self.inlineLabelMargin,
@@ -201,11 +214,11 @@ extension ClusterLayout {
     /// Returns the nodes of both groups for each `GroupLink` that the straight line from `start` to
     /// `end` crosses.
     package func groupsCrossed(from start: Point, to end: Point) -> [(NodeSet, NodeSet)] {
-        guard let groups else { return [] }
+        guard let layout = groups else { return [] }
         let path = LinkPath(from: start, to: end, resolution: .cell)
         let cells = Set((0...path.lastStep).map(path.cell))
-        return groups.links.filter { !cells.isDisjoint(with: $0.cells) }.map { link in
-            (groups.groups[link.ends[0]].nodes, groups.groups[link.ends[1]].nodes)
+        return layout.links.filter { !cells.isDisjoint(with: $0.cells) }.map { link in
+            (layout.groups[link.firstGroup].nodes, layout.groups[link.secondGroup].nodes)
         }
     }
 }

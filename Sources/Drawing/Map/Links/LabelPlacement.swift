@@ -23,7 +23,7 @@ struct LabelPlacement {
     private var isLabel: CellMap<Bool>
 
     /// One row of a label, with the nodes that it names.
-    private typealias Line = (text: String, destinations: [NodeID])
+    private typealias Row = (text: String, destinations: [NodeID])
 
     /// The forms of a label, most readable first.
     private enum Form: CaseIterable {
@@ -63,7 +63,7 @@ struct LabelPlacement {
         // List all of the remaining nodes or none, because a partial list would look complete.
         var listed = self
         for node in unplaced {
-            guard listed.list(targets[node], of: node) else { return false }
+            guard listed.listAtEdge(targets[node], of: node) else { return false }
         }
         self = listed
         return true
@@ -84,60 +84,34 @@ struct LabelPlacement {
         return best
     }
 
-    /// Returns the key: up to two lines in the upper corners that explain `labels`, such as
-    /// `→n6: sends to n6` and `↺: to itself`. It is empty if there is no room.
-    func key(to labels: [LinkLabel]) -> [(text: StyledText, area: Rect)] {
-        var entries: [StyledText] = []
-        let example = labels.first { $0.text.hasPrefix("→") && $0.destinations.count == 1 }
-        let hasBareNumbers = example == nil && labels.contains { !$0.hasArrow && !$0.isLoop }
-        if let example {
-            let name = input.names[example.destinations[0]]
-            entries.append(.faint("\(example.text): sends to \(name)"))
-        } else if hasBareNumbers {
-            entries.append(.faint("below: sends to"))
+    /// Places the labels of `nodes` in one form, and returns the nodes whose labels have no room.
+    private mutating func placeLabels(of nodes: [Int], to targets: [[NodeID]], in form: Form)
+        -> [Int]
+    {
+        let texts = nodes.map { labelRows(targets[$0], of: $0, form) }
+        let widest = texts.joined().map(\.text.columns).max() ?? 0
+
+        var unplaced: [Int] = []
+        for (node, rows) in zip(nodes, texts) {
+            let size = Rect(columns: rows.map(\.text.columns).max() ?? 0, rows: rows.count)
+            let isOnlyLoop = rows[0].text == "↺"  // A loop comes after any other targets.
+            let candidates = areas(
+                of: size, at: input.boxes[node], widest: widest, isLoop: isOnlyLoop)
+            if let free = candidates.first(where: { isFree($0, mayTouch: node) }) {
+                add(rows, of: node, in: free)
+            } else {
+                unplaced.append(node)
+            }
         }
-        if labels.contains(where: { $0.text.hasSuffix("↺") }) {
-            let followsExample = example != nil
-            entries.append(.faint(followsExample ? "↺: to itself" : "↺: sends to itself"))
-        }
-
-        let key = place(key: entries)
-        guard key.isEmpty, hasBareNumbers else { return key }
-
-        // Break the entry for bare numbers into two lines, which must be in the same corner.
-        let narrow = place(key: [.faint("below:"), .faint("sends to")])
-        let isInOneCorner = narrow.count == 2 && narrow[0].area.column == narrow[1].area.column
-        return isInOneCorner ? narrow : []
-    }
-
-    /// Returns the first `entries` that have room, with their areas.
-    private func place(key entries: [StyledText]) -> [(text: StyledText, area: Rect)] {
-        var placement = self
-        var key: [(text: StyledText, area: Rect)] = []
-        for entry in entries {
-            // The first entry goes into the top row. The next prefers the row below.
-            let rows = key.isEmpty ? [0] : [1, 0]
-            let areas = edgeAreas(columns: entry.columns, rows: rows)
-            let free = areas.first { placement.isFree($0, for: nil) && !hasLineBeside($0) }
-            guard let free else { break }
-            placement.isLabel.fill(free, with: true)
-            key.append((entry, free))
-        }
-        return key
-    }
-
-    /// True if a link's line passes right before or after an area of one row.
-    private func hasLineBeside(_ area: Rect) -> Bool {
-        router.strokes[area.column - 1, area.row] != nil
-            || router.strokes[area.endColumn, area.row] != nil
+        return unplaced
     }
 
     /// Returns the rows of a node's label in one form.
-    private func lines(_ targets: [NodeID], of node: Int, _ form: Form) -> [Line] {
+    private func labelRows(_ targets: [NodeID], of node: Int, _ form: Form) -> [Row] {
         // Only the braille glyph set shows a self-loop as `↺`. The others show the node's own name,
         // like that of any other target.
         let hasLoop = input.glyphs == .braille && targets.contains(NodeID(node))
-        let loop: [Line] = hasLoop ? [("↺", [NodeID(node)])] : []
+        let loop: [Row] = hasLoop ? [("↺", [NodeID(node)])] : []
         let others = targets.filter { !hasLoop || $0.index != node }
         guard !others.isEmpty else { return loop }
 
@@ -153,27 +127,6 @@ struct LabelPlacement {
         case .stacked, .stackedNumbers:
             return zip(names, others).map { name, target in ("→" + name, [target]) } + loop
         }
-    }
-
-    /// Places the labels of `nodes` in one form, and returns the nodes whose labels have no room.
-    private mutating func placeLabels(of nodes: [Int], to targets: [[NodeID]], in form: Form)
-        -> [Int]
-    {
-        let texts = nodes.map { lines(targets[$0], of: $0, form) }
-        let widest = texts.joined().map(\.text.columns).max() ?? 0
-
-        var unplaced: [Int] = []
-        for (node, lines) in zip(nodes, texts) {
-            let size = Rect(columns: lines.map(\.text.columns).max() ?? 0, rows: lines.count)
-            let candidates = areas(
-                of: size, at: input.boxes[node], widest: widest, isLoop: lines[0].text == "↺")
-            if let free = candidates.first(where: { isFree($0, for: node) }) {
-                add(lines, of: node, in: free)
-            } else {
-                unplaced.append(node)
-            }
-        }
-        return unplaced
     }
 
     /// Returns the places for a label of `size` at the node in `box`, best first.
@@ -215,13 +168,15 @@ struct LabelPlacement {
 
     /// Places `n12 → n0 n1` at the left or right edge, as high as possible. Returns false if there
     /// is no room.
-    private mutating func list(_ targets: [NodeID], of node: Int) -> Bool {
-        let text = input.names[NodeID(node)] + " " + lines(targets, of: node, .wide)[0].text
+    private mutating func listAtEdge(_ targets: [NodeID], of node: Int) -> Bool {
+        let text = input.names[NodeID(node)] + " " + labelRows(targets, of: node, .wide)[0].text
         let areas = edgeAreas(columns: text.columns, rows: Array(input.bounds.rowRange))
-        guard let area = areas.first(where: { isFree($0, for: nil) }) else { return false }
+        guard let area = areas.first(where: { isFree($0) }) else { return false }
         add([(text, targets)], of: node, in: area)
         return true
     }
+
+    // MARK: Free cells
 
     /// Returns the areas of this width at the left and right end of each of `rows`.
     private func edgeAreas(columns: Int, rows: [Int]) -> [Rect] {
@@ -232,9 +187,9 @@ struct LabelPlacement {
         }
     }
 
-    /// True if the area is empty, and no label or node is directly to its left or right. The
-    /// label's own `node`, if it has one, may be there.
-    private func isFree(_ area: Rect, for node: Int?) -> Bool {
+    /// True if the area is empty, and no label or node is directly to its left or right. Only
+    /// `node`, if it is given, may be there.
+    private func isFree(_ area: Rect, mayTouch node: Int? = nil) -> Bool {
         guard area.column >= 0, area.row >= 0, area.endColumn <= input.bounds.columns,
             area.endRow <= input.bounds.rows
         else { return false }
@@ -251,13 +206,66 @@ struct LabelPlacement {
         }
     }
 
-    private mutating func add(_ lines: [Line], of node: Int, in area: Rect) {
+    private mutating func add(_ rows: [Row], of node: Int, in area: Rect) {
         isLabel.fill(area, with: true)
-        for (offset, line) in lines.enumerated() {
+        for (offset, row) in rows.enumerated() {
             labels.append(
                 LinkLabel(
-                    source: NodeID(node), destinations: line.destinations, text: line.text,
-                    area: area.line(offset).leftmost(line.text.columns)))
+                    source: NodeID(node), destinations: row.destinations, text: row.text,
+                    area: area.line(offset).leftmost(row.text.columns)))
         }
+    }
+
+    // MARK: Explanations
+
+    /// A line of text in an upper corner of the picture that says how to read the labels.
+    typealias Explanation = (text: StyledText, area: Rect)
+
+    /// Returns up to two lines that explain `labels`, such as `→n6: sends to n6` and
+    /// `↺: to itself`; none if there is no room.
+    func explanations(of labels: [LinkLabel]) -> [Explanation] {
+        var texts: [StyledText] = []
+        let example = labels.first(where: \.isSingleArrow)
+        let hasBareNumbers = example == nil && labels.contains { !$0.hasArrow && !$0.isLoop }
+        if let example {
+            let name = input.names[example.destinations[0]]
+            texts.append(.faint("\(example.text): sends to \(name)"))
+        } else if hasBareNumbers {
+            texts.append(.faint("below: sends to"))
+        }
+        if labels.contains(where: \.endsInLoop) {
+            let followsExample = example != nil
+            texts.append(.faint(followsExample ? "↺: to itself" : "↺: sends to itself"))
+        }
+
+        let fitting = fitIntoCorners(texts)
+        guard fitting.isEmpty, hasBareNumbers else { return fitting }
+
+        // Break the text for bare numbers into two lines, which must be in the same corner.
+        let narrow = fitIntoCorners([.faint("below:"), .faint("sends to")])
+        let isInOneCorner = narrow.count == 2 && narrow[0].area.column == narrow[1].area.column
+        return isInOneCorner ? narrow : []
+    }
+
+    /// Returns `texts` with their areas, up to the first text that has no room.
+    private func fitIntoCorners(_ texts: [StyledText]) -> [Explanation] {
+        var trial = self
+        var fitting: [Explanation] = []
+        for text in texts {
+            // The first text goes into the top row. The next prefers the row below.
+            let rows = fitting.isEmpty ? [0] : [1, 0]
+            let areas = edgeAreas(columns: text.columns, rows: rows)
+            let free = areas.first { trial.isFree($0) && !hasLineBeside($0) }
+            guard let free else { break }
+            trial.isLabel.fill(free, with: true)
+            fitting.append((text, free))
+        }
+        return fitting
+    }
+
+    /// True if a link's line passes right before or after an area of one row.
+    private func hasLineBeside(_ area: Rect) -> Bool {
+        router.strokes[area.column - 1, area.row] != nil
+            || router.strokes[area.endColumn, area.row] != nil
     }
 }

@@ -22,6 +22,13 @@ struct LinkLabel: Sendable {
     /// True if the text has a `→`. A lone `↺` has none, nor has the narrowest form, such as `6`.
     var hasArrow: Bool { text.unicodeScalars.contains("→") }
 
+    /// True for a label at its node that has an arrow and one target, such as `→n6`. A label that
+    /// is listed at the picture's edge starts with its source instead: `n14 → n6`.
+    var isSingleArrow: Bool { text.hasPrefix("→") && destinations.count == 1 }
+
+    /// True if the text ends in the sign of a self-loop, as `↺` and `→6↺` do.
+    var endsInLoop: Bool { text.hasSuffix("↺") }
+
     /// The cell of the arrow, or else the first cell. Messages and faults are marked there.
     var markCell: Point {
         guard hasArrow else { return Point(column: area.column, row: area.row) }

@@ -4,6 +4,9 @@ import Engine
 /// and lines that it deals with.
 extension LinkPlan {
     /// Everything that the plan depends on.
+    ///
+    /// `arity`, `isHeap` and `isSerpentine` describe the topology's shape. `isMoving` and
+    /// `isVolatile` ask for simpler lines; if both are set, `isMoving` wins.
     struct Input: Equatable, Sendable {
         /// Entry i has the cells of node i. The boxes of services, such as a key-value store,
         /// follow those of the nodes. If the picture shows groups of nodes, their frames take the

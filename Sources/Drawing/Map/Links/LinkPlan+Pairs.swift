@@ -16,7 +16,8 @@ extension LinkPlan {
 
     /// The arcs of a graph, by the way in which they are to be shown.
     struct ClassifiedArcs {
-        /// True if some arc has no reverse arc, or if the graph is the heap topology.
+        /// True if some arc has no reverse arc, or if the graph is the heap topology, whose node i
+        /// sends to (2i+1) mod n and (2i+2) mod n.
         let isDirected: Bool
         /// The pairs that get a line, and those that get a label.
         var lines: [Pair] = []
@@ -36,7 +37,7 @@ extension LinkPlan {
         /// Returns a number that identifies an arc.
         func code(_ source: Int, _ destination: Int) -> Int { source * nodeCount + destination }
 
-        // List each arc once.
+        // List each arc once, in order. `codes` has the same arcs, for looking them up.
         var codes = Set<Int>()
         var arcs: [Arc] = []
         for (source, destinations) in input.neighbors.enumerated() {
@@ -111,7 +112,8 @@ extension LinkPlan {
         let visibleDots = pairs.reduce(0) { $0 + max(0, length(of: $1) - coveredDots) }
 
         // A graph with about two links per node, such as a grid, keeps its lines however long.
-        let hasManyLinks = pairs.count > 2 * input.boxes.count + 4
+        let maxSparseCount = 2 * input.boxes.count + 4
+        let hasManyLinks = pairs.count > maxSparseCount
         return hasManyLinks
             && Double(visibleDots) > Self.maxDensity * Double(canvas.columns * canvas.rows)
     }
@@ -122,7 +124,7 @@ extension LinkPlan {
     /// are kept. A node that is linked to all others also keeps some chords: in a large picture,
     /// those that span a half or a third of the circle, and in a small one, every second of those
     /// that span a half.
-    func isExample(_ pair: Pair) -> Bool {
+    func isKeptWhenDense(_ pair: Pair) -> Bool {
         let nodeCount = input.neighbors.count
         let difference = abs(pair.source - pair.destination)
         let distanceOnCircle = min(difference, nodeCount - difference)

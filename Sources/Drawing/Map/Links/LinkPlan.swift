@@ -23,7 +23,7 @@ struct LinkPlan: Sendable {
     /// The labels that stand in for lines.
     private(set) var labels: [LinkLabel] = []
     /// The explanation of a tree's labels, such as `→n6: sends to n6`, where there is room for it.
-    private(set) var key: [(text: StyledText, area: Rect)] = []
+    private(set) var explanations: [LabelPlacement.Explanation] = []
     /// True if some links have neither a line nor a label, because there are too many.
     private(set) var omitsLinks = false
     /// True if some arc has no reverse arc.
@@ -36,13 +36,17 @@ struct LinkPlan: Sendable {
     /// The picture of the lines alone.
     private(set) var canvas: Canvas
     /// Entry i lists the arcs from node i that have a route, with their indices in `links`.
-    private var arcs: [[(destination: NodeID, link: Int)]]
-    /// The arcs that are meant to have a label instead of a line, with their indices in `labels`,
-    /// or `unplacedLabel`.
-    private var labelIndices: [Arc: Int] = [:]
+    private var routedArcs: [[(destination: NodeID, link: Int)]]
+    /// The arcs that are meant to have a label instead of a line.
+    private var labelStates: [Arc: LabelState] = [:]
 
-    /// The entry in `labelIndices` for an arc whose label has not been placed.
-    private static let unplacedLabel = -1
+    private enum LabelState {
+        /// The label has found no room, or none has been sought.
+        case unplaced
+        /// The label is at this index in `labels`.
+        case placed(Int)
+    }
+
     /// The largest cluster whose undirected links have arrowheads.
     private static let largestWithAllArrowheads = 9
     /// The number of arcs above which no lines are planned.
@@ -69,7 +73,7 @@ struct LinkPlan: Sendable {
         router = LinkRouter(
             boxes: input.boxes, bounds: input.bounds, hasDots: input.glyphs == .braille)
         canvas = Canvas(columns: input.bounds.columns, rows: input.bounds.rows)
-        arcs = Array(repeating: [], count: input.boxes.count)
+        routedArcs = Array(repeating: [], count: input.boxes.count)
 
         let arcCount = input.neighbors.reduce(0) { $0 + $1.count }
         guard arcCount <= Self.maxArcs else {
@@ -81,50 +85,56 @@ struct LinkPlan: Sendable {
         let classified = classifyArcs()
         isDirected = classified.isDirected
         for pair in classified.labelled {
-            labelIndices[Arc(pair.source, pair.destination)] = Self.unplacedLabel
+            labelStates[Arc(pair.source, pair.destination)] = .unplaced
         }
         let added = classified.lines.filter(isAdded)
         let original = thinOut(classified.lines.filter { !isAdded($0) })
 
         // Route and label the topology's own links.
         let labelRows = Set(classified.labelled.map { input.boxes[$0.source].row })
-        let unrouted = route(original, clearingLabelsOf: labelRows)
+        let unrouted = routeLines(original, clearingLabelsOf: labelRows)
         addLabels(for: classified.labelled + (labelsUnroutedPairs ? unrouted : []))
 
         // Added links come last, so that they move no other line.
-        let unroutedAdded = route(added: added)
+        let unroutedAdded = routeAdded(added)
         if labelsUnroutedPairs { addLabels(for: unroutedAdded) }
 
-        // The key takes whatever room is left.
-        if isTree { key = LabelPlacement(input, router: router).key(to: labels) }
-        for line in key { router.reserve(line.area) }
+        // The explanations take whatever room is left.
+        if isTree { explanations = LabelPlacement(input, router: router).explanations(of: labels) }
+        for explanation in explanations { router.reserve(explanation.area) }
         drawLines()
         hasAllArrowheads = isDirected || hasRoomForArrowheads
     }
 
+    // MARK: Looking up arcs
+
     /// Returns the index in `links` of the line for an arc; nil if it has none.
     func link(from source: NodeID, to destination: NodeID) -> Int? {
-        guard source.index < arcs.count else { return nil }
-        return arcs[source.index].first { $0.destination == destination }?.link
+        guard source.index < routedArcs.count else { return nil }
+        return routedArcs[source.index].first { $0.destination == destination }?.link
     }
 
     /// True if a message must not fly across the picture, but is shown at the label of its link and
     /// at its receiver. That holds for the arcs that are meant to have a label. In the heap
     /// topology, it holds for any two nodes without a line, with or without a label.
-    func isIndirect(from source: NodeID, to destination: NodeID) -> Bool {
+    func isShownAtEnds(from source: NodeID, to destination: NodeID) -> Bool {
         // The indices of services come after those of the nodes.
         let isBetweenNodes = max(source, destination).index < input.neighbors.count
         if input.isHeap && isBetweenNodes {
             return link(from: source, to: destination) == nil
         }
-        return !labelIndices.isEmpty && labelIndices[Arc(from: source, to: destination)] != nil
+        return !labelStates.isEmpty && labelStates[Arc(from: source, to: destination)] != nil
     }
 
     /// Returns the label for an arc; nil if it has none.
     func label(from source: NodeID, to destination: NodeID) -> LinkLabel? {
-        guard let index = labelIndices[Arc(from: source, to: destination)] else { return nil }
-        return index == Self.unplacedLabel ? nil : labels[index]
+        guard case .placed(let index)? = labelStates[Arc(from: source, to: destination)] else {
+            return nil
+        }
+        return labels[index]
     }
+
+    // MARK: Steps of the planning
 
     private var isTree: Bool { input.arity != nil }
 
@@ -132,7 +142,8 @@ struct LinkPlan: Sendable {
     /// which could not name them, and no detours, for which they are too close.
     private var hasNames: Bool { (input.boxes.first?.columns ?? 0) > 1 }
 
-    /// True if a pair for whose line there is no room gets a label instead.
+    /// True if a pair for whose line there is no room gets a label instead. A plan that has
+    /// already left out links leaves out such pairs too.
     private var labelsUnroutedPairs: Bool { !omitsLinks && hasNames }
 
     /// True if the graph is small and no tree, and all its lines are long and simple enough for an
@@ -153,12 +164,13 @@ struct LinkPlan: Sendable {
     private mutating func thinOut(_ pairs: [Pair]) -> [Pair] {
         var kept = pairs
         if isDense(kept) {
-            kept = kept.filter(isExample)
+            kept = kept.filter(isKeptWhenDense)
             omitsLinks = true
         }
 
         // Rows of nodes that touch have no room for lines between them. A few of these links could
         // make detours at the edges, but that would suggest another graph.
+        // Trees and winding lines of nodes are exempt: they have forks and U-turns for such links.
         let mayOmitStacked = hasNames && !isTree && !input.isSerpentine
         if mayOmitStacked, kept.count(where: isStacked) > input.boxes.count / 2 {
             kept = kept.filter { !isStacked($0) }
@@ -185,11 +197,14 @@ struct LinkPlan: Sendable {
     /// Adds the lines, and returns the pairs for which there is no room. The simplest shapes come
     /// first, because each line is an obstacle for later ones. The forks of a tree leave room for
     /// the labels of nodes that start in `labelRows`.
-    private mutating func route(_ pairs: [Pair], clearingLabelsOf labelRows: Set<Int> = [])
+    private mutating func routeLines(_ pairs: [Pair], clearingLabelsOf labelRows: Set<Int> = [])
         -> [Pair]
     {
         var rest = pairs
         if input.isSerpentine && !input.isMoving { rest = routeSerpentine(rest) }
+
+        // Two cases do without the full search: nodes that glide to a new layout or are single
+        // cells, and links that may change in every frame, whose detours would jump about.
         if input.isMoving || !hasNames { return routeBehindNodes(rest) }
         if input.isVolatile { return routeWithoutDetours(rest) }
 
@@ -240,8 +255,8 @@ struct LinkPlan: Sendable {
         let rightToLeft: [Pair] = pairs.reversed()
         return rightToLeft.filter { pair in
             guard isBranch(pair.source, pair.destination) else { return true }
-            let stem = labelRows.contains(input.boxes[pair.source].row) ? LinkLabel.rows : 0
-            let elbow = router.elbow(from: pair.source, to: pair.destination, stem: stem)
+            let stemRows = labelRows.contains(input.boxes[pair.source].row) ? LinkLabel.rows : 0
+            let elbow = router.elbow(from: pair.source, to: pair.destination, stemRows: stemRows)
             return !tryToAdd(pair, elbow, bundle: pair.source)
         }
     }
@@ -249,10 +264,12 @@ struct LinkPlan: Sendable {
     /// Adds slanted lines, curves and detours, for the shortest links first.
     private mutating func routeAroundNodes(_ pairs: [Pair], prefersDetours: Bool) -> [Pair] {
         pairs.sorted { length(of: $0) < length(of: $1) }.filter { pair in
-            let areTouching = direct(from: pair.source, to: pair.destination) == nil
+            // A curve is tried both before and after the detour. The cases differ in the curves
+            // that are preferred to a detour: none, only the unbent line, or all.
+            let hasCellBetween = direct(from: pair.source, to: pair.destination) != nil
             let bulgesBeforeDetour: [Double] =
-                if isTree || areTouching {
-                    []  // The detour comes first.
+                if isTree || !hasCellBetween {
+                    []
                 } else if prefersDetours {
                     Self.noBulge
                 } else {
@@ -267,8 +284,8 @@ struct LinkPlan: Sendable {
     }
 
     /// Adds the lines of added links around the nodes, without moving any other line.
-    private mutating func route(added pairs: [Pair]) -> [Pair] {
-        if input.isMoving || !hasNames { return route(pairs) }
+    private mutating func routeAdded(_ pairs: [Pair]) -> [Pair] {
+        if input.isMoving || !hasNames { return routeLines(pairs) }
 
         router.searchBudget = max(router.searchBudget, Self.searchBudgetForAddedLinks)
         return pairs.filter { pair in
@@ -308,8 +325,8 @@ struct LinkPlan: Sendable {
         // A fork's bundle is the index of its parent, so the other bundles start above the nodes.
         let ownBundle = input.boxes.count + links.count
         router.add(route, bundle: bundle ?? ownBundle)
-        arcs[pair.source].append((destination, links.count))
-        if pair.isMutual { arcs[pair.destination].append((source, links.count)) }
+        routedArcs[pair.source].append((destination, links.count))
+        if pair.isMutual { routedArcs[pair.destination].append((source, links.count)) }
         links.append(
             Link(
                 source: source, destination: destination, isMutual: pair.isMutual, route: route,
@@ -339,7 +356,7 @@ struct LinkPlan: Sendable {
 
         for label in placement.labels {
             for node in label.destinations {
-                labelIndices[Arc(from: label.source, to: node)] = labels.count
+                labelStates[Arc(from: label.source, to: node)] = .placed(labels.count)
             }
             router.reserve(label.area)
             labels.append(label)

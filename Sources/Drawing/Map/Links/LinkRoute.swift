@@ -38,6 +38,9 @@ struct LinkRoute: Sendable {
     /// The steps; never empty.
     let steps: [Step]
 
+    /// The step at the destination's end.
+    var lastStep: Step { steps[steps.count - 1] }
+
     private init(steps: [Step]) { self.steps = steps }
 
     /// Returns the start of the route, up to the step with this index.
@@ -86,8 +89,8 @@ struct LinkRoute: Sendable {
         let down = Double(4 * (destination.middle.row - source.middle.row))
         let length = max(1, (across * across + down * down).squareRoot())
 
-        // Halfway, the curve is `bend / 4 * length` dots from the straight line. That must be
-        // `bulge` columns, or `2 * bulge` dots.
+        // At a share s of the way, the curve is `bend * s * (1 - s) * length` dots from the
+        // straight line. At s = ½, that must be `bulge` columns, or `2 * bulge` dots.
         let bend = 8 * bulge / length
         // There is a sample for each dot of the straight line, and more for the longer curve.
         let lastSample = max(1, Int(max(abs(across), abs(down)) + 6 * abs(bulge)))
@@ -124,9 +127,9 @@ struct LinkRoute: Sendable {
     /// The bits of a cell's dots, row by row.
     private static let brailleBits: [UInt8] = [0x01, 0x08, 0x02, 0x10, 0x04, 0x20, 0x40, 0x80]
 
-    /// Returns the line in `─`, `│`, `/` and `\`, one cell thick.
-    private static func slanted(_ steps: [Step]) -> [Step] {
-        // Leave out each step whose neighbours touch diagonally.
+    /// Returns the steps without the corners of a staircase: those whose neighbours touch
+    /// diagonally.
+    private static func thinned(_ steps: [Step]) -> [Step] {
         var thin: [Step] = []
         for (index, step) in steps.enumerated() {
             if let last = thin.last?.cell, index + 1 < steps.count {
@@ -135,12 +138,18 @@ struct LinkRoute: Sendable {
             }
             thin.append(step)
         }
+        return thin
+    }
 
-        // Each step points at the next one; the last step continues the previous direction.
+    /// Returns the line in `─`, `│`, `/` and `\`, one cell thick.
+    private static func slanted(_ steps: [Step]) -> [Step] {
+        var thin = thinned(steps)
         for index in thin.indices {
-            let toIndex = min(index + 1, thin.count - 1)
-            let from = thin[max(0, toIndex - 1)].cell
-            let to = thin[toIndex].cell
+            // Each step points at the next one; the last step continues the previous direction.
+            let isLast = index == thin.count - 1
+            let from = thin[isLast ? max(0, index - 1) : index].cell
+            let to = thin[isLast ? index : index + 1].cell
+            // This is positive for down and right or the reverse, and 0 along a row or column.
             let slope = (to.column - from.column) * (to.row - from.row)
             // A line of a single cell has only its heading to go by.
             let isLevel = from == to ? thin[index].forward.isHorizontal : from.row == to.row

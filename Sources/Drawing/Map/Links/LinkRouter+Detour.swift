@@ -26,7 +26,7 @@ extension LinkRouter {
         guard searchBudget > 0 else { return nil }
         let start = boxes[source]
         let goal = boxes[destination]
-        let goalState = 4 * bounds.columns * bounds.rows
+        let goalState = 4 * bounds.columns * bounds.rows  // after the states of all cells
 
         // The cost of the cheapest known way to each state, and the previous state on that way.
         var costs = [Int32](repeating: .max, count: goalState + 1)
@@ -39,9 +39,10 @@ extension LinkRouter {
         /// Records a way into `cell`, unless the cell is blocked or a way as cheap is known.
         func reach(_ cell: Point, _ heading: Direction, cost: Int, from parent: Int) {
             // A step straight from the source into the goal would leave no cell for the line.
-            let isGoal = owners[cell] == destination && parent != Self.noParent
+            let isFirstStep = parent == Self.noParent
+            let isGoal = owners[cell] == destination && !isFirstStep
             guard isGoal || (bounds.contains(cell) && !isCovered(cell)) else { return }
-            let state = isGoal ? goalState : self.state(entering: cell, heading)
+            let state = isGoal ? goalState : stateNumber(entering: cell, heading)
             let total = cost + (isGoal ? goal.portCost(at: cell, heading) : 0)
             guard total < costs[state] else { return }
 
@@ -72,9 +73,9 @@ extension LinkRouter {
             guard isCurrent else { continue }
 
             searchBudget -= 1
-            let heading = Direction.all[state % 4]
+            let heading = entryHeading(of: state)
             for next in Direction.all where next != heading.opposite {
-                guard let step = cost(at: here, heading, next, mayOverlap: mayOverlap) else {
+                guard let step = stepCost(at: here, heading, next, mayOverlap: mayOverlap) else {
                     continue
                 }
                 reach(here.moved(next), next, cost: Int(costs[state]) + step, from: state)
@@ -99,9 +100,11 @@ extension LinkRouter {
         return LinkRoute(orthogonal: path.reversed())
     }
 
-    private func state(entering cell: Point, _ heading: Direction) -> Int {
+    private func stateNumber(entering cell: Point, _ heading: Direction) -> Int {
         4 * (cell.row * bounds.columns + cell.column) + heading.rawValue
     }
+
+    private func entryHeading(of state: Int) -> Direction { Direction.all[state % 4] }
 
     private func cell(of state: Int) -> Point {
         Point(column: state / 4 % bounds.columns, row: state / 4 / bounds.columns)
@@ -115,7 +118,7 @@ extension LinkRouter {
 
     /// Returns the cost of entering a cell with one heading and leaving it with the next; nil if
     /// that is not allowed.
-    private func cost(at cell: Point, _ heading: Direction, _ next: Direction, mayOverlap: Bool)
+    private func stepCost(at cell: Point, _ heading: Direction, _ next: Direction, mayOverlap: Bool)
         -> Int?
     {
         var cost = (next.isHorizontal ? 1 : 2) + (heading == next ? 0 : Self.bendCost)
@@ -129,6 +132,7 @@ extension LinkRouter {
         // A bend right before a node costs double, because an arrowhead is easier to read after a
         // straight piece.
         if heading != next && isCovered(cell.moved(next)) { cost += Self.bendCost }
+        // The end of another line is where its arrowhead goes.
         if isLineEnd[cell] { cost += Self.crossingCost }
         guard let stroke = strokes[cell] else { return cost }
 
@@ -152,6 +156,7 @@ extension Rect {
     fileprivate func portCost(at cell: Point, _ heading: Direction) -> Int {
         let across = abs(cell.column - middle.column)
         let down = abs(cell.row - middle.row)
+        // A corner is half the height and half the width from the middle. Low boxes are exempt.
         let isCorner = rows > 2 && down == rows / 2 && across == columns / 2
         let cornerCost = 8
 

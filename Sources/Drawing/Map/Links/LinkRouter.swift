@@ -11,7 +11,8 @@
 ///                      n1
 /// ```
 ///
-/// A bundle is a number for lines that may join, such as those from a parent to its children.
+/// A bundle is a number for lines that may join, such as those from a parent to its children,
+/// whose bundle is the parent's index.
 struct LinkRouter {
     /// The entry in `owners` for a free cell.
     static let noOwner = -1
@@ -19,7 +20,7 @@ struct LinkRouter {
     private static let labelOwner = Int.max
     /// The entry in `bundles` for a cell without a line.
     private static let noBundle = -1
-    /// The largest number of cells of a curve that may graze a box without being put last.
+    /// The number of cells up to which a curve may run right beside other boxes.
     private static let longestShortCurve = 4
 
     let boxes: [Rect]
@@ -80,7 +81,7 @@ struct LinkRouter {
         let start = boxes[source].middle
         let end = boxes[destination].middle
         guard start.row == end.row || start.column == end.column else { return nil }
-        return route(through: [start, end], from: source, to: destination)
+        return orthogonalLine(through: [start, end], from: source, to: destination)
     }
 
     /// Returns a U-turn beside two boxes of which one is right above the other, on the outer side
@@ -93,20 +94,21 @@ struct LinkRouter {
         let outerSideFirst = start.column < bounds.middle.column ? [left, right] : [right, left]
         for column in outerSideFirst where bounds.columnRange.contains(column) {
             let bends = [start, end].map { Point(column: column, row: $0.row) }
-            let line = route(through: [start] + bends + [end], from: source, to: destination)
+            let line = orthogonalLine(
+                through: [start] + bends + [end], from: source, to: destination)
             if let line { return line }
         }
         return nil
     }
 
     /// Returns a line down, across and down again, as in an organization chart; nil if it is
-    /// blocked. The lines of one source share their stem, which takes at least `stem` rows if
-    /// there is room. If no row lies between the boxes, the line leaves the source at its side.
-    func elbow(from source: Int, to destination: Int, stem: Int) -> LinkRoute? {
+    /// blocked. The lines of one source share their stem, which takes at least `stemRows` rows
+    /// if there is room. If no row lies between the boxes, the line leaves the source at its side.
+    func elbow(from source: Int, to destination: Int, stemRows: Int) -> LinkRoute? {
         let top = boxes[source]
         let bottom = boxes[destination]
         func line(_ corners: Point...) -> LinkRoute? {
-            route(through: corners, from: source, to: destination, bundle: source)
+            orthogonalLine(through: corners, from: source, to: destination, bundle: source)
         }
         guard top.endRow < bottom.row else {
             let bend = Point(column: bottom.middle.column, row: top.middle.row)
@@ -119,8 +121,8 @@ struct LinkRouter {
 
         // The line best runs across halfway between the boxes, but below the stem.
         let rowsBetween = top.endRow..<bottom.row
-        let hasRoomForStem = top.endRow + stem < bottom.row
-        let highestRow = hasRoomForStem ? top.endRow + stem : top.endRow
+        let hasRoomForStem = top.endRow + stemRows < bottom.row
+        let highestRow = hasRoomForStem ? top.endRow + stemRows : top.endRow
         let halfwayRow = (top.endRow + bottom.row - 1) / 2
         let bestRow = max(highestRow, halfwayRow)
 
@@ -180,8 +182,8 @@ struct LinkRouter {
     }
 
     /// Returns the line through `corners`; nil if it meets another box or a label, or a line of
-    /// another bundle that it may not cross.
-    private func route(
+    /// another bundle that it may not cross. Without a `bundle`, it joins no other line.
+    private func orthogonalLine(
         through corners: [Point], from source: Int, to destination: Int, bundle: Int? = nil
     ) -> LinkRoute? {
         var path = [corners[0]]
@@ -198,19 +200,22 @@ struct LinkRouter {
                 path.append(cell)
                 if owners[cell] == destination { return LinkRoute(orthogonal: path) }
                 guard owners[cell] == Self.noOwner else { return nil }
-                guard let stroke = strokes[cell], bundles[cell] != bundle else { continue }
-
-                // A line of another bundle is in the way. Only a straight line may cross it, and
-                // only at a right angle.
-                let isStraight = corners.count == 2
-                let isHorizontal = corners[0].row == corner.row
-                let perpendicular =
-                    isHorizontal
-                    ? Direction.up.bit | Direction.down.bit
-                    : Direction.left.bit | Direction.right.bit
-                guard isStraight, stroke == .box(perpendicular) else { return nil }
+                if let other = strokes[cell], bundles[cell] != bundle {
+                    guard Self.mayCross(other, through: corners) else { return nil }
+                }
             }
         }
         return nil
+    }
+
+    /// True if the line through `corners` may cross a line of another bundle. Only a line without
+    /// bends may, and only at a right angle.
+    private static func mayCross(_ other: LinkRoute.Stroke, through corners: [Point]) -> Bool {
+        guard corners.count == 2 else { return false }
+        let isHorizontal = corners[0].row == corners[1].row
+        let perpendicular =
+            isHorizontal
+            ? Direction.up.bit | Direction.down.bit : Direction.left.bit | Direction.right.bit
+        return other == .box(perpendicular)
     }
 }

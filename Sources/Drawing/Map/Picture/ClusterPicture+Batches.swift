@@ -34,16 +34,17 @@ extension ClusterPicture {
         let start: Point
     }
 
-    /// Draws the batches among the messages with the indices `order`, most important first. Returns
-    /// the indices that are left to be drawn as single messages.
-    mutating func drawBatches(among order: [Int], ranks: [Rank]) -> [Int] {
+    /// Draws the batches among the messages at `indices`, which are ordered by importance. Entry i
+    /// of `ranks` is that of `messages[i]`. Returns the indices that are left to be drawn as single
+    /// messages.
+    mutating func drawBatches(among indices: [Int], ranks: [Rank]) -> [Int] {
         var shownArcs = Set<LinkPlan.Arc>()
         var rest: [Int] = []
         let hasFocus = pane.focus != nil
         // If the protocol sends batches, even a single value is drawn as a batch.
         let smallestBatchSize = sendsBatches ? 1 : 2
 
-        for index in order {
+        for index in indices {
             let message = messages[index]
             let size = message.content.valueCount
             let isBatch = message.content.kind == .dissemination && size >= smallestBatchSize
@@ -78,54 +79,25 @@ extension ClusterPicture {
             draw(batch, on: label)
             return true
         }
+        return drawWithoutLine(batch)
+    }
 
-        // The batch has neither a line nor a label, so it flies straight across the picture. Many
-        // such sizes would fill a busy picture, which therefore shows only the important ones.
+    /// Draws a batch that has neither a line nor a label, and so flies straight across the picture.
+    /// Returns false if it is left to be drawn as a single message.
+    private mutating func drawWithoutLine(_ batch: Batch) -> Bool {
+        let message = messages[batch.index]
+        guard batch.size > 1 else { return false }
+
+        // Many sizes would fill a busy picture, which therefore shows only the important ones.
         let isImportant = batch.standsOut && message.role == .useful
-        guard batch.size > 1, !isBusy || isImportant,
-            !plan.isIndirect(from: message.source, to: message.destination),
-            let place = place(of: message, isProminent: true)
-        else { return false }
-        let shape = shape(of: batch, .bracketed, at: place.head, heading: place.heading)
+        if isBusy && !isImportant { return false }
+
+        // Some arcs are shown only at their two nodes, even if their label has found no room.
+        if plan.isShownAtEnds(from: message.source, to: message.destination) { return false }
+
+        guard let place = place(of: message, isProminent: true) else { return false }
+        let shape = makeShape(of: batch, .bracketed, at: place.head, heading: place.heading)
         return put(shape.text, at: shape.start, for: batch)
-    }
-
-    // MARK: Empty batches
-
-    /// Returns true for an empty batch that the user has not selected.
-    func isUnselectedEmptyBatch(_ message: InFlightMessage) -> Bool {
-        sendsBatches && message.content.isEmptyBatch && message.number != pane.selectedMessage
-    }
-
-    /// Draws a dot for the leading empty batch on each arc that carries nothing else.
-    mutating func drawEmptyBatches() {
-        let arcs = messages.map { LinkPlan.Arc(from: $0.source, to: $0.destination) }
-        var takenArcs = Set<LinkPlan.Arc>()
-        for (arc, message) in zip(arcs, messages) where !isUnselectedEmptyBatch(message) {
-            takenArcs.insert(arc)
-        }
-
-        // Only an empty batch can still find its arc free.
-        for (index, message) in messages.enumerated() where message.fate != .cut {
-            let isFirstOnArc = takenArcs.insert(arcs[index]).inserted
-            guard isFirstOnArc, let cell = cell(forEmptyBatch: message) else { continue }
-            put(Cell(glyph: glyphs.emptyBatch, style: .label), at: cell, for: index)
-        }
-    }
-
-    /// Returns the free cell of a batch's line that is nearest to the batch's true place; nil if
-    /// there is none, or if its link is a label. Without a line, only the true place will do.
-    private func cell(forEmptyBatch message: InFlightMessage) -> Point? {
-        guard plan.label(from: message.source, to: message.destination) == nil else { return nil }
-        guard let link = plan.link(from: message.source, to: message.destination) else {
-            guard let cell = place(of: message, isProminent: false)?.head else { return nil }
-            return leavesLineVisible(cell) ? cell : nil
-        }
-
-        let steps = plan.links[link].route(from: message.source).steps
-        let wanted = Self.position(at: message.progress(at: snapshot.now), count: steps.count)
-        return steps.indices.ordered(from: wanted).lazy.map { steps[$0].cell }
-            .first(where: leavesLineVisible)
     }
 
     // MARK: Lines
@@ -140,15 +112,16 @@ extension ClusterPicture {
         if !link.isMutual, steps.count > 1, endsStraight { steps.removeLast() }
 
         let staysAtReceiver = isBusy && !batch.standsOut
+        // The part of the way that the batch has covered, from 0 to 1.
         let share = staysAtReceiver ? 1 : message.progress(at: snapshot.now)
         let wanted = Self.position(at: share, count: steps.count)
 
-        for form in forms(of: batch, on: link) {
+        for form in fittingForms(of: batch, on: link) {
             // On a two-way link, the batch needs its own arrowhead to show its direction.
             let hasHead = link.isMutual && form != .oneCell
             for position in steps.indices.ordered(from: wanted) {
                 let step = steps[position]
-                let shape = shape(
+                let shape = makeShape(
                     of: batch, form, at: step.cell, heading: hasHead ? step.forward : nil)
                 if hidesOtherLine(shape, ownSteps: steps) { continue }
                 // A bare size would read as a part of a name beside it.
@@ -177,26 +150,10 @@ extension ClusterPicture {
     }
 
     /// Returns the forms that leave a part of the line visible, widest first.
-    private func forms(of batch: Batch, on link: LinkPlan.Link) -> [Form] {
+    private func fittingForms(of batch: Batch, on link: LinkPlan.Link) -> [Form] {
         guard layout.size != .dot else { return [.oneCell] }
 
-        let steps = link.route.steps
-        let isHorizontal =
-            steps[0].cell.row == steps[steps.count - 1].cell.row && steps[0].forward.isHorizontal
-        let isSharedByTwoBatches = link.isMutual && isBusy
-
-        // `room` is the number of cells for the size, without its head.
-        let room: Int
-        if isHorizontal {
-            // One cell of the line stays visible, and each batch needs a cell for its head.
-            let batchCount = isSharedByTwoBatches ? 2 : 1
-            room = (steps.count - 1) / batchCount - 1
-        } else if isSharedByTwoBatches && layout.size.rows == 1 {
-            // Two sizes lie across the line. Among nodes of one row, they get no brackets.
-            room = 2
-        } else {
-            room = Int.max
-        }
+        let room = roomForSize(on: link)
         let digitCount = ClusterGlyphs.batchSize(batch.size).utf8.count
 
         let bracketedWidth = digitCount + 2
@@ -206,17 +163,37 @@ extension ClusterPicture {
         return forms + [.oneCell]
     }
 
+    /// Returns the number of cells that the size of a batch may take on a link, without its head.
+    private func roomForSize(on link: LinkPlan.Link) -> Int {
+        let steps = link.route.steps
+        let isHorizontal =
+            steps[0].cell.row == steps[steps.count - 1].cell.row && steps[0].forward.isHorizontal
+        let isSharedByTwoBatches = link.isMutual && isBusy
+        if isHorizontal {
+            // One cell of the line stays visible, and each batch needs a cell for its head.
+            let batchCount = isSharedByTwoBatches ? 2 : 1
+            return (steps.count - 1) / batchCount - 1
+        }
+
+        // A size lies across any other line, whose length therefore sets no limit. But two sizes
+        // between nodes that are one row high get two cells each, which rules out brackets.
+        let areNodesLow = layout.size.rows == 1
+        return isSharedByTwoBatches && areNodesLow ? 2 : Int.max
+    }
+
     /// Returns the shape of a batch. Given a `heading`, it has an arrowhead in `cell`; otherwise it
     /// is centred there.
-    private func shape(of batch: Batch, _ form: Form, at cell: Point, heading: Direction?) -> Shape
+    private func makeShape(of batch: Batch, _ form: Form, at cell: Point, heading: Direction?)
+        -> Shape
     {
-        let size: String =
+        let sizeText: String =
             switch form {
             case .bracketed: ClusterGlyphs.batch(of: batch.size)
             case .bare: ClusterGlyphs.batchSize(batch.size)
             case .oneCell: String(glyphs.batch)
             }
-        var text = Array(size.unicodeScalars)
+        var text = Array(sizeText.unicodeScalars)
+        // The index in `text` of the glyph that goes into `cell`.
         var offset = text.count / 2
 
         if let heading {
@@ -260,5 +237,43 @@ extension ClusterPicture {
         let isGrey = batch.style == .label
         write(label, style: isGrey ? .useful : batch.style)
         messageAt.fill(label.area, with: Int32(batch.index))
+    }
+
+    // MARK: Empty batches
+
+    /// Returns true for an empty batch that the user has not selected.
+    func isUnselectedEmptyBatch(_ message: InFlightMessage) -> Bool {
+        sendsBatches && message.content.isEmptyBatch && message.number != pane.selectedMessage
+    }
+
+    /// Draws a dot for the leading empty batch on each arc that carries nothing else.
+    mutating func drawEmptyBatches() {
+        let arcs = messages.map { LinkPlan.Arc(from: $0.source, to: $0.destination) }
+        var takenArcs = Set<LinkPlan.Arc>()
+        for (arc, message) in zip(arcs, messages) where !isUnselectedEmptyBatch(message) {
+            takenArcs.insert(arc)
+        }
+
+        // All other messages have taken their arcs, so only empty batches get past the guard.
+        for (index, message) in messages.enumerated() where message.fate != .cut {
+            let isFirstOnArc = takenArcs.insert(arcs[index]).inserted
+            guard isFirstOnArc, let cell = cell(forEmptyBatch: message) else { continue }
+            put(Cell(glyph: glyphs.emptyBatch, style: .label), at: cell, for: index)
+        }
+    }
+
+    /// Returns the free cell of a batch's line that is nearest to the batch's true place; nil if
+    /// there is none, or if its link is a label. Without a line, only the true place will do.
+    private func cell(forEmptyBatch message: InFlightMessage) -> Point? {
+        guard plan.label(from: message.source, to: message.destination) == nil else { return nil }
+        guard let link = plan.link(from: message.source, to: message.destination) else {
+            guard let cell = place(of: message, isProminent: false)?.head else { return nil }
+            return leavesLineVisible(cell) ? cell : nil
+        }
+
+        let steps = plan.links[link].route(from: message.source).steps
+        let wanted = Self.position(at: message.progress(at: snapshot.now), count: steps.count)
+        return steps.indices.ordered(from: wanted).lazy.map { steps[$0].cell }
+            .first(where: leavesLineVisible)
     }
 }

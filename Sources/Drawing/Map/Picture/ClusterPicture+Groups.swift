@@ -43,7 +43,7 @@ extension ClusterPicture {
     }
 
     private func nodesAtEnds(of link: GroupLink, in layout: GroupLayout) -> (NodeSet, NodeSet) {
-        (layout.groups[link.ends[0]].nodes, layout.groups[link.ends[1]].nodes)
+        (layout.groups[link.firstGroup].nodes, layout.groups[link.secondGroup].nodes)
     }
 
     /// Returns the name of a group and the number of its nodes that have the value in focus, in the
@@ -85,6 +85,7 @@ extension ClusterPicture {
             // The number of destinations that none of the sources can reach.
             var unreachableCount = 0
             // A blocked pair is two sets of nodes, with all links from the first to the second.
+            // No destination is in two pairs, so none is counted twice.
             for pair in snapshot.blockedLinks.pairs {
                 let blockedSources = pair.sources.intersection(sources).count
                 let blockedDestinations = pair.destinations.intersection(destinations).count
@@ -96,6 +97,8 @@ extension ClusterPicture {
         }
         return condition
     }
+
+    // MARK: Nodes
 
     /// Returns the nodes that get a mark because a cut isolates them. A side is one of the parts
     /// into which the cut divides the cluster.
@@ -119,6 +122,7 @@ extension ClusterPicture {
             return NodeSet(isolatedNodes)
         }
 
+        // With `showsOneMesh`, the map has the links of just one node.
         let drawsAllLinks = snapshot.showsLinks && !snapshot.showsOneMesh && !plan.omitsLinks
         if drawsAllLinks { return NodeSet() }
 
@@ -147,8 +151,8 @@ extension ClusterPicture {
 
     /// Fills the cells of one node, and puts its sign, if any, into the middle one.
     private mutating func drawPatch(of index: Int, _ appearance: NodeAppearance) {
-        // The `colorIndex` stands for the time at which the value arrived. Where that is unknown, a
-        // node is stippled if it is only presumed to have the value.
+        // The `colorIndex` stands for the time at which the value arrived. Without one, a node is
+        // stippled if it is only presumed to have the value: no client has read it there yet.
         let fill =
             if let colorIndex = appearance.colorIndex {
                 ArrivalMap.cell(colorIndex: colorIndex, scale)
@@ -157,6 +161,8 @@ extension ClusterPicture {
             }
         canvas.fill(layout.area(of: index), with: appearance.isFilled ? fill : .blank)
 
+        // The middle cell shows the first that applies: the selection's `+`, the origin's mark, the
+        // node's own sign, such as that of an outage, or a dot for a node that is not filled.
         let middle = layout.positions[index]
         let isOriginOfValue = index == pane.arrivalMap?.origin.index
         if isOriginOfValue && appearance.isFilled {

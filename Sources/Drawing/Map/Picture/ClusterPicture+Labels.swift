@@ -26,11 +26,11 @@ extension ClusterPicture {
             let restingStyle: Style = isSelected ? .title : .faint
             write(label, style: isTravelled ? .tree : restingStyle)
         }
-        for line in plan.key { canvas.writeLine(line.text, in: line.area) }
+        for (text, area) in plan.explanations { canvas.writeLine(text, in: area) }
 
         // Where the followed value arrived over a link without a line, an arrow marks the port.
         for (index, source) in (pane.followed?.sources ?? []).enumerated() {
-            guard let source, plan.isIndirect(from: source, to: NodeID(index)),
+            guard let source, plan.isShownAtEnds(from: source, to: NodeID(index)),
                 let port = port(of: NodeID(index))
             else { continue }
             canvas[port.cell] = Cell(glyph: glyphs.arrows[port.heading.rawValue], style: .tree)
@@ -65,6 +65,7 @@ extension ClusterPicture {
             !hasMessage(at: label.markCell)
         {
             let mark = head(.right)
+            // `drawLabels` has given the style `.tree` to the labels on the followed value's path.
             let isOnFollowedPath = canvas[label.markCell].style == .tree
             let keepsStyle = isQuiet && isOnFollowedPath
             if !keepsStyle { write(label, style: mark.style) }
@@ -100,7 +101,10 @@ extension ClusterPicture {
         let right: Port = (Point(column: box.endColumn, row: box.middle.row), .left)
         // Skip a side whose port is the only cell between this node and the next. A mark there
         // would look like a link between the two.
-        let sides = [left, right].filter { !isCovered($0.cell.moved($0.heading.opposite)) }
+        let sides = [left, right].filter { port in
+            let cellBeyond = port.cell.moved(port.heading.opposite)
+            return !isCovered(cellBeyond)
+        }
         let offsetsFromMiddle = [-1, 1, 0]
         let above: [Port] =
             offsetsFromMiddle
@@ -119,24 +123,24 @@ extension ClusterPicture {
     /// Replaces the arrows of impaired and cut links by the signs of their faults.
     mutating func drawFaultsOnLabels() {
         for label in plan.labels {
-            func isAffected(by links: BlockedLinks) -> Bool {
-                !links.isEmpty
-                    && label.destinations.contains { links.contains(from: label.source, to: $0) }
-            }
+            let isCut =
+                !snapshot.blockedLinks.isEmpty
+                && label.destinations.contains {
+                    snapshot.blockedLinks.contains(from: label.source, to: $0)
+                }
             guard label.hasArrow else {
                 // There is no arrow to replace, so only a cut shows, in the label's style.
-                if isAffected(by: snapshot.blockedLinks) { write(label, style: .cut) }
+                if isCut { write(label, style: .cut) }
                 continue
             }
             for fault in snapshot.faults {
-                guard let sign = sign(of: fault), let links = fault.links,
-                    label.destinations.contains(where: {
-                        links.contains(from: label.source, to: $0)
-                    })
-                else { continue }
-                canvas[label.markCell] = Cell(glyph: sign, style: .warning)
+                guard let sign = sign(of: fault), let links = fault.links else { continue }
+                let isImpaired = label.destinations.contains {
+                    links.contains(from: label.source, to: $0)
+                }
+                if isImpaired { canvas[label.markCell] = Cell(glyph: sign, style: .warning) }
             }
-            if isAffected(by: snapshot.blockedLinks) {
+            if isCut {
                 canvas[label.markCell] = Cell(glyph: glyphs.cut, style: .cut)
             }
         }

@@ -11,9 +11,6 @@ import Text
 extension ClusterPicture {
     /// The number of messages in flight from which a link is drawn heavy.
     private static let heavyTraffic = 4
-    /// The largest number of links outside the plan for which curves around the nodes are sought.
-    /// The search is too slow for hundreds of links in every frame, so more get straight lines.
-    private static let maxCurvedArcs = 64
 
     /// The glyphs of a line that stands out. The glyph sets without braille lack heavy lines (`━`),
     /// and use double lines (`═`).
@@ -43,9 +40,11 @@ extension ClusterPicture {
         for link in plan.links where isTravelled(link) { restyle(link, .tree) }
         // A link to a chosen peer that has crashed looks like a cut link, but has no gaps.
         for link in plan.links where snapshot.isStalePeer(link.destination) { restyle(link, .cut) }
-        for link in plan.links where isCut(link, by: snapshot.blockedLinks) { drawBroken(link) }
+        for link in plan.links where isCut(link, by: snapshot.blockedLinks) { drawCut(link) }
         for link in plan.links { drawArrowheads(of: link) }
     }
+
+    // MARK: States
 
     /// True for a link of the selected node. If that node chooses its own peers, only the links to
     /// those peers count.
@@ -54,7 +53,8 @@ extension ClusterPicture {
             return false
         }
         let peer = link.source == pane.selectedNode ? link.destination : link.source
-        return pane.chosenLinks?.contains(peer) ?? true
+        guard let chosenPeers = pane.chosenLinks else { return true }
+        return chosenPeers.contains(peer)
     }
 
     /// True if the followed value first reached `destination` from `source`.
@@ -77,6 +77,8 @@ extension ClusterPicture {
     private func isAtWall(_ link: LinkPlan.Link) -> Bool {
         wall?.separates(link.source, link.destination) ?? false
     }
+
+    // MARK: Lines
 
     /// Changes the style of a line and, given a table of `LineWeight`, its weight.
     private mutating func restyle(
@@ -116,7 +118,7 @@ extension ClusterPicture {
 
     /// Draws a cut link, with a gap in every fourth cell, starting two cells from its middle:
     /// `── ─╳─ ──`. `drawFaultMarks` adds the cross later.
-    private mutating func drawBroken(_ link: LinkPlan.Link) {
+    private mutating func drawCut(_ link: LinkPlan.Link) {
         guard !isAtWall(link) else { return }
         restyle(link, .cut)
         let middle = link.route.steps.count / 2
@@ -126,68 +128,12 @@ extension ClusterPicture {
     }
 
     /// Returns the style of a line or an arrowhead that is drawn over the plan.
-    private func highlight(of link: LinkPlan.Link, isTravelled: Bool) -> Style {
+    func highlight(of link: LinkPlan.Link, isTravelled: Bool) -> Style {
         if isTravelled { return .tree }
         return isSelected(link) ? .title : .label
     }
 
-    /// Draws a link that has no line in the plan, below the other lines.
-    private mutating func drawUnplanned(_ link: LinkPlan.Link) {
-        let style = highlight(of: link, isTravelled: isTravelled(link))
-        for step in link.route.steps
-        where plan.router.strokes[step.cell] == nil && !isCovered(step.cell) {
-            var stroke = step.stroke
-            // Keep the dots that are already there. A braille glyph is U+2800 plus a bit per dot.
-            let old = canvas[step.cell].glyph.value
-            let isOldBraille = old >> 8 == 0x28
-            if case .dots(let dots) = stroke, isOldBraille {
-                stroke = .dots(dots | UInt8(old & 0xFF))
-            }
-            canvas[step.cell] = Cell(glyph: stroke.glyph, style: style)
-        }
-        if let end = link.route.steps.last {
-            let head = arrowhead(at: end.cell, end.forward, to: link.destination)
-            canvas[head.cell] = Cell(glyph: head.glyph, style: style)
-        }
-    }
-
-    /// Draws the links without a line that the selected node sends over, or the followed value
-    /// took.
-    private mutating func drawOmittedLinks() {
-        let arcs = arcsOfInterest
-        let bulges = arcs.count <= Self.maxCurvedArcs ? LinkPlan.bulges : []
-        for (source, destination) in arcs where source != destination {
-            guard plan.link(from: source, to: destination) == nil,
-                !plan.isIndirect(from: source, to: destination)
-            else { continue }
-
-            let route =
-                plan.router.curve(from: source.index, to: destination.index, bulges: bulges)
-                ?? plan.direct(from: source.index, to: destination.index)
-            guard let route else { continue }
-            drawUnplanned(
-                .init(source: source, destination: destination, isMutual: false, route: route))
-        }
-    }
-
-    /// The arcs from the selected node and, if the picture leaves links out or shows only one
-    /// node's peers, the links that the followed value took. Some of them may already have a line.
-    private var arcsOfInterest: [(source: NodeID, destination: NodeID)] {
-        var arcs: [(source: NodeID, destination: NodeID)] = []
-        if let node = pane.selectedNode, node.index < snapshot.neighbors.count {
-            arcs = (pane.chosenLinks ?? snapshot.drawnLinks[node.index]).map { (node, $0) }
-        }
-        guard plan.omitsLinks || snapshot.showsOneMesh, let followed = pane.followed else {
-            return arcs
-        }
-
-        for (index, source) in followed.sources.enumerated() {
-            if let source, snapshot.drawnLinks[source.index].contains(NodeID(index)) {
-                arcs.append((source, NodeID(index)))
-            }
-        }
-        return arcs
-    }
+    // MARK: Arrowheads
 
     /// Draws an arrowhead at each end of a link that receives.
     private mutating func drawArrowheads(of link: LinkPlan.Link) {
@@ -216,17 +162,17 @@ extension ClusterPicture {
             head.glyph = end.forward.isHorizontal ? "↔" : "↕"
         }
 
-        let isBroken =
+        let looksCut =
             (isCut(link, by: snapshot.blockedLinks) && !isAtWall(link))
             || snapshot.isStalePeer(destination)
-        let style = isBroken ? .cut : highlight(of: link, isTravelled: isArcTravelled)
+        let style = looksCut ? .cut : highlight(of: link, isTravelled: isArcTravelled)
         canvas[head.cell] = Cell(glyph: head.glyph, style: style)
     }
 
     /// Returns the arrowhead for a line that ends in `cell`. If the cell lies diagonally off a
     /// corner of the node, an arrowhead there would point past the node. It then moves sideways, to
     /// the cell above or below that corner, if that cell is free.
-    private func arrowhead(at cell: Point, _ heading: Direction, to node: NodeID)
+    func arrowhead(at cell: Point, _ heading: Direction, to node: NodeID)
         -> (cell: Point, glyph: Unicode.Scalar)
     {
         let nearest = plan.input.boxes[node.index].nearest(to: cell)
@@ -237,6 +183,8 @@ extension ClusterPicture {
         }
         return (moved, glyphs.arrows[Direction(from: moved, to: nearest).rawValue])
     }
+
+    // MARK: Faults
 
     /// Draws marks on the lines of cut links, and of links that lose, duplicate or delay messages.
     mutating func drawFaultMarks() {
@@ -272,30 +220,4 @@ extension ClusterPicture {
         }
     }
 
-    /// Adds a note to a free corner that some links are left out.
-    mutating func drawHiddenLinksNote() {
-        guard plan.omitsLinks else { return }
-        for lines in [["some links", "are hidden"], ["some links are hidden"]] {
-            if drawInFreeCorner(lines) { return }
-        }
-    }
-
-    /// Draws lines of equal length, and returns true, if a corner has room for them.
-    private mutating func drawInFreeCorner(_ lines: [String]) -> Bool {
-        let width = lines[0].count
-        let right = canvas.columns - width
-        let bottom = canvas.rows - lines.count
-        let corners = [(0, bottom), (0, 0), (right, bottom), (right, 0)]
-        // The text needs a blank cell on either side too.
-        let free = corners.first { column, row in
-            (-1...width).allSatisfy { across in
-                lines.indices.allSatisfy { canvas[column + across, row + $0] == .blank }
-            }
-        }
-        guard let (column, row) = free, bottom > 0, right > 0 else { return false }
-
-        let corner = Rect(column: column, row: row, columns: width, rows: lines.count)
-        canvas.write(lines.map(StyledText.faint), in: corner)
-        return true
-    }
 }

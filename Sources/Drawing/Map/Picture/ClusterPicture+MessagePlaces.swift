@@ -26,6 +26,7 @@ extension ClusterPicture {
                 head: Point(column: box.endColumn - 1, row: box.row - 1), heading: .down)
         }
 
+        // A batch, which is a message with several values, keeps its exact place too.
         let mayBeThinned = !isProminent && message.content.valueCount <= 1
         return place(
             from: source, to: destination, at: message.progress(at: snapshot.now),
@@ -47,30 +48,34 @@ extension ClusterPicture {
         if let groups = layout.groups, isBetweenNodes {
             guard let cells = groups.link(from: source, to: destination)?.cells else { return nil }
             let isForward = groups.groupOfNode[source.index] < groups.groupOfNode[destination.index]
-            return Self.place(at: share, count: cells.count) {
+            return Self.placeAlongCells(at: share, count: cells.count) {
                 cells[isForward ? $0 : cells.count - 1 - $0]
             }
         }
 
         // If the link is shown as a label, such as `→n6`, the message stays at that label.
-        if plan.isIndirect(from: source, to: destination) {
+        if plan.isShownAtEnds(from: source, to: destination) {
             let label = plan.label(from: source, to: destination)
             return label.map { MessagePlace(head: $0.markCell, heading: .right) }
         }
 
         if let index = plan.link(from: source, to: destination) {
-            return place(onLink: index, from: source, at: share, mayBeThinned: mayBeThinned)
+            return placeOnLine(ofLink: index, from: source, at: share, mayBeThinned: mayBeThinned)
         }
 
         // Without a line, the message flies straight.
         guard let line = visiblePath(from: source, to: destination) else { return nil }
-        return Self.place(at: share, count: line.visible.count, heading: line.path.heading) {
+        return Self.placeAlongCells(
+            at: share, count: line.visible.count, heading: line.path.heading
+        ) {
             line.path.cell(at: line.visible.lowerBound + $0)
         }
     }
 
     /// Returns the place on the line of `plan.links[index]`, seen from its end `source`.
-    private func place(onLink index: Int, from source: NodeID, at share: Double, mayBeThinned: Bool)
+    private func placeOnLine(
+        ofLink index: Int, from source: NodeID, at share: Double, mayBeThinned: Bool
+    )
         -> MessagePlace?
     {
         let steps = plan.links[index].route.steps
@@ -84,12 +89,13 @@ extension ClusterPicture {
         let isCrowded = traffic[index] > max(2, steps.count / 3)
         if mayBeThinned && isCrowded {
             // Move from an even step to the next odd one or, at the end of the line, the previous.
+            // A line of one cell has no odd step.
+            guard steps.count > 1 else { return nil }
             var oddIndex = stepIndex.isMultiple(of: 2) ? stepIndex + 1 : stepIndex
             if oddIndex >= steps.count { oddIndex = stepIndex - 1 }
-            guard oddIndex >= 0 else { return nil }
             return MessagePlace(head: steps[oddIndex].cell, heading: heading)
         }
-        return Self.place(at: share, count: steps.count, heading: heading) {
+        return Self.placeAlongCells(at: share, count: steps.count, heading: heading) {
             steps[isForward ? $0 : steps.count - 1 - $0].cell
         }
     }
@@ -103,7 +109,7 @@ extension ClusterPicture {
 
     /// Returns the place on a way of `count` cells, which `cell` gives by index from the sender.
     /// Without a `heading`, the message points from the cell behind its head to the head.
-    private static func place(
+    private static func placeAlongCells(
         at share: Double, count: Int, heading: Direction? = nil, cell: (Int) -> Point
     ) -> MessagePlace {
         let index = position(at: share, count: count)

@@ -37,11 +37,7 @@ extension ClusterPicture {
     /// room.
     var isBusy: Bool { nonemptyMessageCount > Self.maxProminentMessages }
 
-    /// True if the nodes are single cells, and the protocol sends over a mesh, as GossipSub does.
-    /// A tail that is on no line would look like one more node there.
-    private var omitsTails: Bool { layout.size == .dot && snapshot.hasMesh }
-
-    private var focusValue: ValueID? { pane.focus?.value }
+    var focusValue: ValueID? { pane.focus?.value }
 
     /// Returns the messages to draw, including calls to services such as a key-value store.
     static func visibleMessages(in pane: ClusterPane) -> [InFlightMessage] {
@@ -62,7 +58,7 @@ extension ClusterPicture {
     mutating func drawMessages() {
         guard !messages.isEmpty else { return }
         let duplicated = duplicatedNumbers
-        let ranks = messages.map(rank)
+        let ranks = messages.map(classify)
         let nonempty = ranks.indices.filter { !isUnselectedEmptyBatch(messages[$0]) }
         let order = Rank.allCases.flatMap { rank in nonempty.filter { ranks[$0] == rank } }
 
@@ -77,14 +73,14 @@ extension ClusterPicture {
             let isQuiet = (isBusy && !rank.isProminent) || hasManyRedundantValues
 
             // If the link is shown as a label, such as `→n6`, the message lights up that label.
-            if plan.isIndirect(from: message.source, to: message.destination) {
-                let heads = Direction.all.map { self.look(of: message, rank, heading: $0) }
+            if plan.isShownAtEnds(from: message.source, to: message.destination) {
+                let heads = Direction.all.map { headCell(of: message, rank, heading: $0) }
                 lightLabel(for: index, heads: heads, isQuiet: isQuiet)
                 continue
             }
 
             guard let place = place(of: message, isProminent: rank.isProminent) else { continue }
-            var look = look(of: message, rank, heading: place.heading)
+            var look = headCell(of: message, rank, heading: place.heading)
             if duplicated.contains(message.number) { look.glyph = glyphs.duplication }
             let hasRoom = isQuiet ? leavesLineVisible(place.head) : isVacant(place.head)
             guard hasRoom else { continue }
@@ -104,88 +100,7 @@ extension ClusterPicture {
         if nonempty.count < messages.count { drawEmptyBatches() }
     }
 
-    /// Draws the tail of a message and, unless it is redundant or one of many, its value's number.
-    private mutating func drawTail(
-        of index: Int, _ rank: Rank, at place: MessagePlace, style: Style
-    ) {
-        let isImportant = rank == .selected || rank == .bringingFocus
-        let deservesNumber = isImportant || (rank == .useful && !isBusy)
-        // Where nodes show only their numbers (`12` for n12), a value would look like a node.
-        let layoutAllowsNumber = !layout.showsNumbers && layout.size != .dot
-        if deservesNumber, layoutAllowsNumber, let value = singleValue(of: messages[index]) {
-            // The number comes with a tail of its own.
-            if drawNumber(value, of: index, at: place, style: style) { return }
-        }
-
-        guard let near = place.nearTail, isVacant(near), !omitsTails else { return }
-        let isLong = isImportant && place.farTail != nil
-        let glyph = isLong ? glyphs.thickTail : glyphs.tail
-        put(Cell(glyph: glyph, style: style), at: near, for: index)
-        guard isLong, let far = place.farTail, isVacant(far) else { return }
-        put(Cell(glyph: glyphs.tail, style: style), at: far, for: index)
-    }
-
-    /// Draws the number of a value between the head and the tail of its message. Returns false if
-    /// there is no room.
-    private mutating func drawNumber(
-        _ value: ValueID, of index: Int, at place: MessagePlace, style: Style
-    ) -> Bool {
-        guard let near = place.nearTail else { return false }
-        let digits = "\(value.index)".unicodeScalars.map { Cell(glyph: $0, style: style) }
-
-        // On a horizontal line, the number extends away from the head: `·12▶` or `◀12·`. On any
-        // other line, it is centred across the line.
-        let isAlong = near.row == place.head.row
-        let isLeftOfHead = near.column < place.head.column
-        var firstColumn = near.column
-        if !isAlong {
-            firstColumn -= digits.count / 2
-        } else if isLeftOfHead {
-            firstColumn -= digits.count - 1
-        }
-        let cells = digits.indices.map { Point(column: firstColumn + $0, row: near.row) }
-        let before = Point(column: firstColumn - 1, row: near.row)
-        let after = Point(column: firstColumn + digits.count, row: near.row)
-
-        // Right beside a digit or a node's name, the number would read as a part of it. It may
-        // touch a node only if the node's tile sets the name apart. The tile must be wider than a
-        // name such as `n12`, and have several rows. One row is enough for the value in focus on
-        // a horizontal line, because the nodes that have that value are filled with colour.
-        let isTileWide = layout.size.columns > 3
-        let isTileTall = layout.size.rows > 1
-        let isFocusAlongLine = isAlong && value == focusValue
-        let mayTouchNode = isTileWide && (isTileTall || isFocusAlongLine)
-        func wouldMerge(with cell: Point) -> Bool {
-            if isCovered(cell) { return !mayTouchNode }
-            return ("0"..."9").contains(canvas[cell].glyph)
-        }
-        guard !wouldMerge(with: before), !wouldMerge(with: after), cells.allSatisfy(isVacant) else {
-            return false
-        }
-        for (digit, cell) in zip(digits, cells) { put(digit, at: cell, for: index) }
-
-        // Several digits along the line take the usual cell of the tail.
-        var tail = place.farTail
-        if isAlong && digits.count > 1 { tail = isLeftOfHead ? before : after }
-        if let tail, isVacant(tail) {
-            put(Cell(glyph: glyphs.tail, style: style), at: tail, for: index)
-        }
-        return true
-    }
-
-    /// Returns the only value of a message; nil if it has several, or none that was broadcast.
-    private func singleValue(of message: InFlightMessage) -> ValueID? {
-        let value: ValueID? =
-            switch message.content.payload {
-            case .one(let value): value
-            case .batch(let values) where values.count == 1: values[0]
-            default: nil
-            }
-        guard snapshot.hasSpreadingWorkload, let value, value.index < snapshot.valueCount else {
-            return nil
-        }
-        return value
-    }
+    // MARK: Cells
 
     /// Returns the message that is drawn at a cell or, failing that, right beside it.
     func message(near cell: Point) -> InFlightMessage? {
@@ -223,11 +138,14 @@ extension ClusterPicture {
         messageAt[cell] = Int32(index)
     }
 
-    private func rank(of message: InFlightMessage) -> Rank {
+    // MARK: Ranks and heads
+
+    private func classify(_ message: InFlightMessage) -> Rank {
         if message.number == pane.selectedMessage { return .selected }
         if message.fate == .lost { return .lost }
         if message.role == .repair { return .repair }
-        // Anti-entropy carries all values, so having the value in focus does not make it notable.
+        // `.dissemination` is the ordinary forwarding of values. Anti-entropy carries all values,
+        // so having the value in focus does not make it notable.
         if message.role == .redundant, message.content.kind != .dissemination { return .redundant }
 
         guard let focus = focusValue else {
@@ -241,7 +159,7 @@ extension ClusterPicture {
     }
 
     /// Returns the head of a message.
-    private func look(of message: InFlightMessage, _ rank: Rank, heading: Direction) -> Cell {
+    private func headCell(of message: InFlightMessage, _ rank: Rank, heading: Direction) -> Cell {
         switch rank {
         case .selected: Cell(glyph: glyphs.head(heading), style: .selected)
         case .bringingFocus:
@@ -275,6 +193,8 @@ extension ClusterPicture {
         var seen: Set<Int> = []
         return Set(snapshot.messages.map(\.number).filter { !seen.insert($0).inserted })
     }
+
+    // MARK: Losses
 
     /// Marks lost messages a quarter of the way from their sender. These include trails, which are
     /// messages that were too quick to be seen in flight.

@@ -11,7 +11,8 @@ import Text
 /// ```
 ///
 /// The value in focus is the value whose spread the picture shows; a node that has it is "filled".
-/// The followed value is the value whose path is drawn.
+/// The followed value is the value whose path is drawn. A real node is "presumed" to have a value
+/// if the observed messages suggest so, but none of its replies to clients has shown it yet.
 extension ClusterPicture {
     mutating func drawNodes() {
         // In a territory, the nodes are too many for tiles with names.
@@ -36,8 +37,8 @@ extension ClusterPicture {
 
     /// Draws a node that is a single cell.
     private mutating func drawDot(of index: Int, _ appearance: NodeAppearance) {
-        let filled = appearance.digit ?? glyphs.fullNode
-        let sign = appearance.sign ?? (appearance.isFilled ? filled : glyphs.emptyNode)
+        let filledGlyph = appearance.digit ?? glyphs.fullNode
+        let sign = appearance.sign ?? (appearance.isFilled ? filledGlyph : glyphs.emptyNode)
         let hasArrivalColor = appearance.isFilled && appearance.colorIndex != nil
         let style = hasArrivalColor ? appearance.fillStyle : appearance.lineStyle
         canvas[layout.positions[index]] = Cell(
@@ -56,7 +57,7 @@ extension ClusterPicture {
         let style = isTextOnFill ? appearance.fillStyle : appearance.textStyle
         canvas.fill(area, with: background(appearance))
 
-        let name = name(of: NodeID(index), within: area.columns)
+        let name = tileName(of: NodeID(index), within: area.columns)
         let row = area.row + (area.rows - 1) / 2
         let start = area.column + (area.columns - name.columns) / 2
         canvas.write(
@@ -109,6 +110,7 @@ extension ClusterPicture {
         let left = Point(column: area.column - 1, row: area.row)
         let right = Point(column: area.endColumn, row: area.row)
         let above = Point(column: area.middle.column, row: area.row - 1)
+        // A tile with margins has an empty row above it, whose right end takes the sign.
         if layout.hasTileMargins { return Point(column: area.endColumn - 1, row: above.row) }
 
         // Between two close tiles, a sign could belong to either.
@@ -120,7 +122,7 @@ extension ClusterPicture {
     }
 
     /// Returns the text of a node: its label in a graph that has labels, or else its name.
-    private func name(of node: NodeID, within columns: Int) -> String {
+    private func tileName(of node: NodeID, within columns: Int) -> String {
         guard layout.labels.isEmpty else { return layout.labels[node.index] }
         // Two columns hold only the number, such as `12` for n12. A node keeps its edit number when
         // other nodes are removed.
@@ -128,6 +130,18 @@ extension ClusterPicture {
         if hasRoomOnlyForNumber { return "\(snapshot.overlay.editNumber(of: node))" }
         return snapshot.names[node].shortened(to: columns)
     }
+
+    /// Returns the hop at which the node got the followed value, as a superscript digit; nil if no
+    /// value is followed or the terminal has no superscripts. Plain digits would look like part of
+    /// the name.
+    private func hop(of index: Int) -> Unicode.Scalar? {
+        guard pane.glyphs == .braille, !layout.showsNumbers else { return nil }
+        guard let hop = pane.followed?.hops[index] else { return nil }
+        // After the ten digits comes `⁺`, for any higher hop.
+        return GlyphSet.raisedDigits[min(hop, 10)]
+    }
+
+    // MARK: Notes beside a tile
 
     /// Draws the number of values that are queued for the node's next batch, such as `(3)`. Returns
     /// false if it draws nothing, as in a picture with many messages or very small nodes.
@@ -141,11 +155,13 @@ extension ClusterPicture {
     /// Draws the arrival time, such as `+3`, outside the tile, where it cannot be taken for a name
     /// or a value.
     private mutating func drawArrival(at index: Int) {
+        // The two ends of a repair without a line already have a note: "from" or "to".
         let hasFromOrToNote = crossingEnds.contains(NodeID(index))
         guard !layout.showsNumbers, !hasFromOrToNote,
             let mark = pane.arrivalMap?.mark(at: index)
         else { return }
-        // On this scale, a late node has a colour of its own, and needs no mark.
+        // With few colours, a node whose value was held up by a fault (a late node) has a colour of
+        // its own, and needs no mark.
         if scale == .digitsOnColors, pane.arrivalMap?.isLate(at: index) == true { return }
         annotate(index, with: mark, style: .faint)
     }
@@ -187,13 +203,4 @@ extension ClusterPicture {
         return true
     }
 
-    /// Returns the hop at which the node got the followed value, as a superscript digit; nil if no
-    /// value is followed or the terminal has no superscripts. Plain digits would look like part of
-    /// the name.
-    private func hop(of index: Int) -> Unicode.Scalar? {
-        guard pane.glyphs == .braille, !layout.showsNumbers else { return nil }
-        guard let hop = pane.followed?.hops[index] else { return nil }
-        // After the ten digits comes `⁺`, for any higher hop.
-        return GlyphSet.raisedDigits[min(hop, 10)]
-    }
 }

@@ -24,7 +24,7 @@ extension ClusterPicture {
     private static let heavyRoutes = Cache<RouteKey, LinkRoute?>()
     /// The most corners, and cells shared with other lines, of a line that the eye can follow.
     private static let maxCornerCount = 4
-    private static let maxCrossedCells = 5
+    private static let maxSharedCells = 5
     /// The `LinkRouter.closenessCost` of a heavy line. It is higher than that of a link, because a
     /// heavy line that ran along a node's tile would seem to join that node.
     private static let closenessCost = 8
@@ -35,9 +35,12 @@ extension ClusterPicture {
     mutating func drawRepairs() {
         let hasRoomForMarks = layout.size != .dot && !layout.isGrouped
         if hasRoomForMarks { markRepairedNodes() }
-        if !plan.input.isMoving { drawRepairLines() }
+        // There are no heavy lines while the nodes glide to a new layout.
+        if !plan.input.isMoving { drawHeavyLines() }
     }
 
+    /// Draws a `◆` beside each repaired node that still holds the value in focus, except for the
+    /// receiver of the crossing, which `drawHeavyLines` marks.
     private mutating func markRepairedNodes() {
         guard let repaired = pane.arrivalMap?.repairedNodes, let holders = pane.focus?.holders
         else {
@@ -49,34 +52,44 @@ extension ClusterPicture {
         }
     }
 
-    /// The arcs that get a heavy line, each with the words that may be written beside it: first the
-    /// crossing, then the trails. An arc is one direction between two nodes.
-    private var heavyArcs: [(arc: LinkPlan.Arc, names: [String])] {
-        var repairs: [(arc: LinkPlan.Arc, names: [String])] = []
+    // MARK: Heavy lines
+
+    /// An arc (one direction between two nodes) that gets a heavy line.
+    private struct HeavyArc {
+        let arc: LinkPlan.Arc
+        /// The word to write beside the line, such as "gossip"; nil for none.
+        let name: String?
+    }
+
+    /// The arcs that get a heavy line: first the crossing, then the trails.
+    private var heavyArcs: [HeavyArc] {
+        var arcs: [HeavyArc] = []
         if let crossing = pane.crossing, let source = crossing.source {
-            let names = crossing.isByAntiEntropy ? [pane.repairName] : []
-            repairs.append((LinkPlan.Arc(from: source, to: crossing.node), names))
+            let name = crossing.isByAntiEntropy ? pane.repairName : nil
+            arcs.append(HeavyArc(arc: LinkPlan.Arc(from: source, to: crossing.node), name: name))
         }
-        guard !layout.isGrouped else { return repairs }
+        // A picture of groups has no heavy lines. Only the crossing is shown, by words at its ends.
+        guard !layout.isGrouped else { return arcs }
 
         for trail in pane.repairs {
             let arc = LinkPlan.Arc(from: trail.source, to: trail.destination)
-            if !repairs.contains(where: { $0.arc == arc }) {
-                repairs.append((arc, [pane.repairName]))
+            if !arcs.contains(where: { $0.arc == arc }) {
+                arcs.append(HeavyArc(arc: arc, name: pane.repairName))
             }
         }
-        return repairs
+        return arcs
     }
 
     /// Draws the `heavyArcs`. The first one without room for a line gets the words "from" and "to"
     /// at its nodes instead.
-    private mutating func drawRepairLines() {
-        let repairs = heavyArcs
+    private mutating func drawHeavyLines() {
+        let arcs = heavyArcs
         var lines: [LinkPlan.Arc: LinkRoute] = [:]
-        for (arc, _) in repairs {
+        for heavy in arcs {
+            let arc = heavy.arc
             let source = NodeID(arc.source)
             let destination = NodeID(arc.destination)
-            // Two nodes that repair each other share a line.
+            // Two nodes that repair each other share a line, which gets a second head at its start.
             if let back = lines[LinkPlan.Arc(from: destination, to: source)] {
                 canvas[back.steps[0].cell].glyph = glyphs.largeArrow(back.steps[0].backward)
             } else if let route = freeRoute(from: source, to: destination) {
@@ -92,8 +105,9 @@ extension ClusterPicture {
         }
 
         // The words come last, so that no line runs through them.
-        for (arc, names) in repairs {
-            if let route = lines[arc] { drawName(names, along: route, style: .crossing) }
+        for heavy in arcs {
+            guard let name = heavy.name, let route = lines[heavy.arc] else { continue }
+            drawName([name], along: route, style: .crossing)
         }
     }
 
@@ -169,17 +183,19 @@ extension ClusterPicture {
             else { return nil }
 
             let cornerCount = route.steps.count { !$0.isStraight }
-            let crossedCount = route.steps.count { router.strokes[$0.cell] != nil }
-            let isClean = cornerCount <= Self.maxCornerCount && crossedCount <= Self.maxCrossedCells
+            let sharedCount = route.steps.count { router.strokes[$0.cell] != nil }
+            let isClean = cornerCount <= Self.maxCornerCount && sharedCount <= Self.maxSharedCells
             return isClean ? route : nil
         }
     }
 
+    // MARK: Dotted paths
+
     /// Draws dotted lines for anti-entropy messages, which do not follow the topology's links.
-    mutating func drawRepairPaths() {
+    mutating func drawDottedRepairPaths() {
         for (source, destination) in pane.repairPaths {
-            // An indirect message is shown at its ends only, and must not cross the picture.
-            guard !plan.isIndirect(from: source, to: destination),
+            // A message that is shown only at its two nodes must not cross the picture.
+            guard !plan.isShownAtEnds(from: source, to: destination),
                 let line = visiblePath(from: source, to: destination)
             else { continue }
 

@@ -39,6 +39,7 @@ extension ClusterPicture {
     /// 3. It gets an extra line, up to `maxExtraLines`.
     /// 4. Only its receiver is marked.
     mutating func drawTrails() -> [Point] {
+        // There are no trails while the nodes glide to a new layout.
         guard !pane.trails.isEmpty, !plan.input.isMoving else { return [] }
         guard !layout.isGrouped else {
             drawTrailsBetweenGroups()
@@ -47,57 +48,52 @@ extension ClusterPicture {
 
         // A link with a message in flight already shows that it is in use.
         var takenLinks = Set(messages.compactMap { plan.link(from: $0.source, to: $0.destination) })
-        var extraLineCount = 0
+        var extraLinesLeft = maxExtraLines
         var stops: [Point] = []
         var hasNamedStop = false
-        let extraLineLimit = maxExtraLines
 
         for trail in shownTrails {
             let isGossip = isAntiEntropy(trail.kind)
-            let link = plan.link(from: trail.source, to: trail.destination)
-            if !isGossip, let label = plan.label(from: trail.source, to: trail.destination) {
-                if trail.result != .stopped { write(label, style: style(of: trail)) }
-                continue
-            }
-
-            let isOnLink = link != nil && !isGossip
-            var route: LinkRoute?
-            if let link, isOnLink {
-                guard takenLinks.insert(link).inserted else { continue }
-                route = plan.links[link].route(from: trail.source)
-            } else if extraLineCount < extraLineLimit, mayCrossPicture(trail) {
-                extraLineCount += 1
-                route = extraRoute(of: trail, isBesideLink: link != nil)
-            }
-            guard var route else {
-                markReceiver(of: trail)
-                continue
-            }
-
-            // A stopped trail ends at the cut.
             let isStopped = trail.result == .stopped
-            if isStopped {
-                // Dim the link's own arrowhead beyond the cut, which would look like an arrival.
-                if isOnLink, let end = route.steps.last {
-                    canvas[end.cell].style = .link
-                }
-                route = route.prefix(through: stopIndex(on: route))
-            }
-            draw(trail, along: route, isOnLink: isOnLink)
+            let link = plan.link(from: trail.source, to: trail.destination)
 
-            guard isStopped else { continue }
-            stops.append(route.steps[route.steps.count - 1].cell)
-            // The first stopped gossip that has room for the words is explained.
-            if isGossip, !hasNamedStop {
-                hasNamedStop = drawName(
-                    ["gossip stopped", "stopped"], along: route, style: .repair)
+            // 1. The label.
+            if !isGossip, let label = plan.label(from: trail.source, to: trail.destination) {
+                if !isStopped { write(label, style: style(of: trail)) }
+                continue
             }
+
+            // 2. The line of the link.
+            if !isGossip, let link {
+                guard takenLinks.insert(link).inserted else { continue }
+                let drawn = drawDashed(trail, along: plan.links[link].route(from: trail.source))
+                if isStopped { stops.append(drawn.lastStep.cell) }
+                continue
+            }
+
+            // 3. An extra line.
+            if extraLinesLeft > 0, mayCrossPicture(trail) {
+                extraLinesLeft -= 1
+                if let route = extraRoute(of: trail, isBesideLink: link != nil) {
+                    let drawn = drawExtraLine(trail, along: route)
+                    if isStopped { stops.append(drawn.lastStep.cell) }
+                    // The first stopped gossip that has room for the words is explained.
+                    if isStopped, isGossip, !hasNamedStop {
+                        hasNamedStop = drawName(
+                            ["gossip stopped", "stopped"], along: drawn, style: .repair)
+                    }
+                    continue
+                }
+            }
+
+            // 4. The receiver.
+            markReceiver(of: trail)
         }
         return stops
     }
 
-    /// Returns false for a trail in the heap topology, unless a cut has stopped it. A line outside
-    /// the heap's tree would cross the whole picture, which messages in flight do not do either.
+    /// Returns false for a trail in the heap topology, unless a cut has stopped it. The heap is
+    /// drawn as a tree, and a line outside that tree would cross the whole picture.
     private func mayCrossPicture(_ trail: MessageTrail) -> Bool {
         trail.result == .stopped || !plan.input.isHeap
     }
@@ -146,31 +142,49 @@ extension ClusterPicture {
         return service.map { layout.positions.count + $0 }
     }
 
-    /// Returns the step at which a route meets the wall, or else its middle.
-    private func stopIndex(on route: LinkRoute) -> Int {
-        route.steps.firstIndex { isOnWall($0.cell) } ?? route.steps.count / 2
+    /// Makes the line of a trail's link dashed. Returns the part of `route` that it has drawn.
+    private mutating func drawDashed(_ trail: MessageTrail, along route: LinkRoute) -> LinkRoute {
+        // Dim the link's own arrowhead beyond a cut, which would look like an arrival.
+        if trail.result == .stopped { canvas[route.lastStep.cell].style = .link }
+
+        let travelled = travelledPart(of: route, by: trail)
+        let style = style(of: trail)
+        let isStrong = trail.result != .redundant
+        for step in travelled.steps where !isCovered(step.cell) {
+            // Take the cell's stroke from all lines together, so that a fork keeps its branches.
+            let stroke = plan.router.strokes[step.cell] ?? step.stroke
+            let dash = glyphs.dash(for: stroke, isStrong: isStrong)
+            canvas[step.cell] = Cell(glyph: dash ?? stroke.glyph, style: style)
+        }
+        if trail.result != .stopped { drawArrowhead(at: travelled.lastStep, style: style) }
+        return travelled
     }
 
-    private mutating func draw(_ trail: MessageTrail, along route: LinkRoute, isOnLink: Bool) {
+    /// Draws a line that passes behind links and text. Returns the part of `route` that it spans.
+    private mutating func drawExtraLine(_ trail: MessageTrail, along route: LinkRoute) -> LinkRoute
+    {
+        let travelled = travelledPart(of: route, by: trail)
         let style = style(of: trail)
-        for step in route.steps where !isCovered(step.cell) {
-            if isOnLink {
-                let isStrong = trail.result != .redundant
-                // Take the cell's stroke from all lines together, so that a fork keeps its other
-                // branch.
-                let stroke = plan.router.strokes[step.cell] ?? step.stroke
-                let dash = glyphs.dash(for: stroke, isStrong: isStrong)
-                canvas[step.cell] = Cell(glyph: dash ?? stroke.glyph, style: style)
-            } else if plan.router.strokes[step.cell] == nil, !canvas[step.cell].isText {
-                // Without braille, a line of `/` and `\` would look like one more link, so the
-                // trail is dotted.
-                let glyph = plan.router.hasDots ? step.stroke.glyph : glyphs.tail
-                canvas[step.cell] = Cell(glyph: glyph, style: style)
-            }
+        for step in travelled.steps where !isCovered(step.cell) {
+            guard plan.router.strokes[step.cell] == nil, !canvas[step.cell].isText else { continue }
+            // Without braille, `/` and `\` would look like one more link, so the trail is dotted.
+            let glyph = plan.router.hasDots ? step.stroke.glyph : glyphs.tail
+            canvas[step.cell] = Cell(glyph: glyph, style: style)
         }
+        if trail.result != .stopped { drawArrowhead(at: travelled.lastStep, style: style) }
+        return travelled
+    }
 
-        let end = route.steps[route.steps.count - 1]
-        guard trail.result != .stopped, !isCovered(end.cell) else { return }
+    /// Returns all of `route` or, for a stopped trail, the part up to the wall. A stopped trail
+    /// that meets no wall ends halfway.
+    private func travelledPart(of route: LinkRoute, by trail: MessageTrail) -> LinkRoute {
+        guard trail.result == .stopped else { return route }
+        let indexAtWall = route.steps.firstIndex { isOnWall($0.cell) }
+        return route.prefix(through: indexAtWall ?? route.steps.count / 2)
+    }
+
+    private mutating func drawArrowhead(at end: LinkRoute.Step, style: Style) {
+        guard !isCovered(end.cell) else { return }
         canvas[end.cell] = Cell(glyph: glyphs.arrows[end.forward.rawValue], style: style)
     }
 

@@ -9,7 +9,8 @@ import Text
 /// `drawLayers()`. Each kind of layer has an extension of its own.
 ///
 /// A cut is a set of blocked links, such as a partition. The value in focus is the value whose
-/// spread the picture shows in colour.
+/// spread the picture shows in colour. A node's mesh is the set of peers to which it sends whole
+/// values, in a protocol such as GossipSub.
 struct ClusterPicture {
     /// The entry in `messageAt` for a cell without a message.
     static var noMessage: Int32 { -1 }
@@ -23,8 +24,8 @@ struct ClusterPicture {
     let wall: CutWall?
     /// Nodes that are cut off from most of their group or cluster, if no wall shows the cut.
     let isolatedNodes: NodeSet
-    /// The nodes that have the value in focus or, without one, are up to date. The pane would
-    /// compute them anew for each node.
+    /// The nodes that have the value in focus or, without one, are up to date. They are stored
+    /// here because the pane computes them anew on each access.
     let filledNodes: NodeSet
     let layout: ClusterLayout
     /// The picture so far.
@@ -92,8 +93,10 @@ struct ClusterPicture {
         if let groups = layout.groups { drawGroups(of: groups) }
         drawLinks()
         drawStubs()  // short lines from the peers outside the mesh of the selected node
+        // Dotted paths of anti-entropy give way to the heavy line that `drawRepairs` draws for the
+        // message which brought the value in focus across a healed cut.
         let showsCrossingOfCut = pane.crossing != nil
-        if !layout.isGrouped, !showsCrossingOfCut { drawRepairPaths() }
+        if !layout.isGrouped, !showsCrossingOfCut { drawDottedRepairPaths() }
         drawLabels()
 
         // 2. Messages: those that have just arrived, those in flight, and those that were lost.

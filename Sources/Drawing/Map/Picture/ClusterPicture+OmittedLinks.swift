@@ -1,0 +1,104 @@
+import Engine
+import Text
+
+/// The links for which the `LinkPlan` has no line, as in a dense graph, where lines for all links
+/// would merge. The picture still draws those that matter now: the links of the selected node, and
+/// those over which the followed value (`ClusterPane.followed`) has spread. A note in a corner says
+/// that links are hidden. An arc is one direction of a link.
+extension ClusterPicture {
+    /// The largest number of links outside the plan for which curves around the nodes are sought.
+    /// The search is too slow for hundreds of links in every frame, so more get straight lines.
+    private static let maxCurvedArcs = 64
+
+    /// Draws the links without a line that the selected node sends over, or the followed value
+    /// took.
+    mutating func drawOmittedLinks() {
+        let arcs = arcsOfInterest
+        let seeksCurves = arcs.count <= Self.maxCurvedArcs
+        // A bulge says how far a curve bends. With none to try, the router finds no curve.
+        let bulges = seeksCurves ? LinkPlan.bulges : []
+        for (source, destination) in arcs where source != destination {
+            // Skip the arcs that already have a line, or are shown only at their two nodes.
+            guard plan.link(from: source, to: destination) == nil,
+                !plan.isShownAtEnds(from: source, to: destination)
+            else { continue }
+
+            let route =
+                plan.router.curve(from: source.index, to: destination.index, bulges: bulges)
+                ?? plan.direct(from: source.index, to: destination.index)
+            guard let route else { continue }
+            drawOmitted(
+                .init(source: source, destination: destination, isMutual: false, route: route))
+        }
+    }
+
+    /// The arcs from the selected node and, if the picture leaves links out or shows only one
+    /// node's peers, the links that the followed value took. Some of them may already have a line.
+    private var arcsOfInterest: [(source: NodeID, destination: NodeID)] {
+        var arcs: [(source: NodeID, destination: NodeID)] = []
+        if let node = pane.selectedNode, node.index < snapshot.neighbors.count {
+            arcs = (pane.chosenLinks ?? snapshot.drawnLinks[node.index]).map { (node, $0) }
+        }
+        guard plan.omitsLinks || snapshot.showsOneMesh, let followed = pane.followed else {
+            return arcs
+        }
+
+        for (index, source) in followed.sources.enumerated() {
+            if let source, snapshot.drawnLinks[source.index].contains(NodeID(index)) {
+                arcs.append((source, NodeID(index)))
+            }
+        }
+        return arcs
+    }
+
+    /// Draws a one-way link that has no line in the plan, below the other lines.
+    private mutating func drawOmitted(_ link: LinkPlan.Link) {
+        let style = highlight(
+            of: link, isTravelled: isTravelled(from: link.source, to: link.destination))
+        for step in link.route.steps
+        where plan.router.strokes[step.cell] == nil && !isCovered(step.cell) {
+            var stroke = step.stroke
+            // Keep the dots that are already there. A braille glyph is U+2800 plus a bit per dot.
+            let old = canvas[step.cell].glyph.value
+            let isOldBraille = old >> 8 == 0x28
+            if case .dots(let dots) = stroke, isOldBraille {
+                stroke = .dots(dots | UInt8(old & 0xFF))
+            }
+            canvas[step.cell] = Cell(glyph: stroke.glyph, style: style)
+        }
+        if let end = link.route.steps.last {
+            let head = arrowhead(at: end.cell, end.forward, to: link.destination)
+            canvas[head.cell] = Cell(glyph: head.glyph, style: style)
+        }
+    }
+
+    // MARK: Note
+
+    /// Adds a note to a free corner that some links are left out.
+    mutating func drawHiddenLinksNote() {
+        guard plan.omitsLinks else { return }
+        for lines in [["some links", "are hidden"], ["some links are hidden"]] {
+            if drawInFreeCorner(lines) { return }
+        }
+    }
+
+    /// Draws lines of equal length, and returns true, if a corner has room for them.
+    private mutating func drawInFreeCorner(_ lines: [String]) -> Bool {
+        let width = lines[0].count
+        let right = canvas.columns - width
+        let bottom = canvas.rows - lines.count
+        let corners = [(0, bottom), (0, 0), (right, bottom), (right, 0)]
+        // The text needs a blank cell on either side too.
+        let free = corners.first { column, row in
+            (-1...width).allSatisfy { across in
+                lines.indices.allSatisfy { canvas[column + across, row + $0] == .blank }
+            }
+        }
+        let isPictureLargerThanText = bottom > 0 && right > 0
+        guard let (column, row) = free, isPictureLargerThanText else { return false }
+
+        let corner = Rect(column: column, row: row, columns: width, rows: lines.count)
+        canvas.write(lines.map(StyledText.faint), in: corner)
+        return true
+    }
+}
