@@ -22,7 +22,7 @@ public struct Nemesis: Hashable, Sendable {
 
     /// The families in use, in the order of `Family.allCases`; empty for no faults.
     public var families: [Family] = []
-    /// The mean time between two steps of a schedule, each of which starts or ends a fault. That
+    /// The mean time between two turns of a timeline, each of which starts or ends a fault. That
     /// time is uniform in 0..<2*interval.
     public var interval = TimeSpan.seconds(10)
 

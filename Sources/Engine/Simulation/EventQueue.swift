@@ -31,9 +31,8 @@ struct EventQueue: Sendable {
     private var buckets = [[Entry]](repeating: [], count: bucketCount)
     /// Empty arrays, whose storage later buckets reuse.
     private var spareStorage: [[Entry]] = []
-    /// One bit per bucket, which is set if the bucket has events. The bucket at index i has bit
-    /// `i & 63` of word `i >> 6`.
-    private var occupancy = [UInt64](repeating: 0, count: bucketCount / 64)
+    /// The positions in `buckets` that have events.
+    private var occupancy = Occupancy()
     /// The number of the bucket that is being emptied.
     private var currentBucket: Int64 = 0
     /// The events of the current bucket, sorted. Those before `cursor` have been popped.
@@ -71,10 +70,18 @@ struct EventQueue: Sendable {
         }
     }
 
+    /// Returns `entry` for a heap, ranked so that entries with equal times keep the order of
+    /// insertion.
+    private func ranked(_ entry: Entry) -> Ranked<Entry> {
+        Ranked(entry: entry, time: entry.time, rank: insertionCount)
+    }
+
     /// The time of the next event; nil if there is none. O(events in its bucket).
     var nextInstant: Instant? {
-        if earliestReadyTime < .max { return Instant(microseconds: earliestReadyTime) }
+        let hasReadyEvent = earliestReadyTime < .max
+        if hasReadyEvent { return Instant(microseconds: earliestReadyTime) }
 
+        // If the wheel is empty, `nextBucket` is that of the first distant event.
         guard let bucket = nextBucket else { return nil }
         let earliestInBucket = buckets[Self.index(bucket)].lazy.map(\.time).min() ?? .max
         return Instant(microseconds: min(earliestInBucket, distantEntries.min?.entry.time ?? .max))
@@ -110,13 +117,7 @@ struct EventQueue: Sendable {
     /// All events with their times, in no particular order. O(n).
     var events: [(instant: Instant, event: PendingEvent)] {
         var entries = Array(currentEntries[cursor...])
-        for word in occupancy.indices {
-            var bits = occupancy[word]
-            while bits != 0 {
-                entries += buckets[(word << 6) + bits.trailingZeroBitCount]
-                bits &= bits - 1  // Clears the lowest set bit.
-            }
-        }
+        occupancy.forEachMember { entries += buckets[$0] }
         entries += (lateEntries.unordered + distantEntries.unordered).map(\.entry)
         return entries.map { (Instant(microseconds: $0.time), $0.event) }
     }
@@ -150,28 +151,20 @@ struct EventQueue: Sendable {
     /// Prepares the bucket at `index` for its first event, reusing the storage of an emptied
     /// bucket.
     private mutating func prepareBucket(at index: Int) {
-        occupancy[index >> 6] |= 1 << UInt64(index & 63)
+        occupancy.insert(index)
         if let storage = spareStorage.popLast() { buckets[index] = storage }
     }
 
     /// The number of the next bucket with events, distant ones included; nil if there are none.
     private var nextBucket: Int64? {
         let first = Self.index(currentBucket + 1)
-        // Search the bits once around the wheel, starting at `first`. The word that contains
-        // `first` is read twice: at the start, only its bits from `first` on; at the end, the bits
-        // before `first`, which stand for the farthest buckets.
-        for step in 0...occupancy.count {
-            let word = ((first >> 6) + step) % occupancy.count
-            var bits = occupancy[word]
-            if step == 0 { bits &= ~0 << UInt64(first & 63) }
-            if bits != 0 {
-                let index = (word << 6) + bits.trailingZeroBitCount
-                // The distance from `first` to `index`, going forward around the wheel.
-                let offset = (index - first + Self.bucketCount) & (Self.bucketCount - 1)
-                return currentBucket + 1 + Int64(offset)
-            }
+        guard let index = occupancy.next(from: first) else {
+            return distantEntries.min.map { $0.entry.time >> Self.widthBits }
         }
-        return distantEntries.min.map { $0.entry.time >> Self.widthBits }
+
+        // The distance from `first` to `index`, going forward around the wheel.
+        let offset = (index - first + Self.bucketCount) & (Self.bucketCount - 1)
+        return currentBucket + 1 + Int64(offset)
     }
 
     /// Makes `bucket` the current bucket. Events that are no longer distant move to their buckets
@@ -191,21 +184,36 @@ struct EventQueue: Sendable {
         currentEntries = buckets[index]
         buckets[index] = []
         cursor = 0
-        occupancy[index >> 6] &= ~(1 << UInt64(index & 63))
+        occupancy.remove(index)
         sortCurrent()
     }
 
+    // MARK: Sorting a bucket
+
     /// Sorts the current bucket by time. Events at the same time keep their order.
-    ///
-    /// This is an insertion sort, because most buckets are short or already sorted. A long bucket
-    /// is left to a faster sort as soon as one entry is out of order.
     private mutating func sortCurrent() {
+        if currentEntries.count <= Self.insertionSortLimit { return insertionSort() }
+        if isCurrentSorted() { return }
+
+        if currentEntries.count <= Self.librarySortLimit {
+            currentEntries.sort { $0.time < $1.time }
+        } else {
+            countingSort()
+        }
+    }
+
+    @inline(__always)
+    private func isCurrentSorted() -> Bool {
+        for index in currentEntries.indices.dropFirst() {
+            if currentEntries[index].time < currentEntries[index - 1].time { return false }
+        }
+        return true
+    }
+
+    @inline(__always)
+    private mutating func insertionSort() {
         for index in currentEntries.indices.dropFirst() {
             guard currentEntries[index].time < currentEntries[index - 1].time else { continue }
-            if currentEntries.count > Self.librarySortLimit { return countingSort() }
-            if currentEntries.count > Self.insertionSortLimit {
-                return currentEntries.sort { $0.time < $1.time }
-            }
 
             let entry = currentEntries[index]
             var hole = index
@@ -230,7 +238,8 @@ struct EventQueue: Sendable {
         for entry in currentEntries { starts[Int(entry.time & mask) + 1] += 1 }
         for index in 1..<starts.count { starts[index] += starts[index - 1] }
 
-        // The copy only gives `sorted` its length; the loop overwrites every entry.
+        // The copy only gives `sorted` its length; the loop overwrites every entry. It moves
+        // `starts[t]` on to the position for the next entry at microsecond t.
         var sorted = spareStorage.popLast() ?? []
         sorted.append(contentsOf: currentEntries)
         for entry in currentEntries {
@@ -242,9 +251,43 @@ struct EventQueue: Sendable {
         currentEntries = sorted
     }
 
-    /// Returns `entry` for a heap, ranked so that entries with equal times keep the order of
-    /// insertion.
-    private func ranked(_ entry: Entry) -> Ranked<Entry> {
-        Ranked(entry: entry, time: entry.time, rank: insertionCount)
+}
+
+extension EventQueue {
+    /// A set of positions on the wheel, as a bitmap. Position i is bit `i & 63` of word `i >> 6`.
+    private struct Occupancy: Sendable {
+        private var words = [UInt64](repeating: 0, count: EventQueue.bucketCount / 64)
+
+        @inline(__always)
+        mutating func insert(_ index: Int) { words[index >> 6] |= 1 << UInt64(index & 63) }
+
+        @inline(__always)
+        mutating func remove(_ index: Int) { words[index >> 6] &= ~(1 << UInt64(index & 63)) }
+
+        /// Returns the first member at or after `start`, wrapping around; nil if the set is empty.
+        @inline(__always)
+        func next(from start: Int) -> Int? {
+            // The word that contains `start` is read twice: in the first step for its bits from
+            // `start` on, and in the last step for the bits before `start`.
+            for step in 0...words.count {
+                let word = ((start >> 6) + step) % words.count
+                var bits = words[word]
+                if step == 0 { bits &= ~0 << UInt64(start & 63) }
+                if bits != 0 { return (word << 6) + bits.trailingZeroBitCount }
+            }
+            return nil
+        }
+
+        /// Calls `body` with each member, in ascending order.
+        @inline(__always)
+        func forEachMember(_ body: (Int) -> Void) {
+            for word in words.indices {
+                var bits = words[word]
+                while bits != 0 {
+                    body((word << 6) + bits.trailingZeroBitCount)
+                    bits &= bits - 1  // Clears the lowest set bit.
+                }
+            }
+        }
     }
 }

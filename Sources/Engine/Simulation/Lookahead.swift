@@ -6,7 +6,7 @@
 /// latency, so nothing that a handler sends can change the events within that time. To find those
 /// events, we run a copy of the simulation in which the handlers do nothing.
 ///
-/// After a step, `SimulatedCluster` calls `checkIfDue`, and then makes an *attempt* with
+/// After a step, `SimulatedCluster` calls `requestAttempt`, and then makes an *attempt* with
 /// `prefetch`. Each attempt copies the run, so attempts that find few events become rarer. Progress
 /// is measured in `Simulation.eventCount`. The numbers below are tuned for speed, and do not change
 /// the result of a run.
@@ -17,10 +17,10 @@ struct Lookahead: Sendable {
     /// The `eventCount` at which the next attempt is due.
     private var nextAttempt = 0
     /// The `eventCount` up to which the runner has the results.
-    private(set) var coveredCount = 0
+    private(set) var prefetchedEventCount = 0
     /// The number of events to skip after an attempt that has not paid for its copy of the run.
     private var backoff = 0
-    /// True if `checkIfDue` has returned true, and `prefetch` has not been called since.
+    /// True if `requestAttempt` has returned true, and `prefetch` has not been called since.
     private(set) var isAttemptPending = false
     /// The number of events that the next attempt looks for.
     private var wantedCount = 256
@@ -28,9 +28,10 @@ struct Lookahead: Sendable {
     /// Returns true if an attempt is due and can succeed, and then sets `isAttemptPending`. If an
     /// attempt is due but cannot succeed, it is postponed. The simulation is `inout` only to avoid
     /// copying it.
-    mutating func checkIfDue(in simulation: inout Simulation) -> Bool {
+    mutating func requestAttempt(in simulation: inout Simulation) -> Bool {
         guard simulation.eventCount >= nextAttempt else { return false }
 
+        // On Maelstrom's network, `lookaheadSpan` holds only while all inboxes are busy.
         let isSpanKnown = simulation.lookaheadSpan != nil
         isAttemptPending = isSpanKnown && simulation.inboxes.allSatisfy { $0.isBusy }
         if !isAttemptPending {
@@ -61,8 +62,9 @@ struct Lookahead: Sendable {
         let baseCount = hasComputedAll ? wantedCount : max(computedCount, worthwhileCount)
         wantedCount = min(Self.maxWantedCount, 2 * baseCount)
 
-        coveredCount = computedCount > 0 ? eventCounts[computedCount - 1] : cluster.eventCount
-        nextAttempt = coveredCount + backoff
+        prefetchedEventCount =
+            computedCount > 0 ? eventCounts[computedCount - 1] : cluster.eventCount
+        nextAttempt = prefetchedEventCount + backoff
     }
 }
 

@@ -53,14 +53,14 @@ struct NodeLookahead: Sendable {
             // earlier. For an idle node, only a timer before `idleUntil` is certain.
             let isBusy = simulation.inboxes[index].isBusy
             let arrival = isBusy ? simulation.inboxes[index].wakeTime : idleUntil
+            // `firstStrategyTimer` is the number of the protocol's first own timer.
             let timer = simulation.timers[firstStrategyTimer, of: NodeID(index)] ?? .distantFuture
             let isTimerNext = timer < arrival
             let isMessageNext = isBusy && arrival < timer
             let instant = min(arrival, timer)
-            guard isTimerNext || isMessageNext, instant < horizon, instant != announcedTimes[index]
-            else {
-                continue
-            }
+            let isCertain = (isTimerNext || isMessageNext) && instant < horizon
+            let isAlreadyAnnounced = instant == announcedTimes[index]
+            guard isCertain, !isAlreadyAnnounced else { continue }
 
             announcedTimes[index] = instant
             latestAnnouncedTime = max(latestAnnouncedTime, instant)
@@ -90,6 +90,7 @@ extension Simulation {
         var earliest = Instant.distantFuture
         for (instant, event) in queue.events {
             switch event {
+            // These events concern a single node or client.
             case .waking, .timer, .operation, .timeout: break
             default: earliest = min(earliest, instant)
             }

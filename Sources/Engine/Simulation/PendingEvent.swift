@@ -21,7 +21,7 @@ enum PendingEvent: Hashable, Sendable {
     /// A durable node, which writes its clients' values to disk, has finished writing this value.
     case storing(ClientOperation)
     /// A restarted node starts although nothing has reached it; see `Simulation.dormancy`.
-    case awakening(NodeID)
+    case lateStart(NodeID)
     /// A fault begins or ends.
     case fault(FaultEvent)
     /// A round of gossip is over, and the simulation tests for convergence.

@@ -20,7 +20,7 @@ struct SimulatedCluster: Sendable {
     private var scriptProgress = ScriptResult()
     /// The time of the script's next command, or of its end; `.distantFuture` if there is neither.
     private var nextCommandTime = Instant.distantFuture
-    /// The two ways to find the coming events of a protocol file; see `runInBatches`.
+    /// The two ways to find the coming events of a protocol file; see `runWithLookahead`.
     private var lookahead = Lookahead()
     private var nodeLookahead = NodeLookahead()
 
@@ -87,6 +87,8 @@ struct SimulatedCluster: Sendable {
         return min(nextCommandTime, simulation.nextInstant ?? nextCommandTime)
     }
 
+    // MARK: Running
+
     /// Handles the next event or scripted command if it is due at `limit` or before. Returns false
     /// if there is none.
     ///
@@ -117,6 +119,125 @@ struct SimulatedCluster: Sendable {
 
         if simulation.phase == .finished { stopNodes() }
         return true
+    }
+
+    /// Handles all events that are due at `instant` or before, and moves the clock there.
+    mutating func run(until instant: Instant) {
+        // 1. A protocol file looks ahead, except on the dashboard, where a command may come at any
+        //    time.
+        if !simulation.isObserved,
+            let runner = simulation.current.broadcastProtocol.traits.file?.runner
+        {
+            runWithLookahead(by: runner, until: instant)
+        }
+
+        // 2. As long as a sample or a command lies ahead, go step by step, so that none is passed.
+        while simulation.convergence.nextSample < instant || nextCommandTime < .distantFuture {
+            guard step(until: instant) else { break }
+        }
+
+        // 3. Nothing interrupts the remaining events, so floods may take their fast path.
+        while simulation.phase != .finished {
+            guard simulation.step(until: instant, allowsFastFlood: true, &nodes) else { break }
+        }
+
+        if simulation.phase == .finished { stopNodes() }
+        moveClock(to: instant)
+    }
+
+    /// Handles events until there have been `eventCount` or the run is finished, and moves the
+    /// clock to `instant`, even if other events are due by then.
+    mutating func run(to instant: Instant, eventCount: Int) {
+        while self.eventCount < eventCount, step(until: instant) {}
+        moveClock(to: instant)
+    }
+
+    /// Moves the clock to a later `instant`, unless the run is finished.
+    mutating func moveClock(to instant: Instant) {
+        if simulation.phase != .finished && instant < .distantFuture {
+            simulation.now = max(simulation.now, instant)
+        }
+    }
+
+    /// Carries out a command immediately; ignored if the run is over.
+    mutating func apply(_ command: LiveCommand) { simulation.apply(command, &nodes) }
+
+    // MARK: The buffered trace
+
+    /// Returns the events buffered since the last call.
+    mutating func takeTrace() -> [TimedEvent] { simulation.takeTrace() }
+
+    /// Passes the buffered events to `receiver`, without allocating a new array.
+    mutating func handOver(to receiver: (RunEvent, Instant) -> Void) {
+        guard !simulation.events.isEmpty else { return }
+        for next in simulation.events { receiver(next.event, next.instant) }
+        simulation.events.removeAll(keepingCapacity: true)
+    }
+
+    /// Does the same as `run(until:)`, and gives the trace to `receiver` step by step.
+    mutating func run(until instant: Instant, _ receiver: (RunEvent, Instant) -> Void) {
+        repeat { handOver(to: receiver) } while step(until: instant)
+        moveClock(to: instant)
+    }
+
+    // MARK: The script
+
+    private mutating func scheduleNextCommand() {
+        let givenCount = scriptProgress.eventCounts.count
+        let next = scriptedCommands.dropFirst(givenCount).first?.instant
+        nextCommandTime = next ?? simulation.scenario.script?.lastWholeInstant ?? .distantFuture
+    }
+
+    /// Gives the script's next command, or stops the run at its end.
+    private mutating func followScript() {
+        guard let script = simulation.scenario.script else { return }
+        moveClock(to: nextCommandTime)
+
+        let givenCount = scriptProgress.eventCounts.count
+        if givenCount < scriptedCommands.count {
+            scriptProgress.eventCounts.append(eventCount)
+            apply(scriptedCommands[givenCount].command)
+            scheduleNextCommand()
+            return
+        }
+
+        // All commands are given, so this is the end of the script. A stored session of the
+        // dashboard may have ended between two events of one instant: run exactly as many events as
+        // it had. Clearing `nextCommandTime` keeps `step` from coming back here.
+        if let end = script.end, let lastEventCount = script.lastEventCount {
+            nextCommandTime = .distantFuture
+            run(to: end, eventCount: lastEventCount)
+        }
+
+        // Set the phase directly. `Simulation.enter` would add an event to the trace, and the
+        // trace's digest would then differ from that of the stored session.
+        scriptProgress.endsEarly = phase != .finished
+        simulation.phase = .finished
+    }
+
+    // MARK: Protocol files
+
+    /// Handles the events of a protocol file, and lets its runner compute several at a time.
+    ///
+    /// `lookahead` finds all events of the next stretch of time, and is preferred. When it cannot,
+    /// `nodeLookahead` announces just the next event of each node.
+    private mutating func runWithLookahead(by runner: any ProtocolRunner, until instant: Instant) {
+        let allowsNodeLookahead = simulation.allowsNodeLookahead
+        while step(until: instant) {
+            // An *attempt* of `lookahead` needs all nodes in their present states. Once due, it
+            // therefore waits until the events that `nodeLookahead` has announced are over.
+            let areNodesAhead = simulation.now <= nodeLookahead.latestAnnouncedTime
+            if areNodesAhead && lookahead.isAttemptPending { continue }
+
+            if lookahead.requestAttempt(in: &simulation) {
+                if areNodesAhead { continue }
+                let beforeNextCommand = nextCommandTime - .microseconds(1)
+                lookahead.prefetch(for: self, by: runner, until: beforeNextCommand)
+            } else if allowsNodeLookahead, simulation.eventCount >= lookahead.prefetchedEventCount {
+                // There is no attempt now, and the results of the last attempt are used up.
+                nodeLookahead.update(&simulation, &nodes, nextCommandTime: nextCommandTime)
+            }
+        }
     }
 
     /// Returns the next events of a protocol file, as far as no message that their handlers send
@@ -155,39 +276,6 @@ struct SimulatedCluster: Sendable {
         return (Array(events), eventCounts)
     }
 
-    private mutating func scheduleNextCommand() {
-        let givenCount = scriptProgress.eventCounts.count
-        let next = scriptedCommands.dropFirst(givenCount).first?.instant
-        nextCommandTime = next ?? simulation.scenario.script?.lastWholeInstant ?? .distantFuture
-    }
-
-    /// Gives the script's next command, or stops the run at its end.
-    private mutating func followScript() {
-        guard let script = simulation.scenario.script else { return }
-        moveClock(to: nextCommandTime)
-
-        let givenCount = scriptProgress.eventCounts.count
-        if givenCount < scriptedCommands.count {
-            scriptProgress.eventCounts.append(eventCount)
-            apply(scriptedCommands[givenCount].command)
-            scheduleNextCommand()
-            return
-        }
-
-        // All commands are given, so this is the end of the script. A stored session of the
-        // dashboard may have ended between two events of one instant: run exactly as many events as
-        // it had. Clearing `nextCommandTime` keeps `step` from coming back here.
-        if let end = script.end, let lastEventCount = script.lastEventCount {
-            nextCommandTime = .distantFuture
-            run(to: end, eventCount: lastEventCount)
-        }
-
-        // Set the phase directly. `Simulation.enter` would add an event to the trace, and the
-        // trace's digest would then differ from that of the stored session.
-        scriptProgress.endsEarly = phase != .finished
-        simulation.phase = .finished
-    }
-
     /// Tells the nodes of a protocol file that the run is over. A second call does nothing.
     mutating func stopNodes() {
         guard simulation.current.broadcastProtocol.traits.file != nil else { return }
@@ -195,85 +283,6 @@ struct SimulatedCluster: Sendable {
             simulation.actingNode = NodeID(index)
             nodes.stop(NodeID(index), on: &simulation)
         }
-    }
-
-    /// Handles all events that are due at `instant` or before, and moves the clock there.
-    mutating func run(until instant: Instant) {
-        // 1. A protocol file looks ahead, except on the dashboard, where a command may come at any
-        //    time.
-        if !simulation.isObserved,
-            let runner = simulation.current.broadcastProtocol.traits.file?.runner
-        {
-            runInBatches(by: runner, until: instant)
-        }
-
-        // 2. As long as a sample or a command lies ahead, go step by step, so that none is passed.
-        while simulation.convergence.nextSample < instant || nextCommandTime < .distantFuture {
-            guard step(until: instant) else { break }
-        }
-
-        // 3. Nothing interrupts the remaining events, so floods may take their fast path.
-        while simulation.phase != .finished {
-            guard simulation.step(until: instant, allowsFastFlood: true, &nodes) else { break }
-        }
-
-        if simulation.phase == .finished { stopNodes() }
-        moveClock(to: instant)
-    }
-
-    /// Handles the events of a protocol file, and lets its runner compute several at a time.
-    ///
-    /// `lookahead` finds all events of the next stretch of time, and is preferred. When it cannot,
-    /// `nodeLookahead` announces just the next event of each node.
-    private mutating func runInBatches(by runner: any ProtocolRunner, until instant: Instant) {
-        let allowsNodeLookahead = simulation.allowsNodeLookahead
-        while step(until: instant) {
-            // `lookahead` needs all nodes in their present states. An attempt therefore waits until
-            // the events that `nodeLookahead` has announced are over.
-            let areNodesAhead = simulation.now <= nodeLookahead.latestAnnouncedTime
-            if areNodesAhead && lookahead.isAttemptPending { continue }
-
-            if lookahead.checkIfDue(in: &simulation) {
-                if areNodesAhead { continue }
-                let beforeNextCommand = nextCommandTime - .microseconds(1)
-                lookahead.prefetch(for: self, by: runner, until: beforeNextCommand)
-            } else if allowsNodeLookahead, simulation.eventCount >= lookahead.coveredCount {
-                nodeLookahead.update(&simulation, &nodes, nextCommandTime: nextCommandTime)
-            }
-        }
-    }
-
-    /// Handles events until there have been `eventCount` or the run is finished, and moves the
-    /// clock to `instant`, even if other events are due by then.
-    mutating func run(to instant: Instant, eventCount: Int) {
-        while self.eventCount < eventCount, step(until: instant) {}
-        moveClock(to: instant)
-    }
-
-    /// Moves the clock to a later `instant`, unless the run is finished.
-    mutating func moveClock(to instant: Instant) {
-        if simulation.phase != .finished && instant < .distantFuture {
-            simulation.now = max(simulation.now, instant)
-        }
-    }
-
-    /// Carries out a command immediately; ignored if the run is over.
-    mutating func apply(_ command: LiveCommand) { simulation.apply(command, &nodes) }
-
-    /// Returns the events buffered since the last call.
-    mutating func takeTrace() -> [TimedEvent] { simulation.takeTrace() }
-
-    /// Passes the buffered events to `receiver`, without allocating a new array.
-    mutating func handOver(to receiver: (RunEvent, Instant) -> Void) {
-        guard !simulation.events.isEmpty else { return }
-        for next in simulation.events { receiver(next.event, next.instant) }
-        simulation.events.removeAll(keepingCapacity: true)
-    }
-
-    /// Does the same as `run(until:)`, and gives the trace to `receiver` step by step.
-    mutating func run(until instant: Instant, _ receiver: (RunEvent, Instant) -> Void) {
-        repeat { handOver(to: receiver) } while step(until: instant)
-        moveClock(to: instant)
     }
 }
 

@@ -30,6 +30,7 @@ struct SimulatedNodes: ClusterNodes {
         all[node.index].announceRestart(on: &host)
     }
 
+    /// Tells `node` that the run is over.
     mutating func stop(_ node: NodeID, on host: inout some NodeHost) {
         all[node.index].stop(on: &host)
     }
@@ -91,6 +92,7 @@ struct SimulatedNodes: ClusterNodes {
         all[node.index].change(to: newProtocol, on: &host)
     }
 
+    /// Gives a node the random numbers and the batch timing of `twin`, its copy in another run.
     mutating func synchronize(with twin: HostedNode, on host: inout some NodeHost) {
         all[twin.id.index].synchronize(with: twin, on: &host)
     }

@@ -5,15 +5,16 @@
 /// A run gets its operations in one of three ways:
 ///
 /// - Normally, they come at random times from the regular `clients`.
-/// - With a `pacer`, values are broadcast one at a time, or in short bursts.
+/// - A `pacer` (a `ValuePacer`) has values broadcast one at a time, or in short bursts to one node.
 /// - A simulated run that ends at convergence broadcasts a single value.
 ///
 /// The last two, and broadcasts by the user, come from *extra* clients, which are created as needed
-/// and so never have to wait. At the end, the regular clients make their final reads, which show
-/// the values that the nodes hold.
+/// and so never have to wait. The end of a run is in `Simulation+FinalReads.swift`.
 extension Simulation {
     /// The time that a client waits for a reply.
     static var clientTimeout: TimeSpan { .seconds(5) }
+
+    // MARK: Beginning operations
 
     /// Queues the next operation, if there is one before the time limit. Any operation that was
     /// queued for another time is then outdated.
@@ -30,7 +31,7 @@ extension Simulation {
         if let nextOperation { queue.insert(.operation, at: nextOperation) }
     }
 
-    /// True if the run has no stream of operations. `startRounds` arranges its only value, if any.
+    /// True if the run has no stream of operations. `startRounds` schedules its value instead.
     ///
     /// The getter is mutating, because the compiler would otherwise copy the simulation for it.
     private var sendsSingleValue: Bool {
@@ -104,6 +105,7 @@ extension Simulation {
         // The user's value is now the pacer's latest value, so the schedule continues from it.
         let isPaced = pacer != nil
         guard isPaced, phase == .operating else { return }
+        // It replaces a burst that is under way, and may begin a new burst.
         pacer?.endBurst()
         scheduleBurst(at: node)
         scheduleOperation()
@@ -114,31 +116,7 @@ extension Simulation {
         invoke(clients.beginExtraBroadcast(at: node), &nodes)
     }
 
-    /// Starts the final reads. With real nodes, it first waits until no client has an open
-    /// operation.
-    mutating func beginFinalReads(_ nodes: inout some ClusterNodes) {
-        if hasRealNodes && clients.openCount > 0 {
-            let retryDelay = TimeSpan.milliseconds(10)
-            return queue.insert(.finalReads, at: now + retryDelay)
-        }
-        awaitsLastReplies = true
-
-        // Normally, all faults have ended by now. If the run `keepsFaults`, skip the nodes that are
-        // down or paused, which could not reply. If that leaves no read, no reply would end the
-        // run, so it ends here.
-        let asksAll = !keepsFaults
-        let outages = outages
-        let reads = clients.beginFinalReads { asksAll || !outages.isStopped($0) }
-        for read in reads { invoke(read, &nodes) }
-        if reads.isEmpty && !asksAll { enter(.finished) }
-    }
-
-    /// Schedules a repeat of an open final read, `delay` from now.
-    mutating func planFinalRead(after operation: ClientOperation, _ delay: TimeSpan) {
-        guard let client = clients.client(of: operation) else { return }
-        clients.planFinalRead()
-        queue.insert(.anotherFinalRead(client), at: now + delay)
-    }
+    // MARK: Requests
 
     /// Sends the request of a client, which times out after `clientTimeout`.
     mutating func invoke(_ operation: ClientOperation, _ nodes: inout some ClusterNodes) {
@@ -200,6 +178,8 @@ extension Simulation {
         nodes.serve(operation, on: &self)
     }
 
+    // MARK: Replies
+
     /// Delivers the reply of `node` to its client; ignored if the client has timed out.
     mutating func complete(_ request: RequestID, at node: NodeID) {
         guard let operation = clients.end(request, at: node) else { return }
@@ -221,13 +201,6 @@ extension Simulation {
         continueAfterOperation()
     }
 
-    /// Stops the operations of a run without final reads, which finishes with the last reply.
-    mutating func awaitLastReplies() {
-        awaitsLastReplies = true
-        enter(.recovering)
-        if clients.openCount == 0 { enter(.finished) }
-    }
-
     /// Continues whatever has waited for a client to become idle: the end of the operations, an
     /// overdue operation, or the end of the run.
     private mutating func continueAfterOperation() {
@@ -235,7 +208,7 @@ extension Simulation {
             if clients.openCount == 0 { queue.insert(.endOfOperations, at: now) }
         } else if isOperationOverdue {
             isOperationOverdue = false
-            clients.delay(until: now)
+            clients.beginGap(at: now)
             nextOperation = now
             queue.insert(.operation, at: now)
         }

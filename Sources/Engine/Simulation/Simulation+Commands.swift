@@ -47,6 +47,7 @@ extension Simulation {
             faults[index].release(node, from: stoppage, nodeCount: scenario.nodeCount)
         }
         faults.removeAll(where: \.isEmpty)
+        // To tell which deliveries a fault delays, the dashboard needs the links that values take.
         updateRoutes(of: nodes)
         applyNodeFaults(&nodes)
     }
@@ -81,18 +82,23 @@ extension Simulation {
                 "deliveries are scheduled in one way throughout a run")
             network.model = model
         case .rate, .pace:
-            // Operations are timed by the `pacer` if the new workload has one, and otherwise by
-            // `clients`. For both, the wait for the next operation begins now. A new pacer must
-            // also count the live nodes.
-            pacer = ValuePacer(current)
-            pacer?.postpone(at: now)
-            pacer?.count(outages.states, holdings)
-            clients.setRate(current.workload.rate, at: now)
-            if phase == .operating && !isOperationOverdue { scheduleOperation() }
+            adoptWorkload()
         case .nemesis(let nemesis):
             endFaults(&nodes, where: \.isFromNemesis)
             if phase == .operating { startNemesis(nemesis) }
         }
+    }
+
+    /// Times the operations by the current workload. The wait for the next operation begins now.
+    private mutating func adoptWorkload() {
+        // There is a pacer only if values are sent one at a time. It must count the live nodes.
+        pacer = ValuePacer(current)
+        pacer?.postpone(at: now)
+        pacer?.count(outages.states, holdings)
+        clients.setRate(current.workload.rate, at: now)
+
+        // An overdue operation waits for an idle client, and then schedules its successor.
+        if phase == .operating && !isOperationOverdue { scheduleOperation() }
     }
 
     /// Tells every running node about a change. Paused nodes learn of it when they resume, and

@@ -4,8 +4,8 @@
 ///                                  +-> post -> Inbox -> wake -+
 ///
 /// The upper path is that of the ideal network, where each message is an event. The lower path
-/// imitates Maelstrom, where each receiver has an `Inbox` and a delivering thread. That thread is
-/// only simulated: it takes the message that is due first, sleeps until then, and delivers it.
+/// imitates Maelstrom, where each receiver has an `Inbox` and a simulated thread that delivers its
+/// messages one by one; `post` and `wake` are in `Simulation+DeliveryThreads.swift`.
 ///
 /// Three faults recur below. A cut blocks a link, a clog adds a delay to it, and a stopped node is
 /// either paused or down.
@@ -23,7 +23,7 @@ extension Simulation {
         _ content: Message.Content, from source: NodeID, to destination: NodeID
     ) {
         let message = beginSending(content, from: source, to: destination)
-        let departure = network.hasLimits ? now + startTransmission(of: message) : now
+        let departure = transmit(message)
         let latency = network.drawLatency(from: source, to: destination)
         let clog = network.impair(from: source, to: destination).delay
         queueUnlessCut(message, due: departure + latency + clog)
@@ -45,14 +45,21 @@ extension Simulation {
 
     /// Puts a message that was just sent on the network.
     mutating func dispatch(_ message: QueuedMessage) {
-        let departure = network.hasLimits ? now + startTransmission(of: message) : now
+        let departure = transmit(message)
         guard
             let due = network.dueTime(
                 ofMessageSentAt: departure, from: message.source, to: message.destination)
         else { return drop(message, .lost) }
 
+        // `hasFaults` is also true while a command waits to drop, delay or duplicate a message.
         if network.hasFaults { return queueDespiteFaults(message, due: due) }
         enqueue(message, due: due)
+    }
+
+    /// Returns the time at which `message` leaves its sender: now, unless bandwidth is limited.
+    @inline(__always)
+    private mutating func transmit(_ message: QueuedMessage) -> Instant {
+        network.hasLimits ? now + startTransmission(of: message) : now
     }
 
     /// Makes `message` use the limited bandwidth, where it may wait behind earlier messages.
@@ -83,6 +90,8 @@ extension Simulation {
         // Record the duplicate before queueing the first copy, which a cut may drop at once.
         let content = messages.content(message.content)
         record(.duplicated(Message(message, content)))
+
+        // Delivering or dropping a message frees its stored content, so each copy needs its own.
         var duplicate = message
         duplicate.content = messages.insert(content)
         queueUnlessCut(message, due: due + impairment.delay)
@@ -165,6 +174,14 @@ extension Simulation {
         }
     }
 
+    /// Delivers an item that has waited for a paused node.
+    mutating func deliverWaiting(_ item: TransitItem, to nodes: inout some ClusterNodes) {
+        switch item {
+        case .message(let message): deliver(message, to: &nodes)
+        case .request(let operation): serve(operation, &nodes)
+        }
+    }
+
     /// Drops a message whose receiver is down; a request just gets no reply.
     mutating func lose(_ item: TransitItem) {
         if case .message(let message) = item { drop(message, .down) }
@@ -174,97 +191,6 @@ extension Simulation {
         record(.dropped(Message(message, messages.remove(message.content)), reason))
     }
 
-    // MARK: Maelstrom's delivering threads
-
-    /// Puts a message or a request into the inbox of its receiver.
-    @inline(__always)
-    mutating func post(_ message: QueuedMessage, due: Instant) {
-        let receiver = message.destination
-        let isThreadIdle = inboxes[receiver.index].insert(message, due: due)
-        if isThreadIdle { wakeThread(receiver) }
-    }
-
-    /// Wakes the idle thread of `node`, so that it takes a message.
-    @inline(never)
-    mutating func wakeThread(_ node: NodeID) {
-        guard let instant = takeNext(for: node, wasIdle: true) else { return }
-        scheduleWaking(of: node, at: instant)
-    }
-
-    @inline(__always)
-    private mutating func scheduleWaking(of node: NodeID, at instant: Instant) {
-        inboxes[node.index].wakeTime = instant
-        queue.insert(.waking(node), at: instant)
-    }
-
-    /// Delivers the message that the thread of `node` has taken, and all others that are due.
-    mutating func wake(_ node: NodeID, of nodes: inout some ClusterNodes) {
-        // The message counts as taken until it is delivered, so that messages from the node to
-        // itself wait in the queue.
-        while let message = inboxes[node.index].taken?.message {
-            if message.isRequest {
-                serve(requests.remove(message.content.slot), &nodes)
-            } else {
-                deliver(message, to: &nodes)
-            }
-
-            guard let next = takeNext(for: node) else { return }
-            if next > now { return scheduleWaking(of: node, at: next) }
-        }
-    }
-
-    /// Delivers an item that has waited for a paused node.
-    mutating func deliverWaiting(_ item: TransitItem, to nodes: inout some ClusterNodes) {
-        switch item {
-        case .message(let message): deliver(message, to: &nodes)
-        case .request(let operation): serve(operation, &nodes)
-        }
-    }
-
-    /// Makes the thread of `node` take the message that is due first. On Maelstrom's network, this
-    /// is when a partition drops a message. Returns the time of delivery; nil if the inbox is
-    /// empty.
-    ///
-    /// `wasIdle` is true if the thread had no message, and false if it has just delivered one.
-    @inline(__always)
-    private mutating func takeNext(for node: NodeID, wasIdle: Bool = false) -> Instant? {
-        while let entry = inboxes[node.index].take() {
-            // Cuts do not affect the requests of clients.
-            if !network.hasFaults || entry.message.isRequest || passCutsOrDrop(entry.message) {
-                return drawDeliveryTime(of: entry, wasIdle: wasIdle)
-            }
-        }
-        return nil
-    }
-
-    /// Returns the time at which a node gets the message that its thread takes now.
-    ///
-    /// The thread sleeps for the largest whole number of milliseconds that is less than the time
-    /// until the message is due: 99 ms for 100 ms. Then random delays are added:
-    ///
-    /// - After a sleep: the thread's wake-up delay and the node's processing time.
-    /// - Without a sleep, for a message to a thread that `wasIdle`: the node's processing time.
-    /// - Otherwise: none.
-    private mutating func drawDeliveryTime(of entry: Inbox.Entry, wasIdle: Bool) -> Instant {
-        let sleepMilliseconds = ((entry.due - now).microseconds - 1) / 1_000
-        if sleepMilliseconds > 0 {
-            return now + .milliseconds(sleepMilliseconds) + threadDelay() + nodeDelay()
-        }
-
-        guard wasIdle, !entry.message.isRequest else { return now }
-        return now + nodeDelay()
-    }
-
-    /// Returns the thread's wake-up delay. With real nodes it is capped at 1 ms, because the
-    /// machine adds its own delay.
-    private mutating func threadDelay() -> TimeSpan {
-        let delay = delayRandom.threadDelay()
-        return hasRealNodes ? min(delay, .milliseconds(1)) : delay
-    }
-
-    /// Returns the time that a simulated node takes to process a message; zero for a real node,
-    /// whose processing time is real.
-    private mutating func nodeDelay() -> TimeSpan { hasRealNodes ? .zero : delayRandom.nodeDelay() }
 }
 
 extension Message {

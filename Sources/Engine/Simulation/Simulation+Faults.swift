@@ -4,7 +4,7 @@
 /// and ends faults at random. Faults may overlap, so ending a fault does not simply undo it.
 /// Instead, `begin` and `endFaults` edit the list `faults`, and `applyFaults` derives from the
 /// whole list the blocked links, the impaired links (loss, duplication, delay) and the states of
-/// the nodes.
+/// the nodes (in `Simulation+NodeFaults.swift`).
 ///
 /// Three commands in `Simulation+Commands.swift` edit the list themselves. `partition` removes the
 /// cuts that it replaces, and then calls `begin`. `restart` and `resume` take one node out of its
@@ -24,6 +24,7 @@ extension Simulation {
     /// Begins or ends a fault of the schedule or the nemesis, unless the time for operations is
     /// over.
     mutating func handle(_ event: FaultEvent, _ nodes: inout some ClusterNodes) {
+        // With real nodes, the phase lasts beyond the time limit while clients wait for replies.
         guard phase == .operating, !isEndOfOperationsOverdue else { return }
         switch event {
         case .beginning(let number):
@@ -50,42 +51,16 @@ extension Simulation {
         queue.insert(.fault(.turn(timeline)), at: now + gap)
     }
 
-    /// Stops the clients, and begins the recovery, the quiet time before the final reads. All
-    /// faults end, unless there are no final reads or the run `keepsFaults`.
-    mutating func endOperations(_ nodes: inout some ClusterNodes) {
-        guard scenario.workload.hasFinalReads else { return awaitLastReplies() }
-
-        if hasRealNodes {
-            // As in Maelstrom, faults end and recovery begins when the last client has its reply or
-            // has timed out. Until then we return; `continueAfterOperation` queues this event
-            // again.
-            isEndOfOperationsOverdue = clients.openCount > 0
-            if isEndOfOperationsOverdue { return }
-            queue.insert(.finalReads, at: now + scenario.recovery)
-        }
-
-        // Without a recovery period, the nodes that are down now have no time to catch up before
-        // the final reads. Note which nodes they are.
-        if scenario.recovery == .zero {
-            convergence.lateRestarts = union(of: faults.compactMap(\.killed))
-        }
-        if !keepsFaults {
-            // Note for the report that faults were cut short, unless all of them are faults of the
-            // nemesis, which would have ended them anyway.
-            if !faults.allSatisfy(\.isFromNemesis) { convergence.forcedHealing = now }
-            endFaults(&nodes) { _ in true }
-        }
-        enter(.recovering)
-    }
+    // MARK: The active faults
 
     /// Makes the random choices of `fault`, and puts it into effect.
     mutating func begin(
         _ fault: Fault, cause: ActiveFault.Cause, _ nodes: inout some ClusterNodes
     ) {
-        let fault = ActiveFault(
+        let active = ActiveFault(
             fault, cause: cause, nodeCount: scenario.nodeCount, random: &faultRandom)
-        if !fault.isEmpty { faults.append(fault) }
-        applyFaults([fault], &nodes)
+        if !active.isEmpty { faults.append(active) }
+        applyFaults([active], &nodes)
     }
 
     /// Ends the faults for which `isOver` returns true.
@@ -101,6 +76,7 @@ extension Simulation {
     /// `changed` have begun or ended.
     private mutating func applyFaults(_ changed: [ActiveFault], _ nodes: inout some ClusterNodes) {
         effort.faultCount += 1
+        // To tell which deliveries a fault delays, the dashboard needs the links that values take.
         updateRoutes(of: nodes)
 
         let changesCuts = changed.contains { $0.cut != nil }
@@ -132,77 +108,34 @@ extension Simulation {
         record(.impaired(impairing.map(\.fault)))
     }
 
-    // MARK: Nodes
+    // MARK: The end of the operations
 
-    /// Updates the states of nodes. A node is down or paused as long as at least one fault keeps it
-    /// so.
-    mutating func applyNodeFaults(_ nodes: inout some ClusterNodes) {
-        let changes = outages.change(
-            down: union(of: faults.compactMap(\.killed)),
-            paused: union(of: faults.compactMap(\.paused)))
-        connectionVersion += 1
+    /// Stops the clients, and begins the recovery, the quiet time before the final reads. All
+    /// faults end, unless there are no final reads, or the report is to show the cluster with its
+    /// faults (`keepsFaults`).
+    mutating func endOperations(_ nodes: inout some ClusterNodes) {
+        guard scenario.workload.hasFinalReads else { return awaitLastReplies() }
 
-        if !changes.killed.isEmpty { kill(changes.killed, of: &nodes) }
-        if !changes.restarted.isEmpty { restart(changes.restarted, of: &nodes) }
-        if !changes.paused.isEmpty {
-            record(.nodes(changes.paused, .paused))
-            nodes.carryOut(.paused, of: changes.paused, in: current)
+        if hasRealNodes {
+            // As in Maelstrom, faults end and recovery begins when the last client has its reply or
+            // has timed out. Until then we return; `continueAfterOperation` queues this event
+            // again.
+            isEndOfOperationsOverdue = clients.openCount > 0
+            if isEndOfOperationsOverdue { return }
+            queue.insert(.finalReads, at: now + scenario.recovery)
         }
-        if !changes.resumed.isEmpty { resume(changes.resumed, of: &nodes) }
 
-        // The pacer waits for its value to reach all live nodes, so it must count them again.
-        pacer?.count(outages.states, holdings)
-    }
-
-    private func union(of groups: [NodeGroup]) -> NodeSet {
-        groups.reduce(NodeSet()) { $0.union($1.nodes(nodeCount: scenario.nodeCount)) }
-    }
-
-    /// Crashes nodes. Their timers and everything that waits for them are lost.
-    private mutating func kill(_ killed: NodeSet, of nodes: inout some ClusterNodes) {
-        effort.crashCount += 1
-        recordCrash(of: killed)
-        holdings.clear(killed)
-        nodes.carryOut(.killed, of: killed, in: current)
-
-        for node in killed {
-            connectionHistory.recordCrash(of: node, at: connectionVersion)
-            dormantNodes.remove(node)
-            outdatedNodes.remove(node)
-            for timer in 0..<timers.count { timers[timer, of: node] = nil }
+        // Without a recovery period, the nodes that are down now have no time to catch up before
+        // the final reads. Note which nodes they are.
+        if scenario.recovery == .zero {
+            convergence.lateRestarts = nodeSet(of: faults.compactMap(\.killed))
         }
-        for item in outages.takeWaiting(for: killed) { lose(item) }
-    }
-
-    /// Restarts crashed nodes. They are *dormant* at first: their code starts only when something
-    /// reaches them. A node with work of its own also starts by itself, after `dormancy`.
-    private mutating func restart(_ restarted: NodeSet, of nodes: inout some ClusterNodes) {
-        record(.nodes(restarted, .restarted))
-        nodes.carryOut(.restarted, of: restarted, in: current)
-        dormantNodes = dormantNodes.union(restarted)
-
-        let areNodesDurable = !stores.isEmpty
-        let startsUnprompted = areNodesDurable || current.detectsFailures || announcesRestarts
-        if startsUnprompted {
-            for node in restarted { scheduleAwakening(of: node) }
+        if !keepsFaults {
+            // Note for the report that faults were cut short, unless all of them are faults of the
+            // nemesis, which would have ended them anyway.
+            if !faults.allSatisfy(\.isFromNemesis) { convergence.forcedHealing = now }
+            endFaults(&nodes) { _ in true }
         }
-    }
-
-    /// Resumes nodes. They get the changes that they missed, fire each timer that has become due
-    /// once, and receive the waiting items in the order of arrival.
-    private mutating func resume(_ resumed: NodeSet, of nodes: inout some ClusterNodes) {
-        record(.nodes(resumed, .resumed))
-        nodes.carryOut(.resumed, of: resumed, in: current)
-
-        for node in resumed {
-            if outdatedNodes.contains(node) {
-                outdatedNodes.remove(node)
-                notify(node, of: &nodes)
-            }
-            actingNode = node
-            nodes.resume(node, on: &self)
-            for timer in 0..<timers.count { fire(timer, of: node, of: &nodes) }
-        }
-        for item in outages.takeWaiting(for: resumed) { deliverWaiting(item, to: &nodes) }
+        enter(.recovering)
     }
 }

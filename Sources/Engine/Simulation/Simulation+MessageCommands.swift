@@ -2,9 +2,8 @@
 /// message by number, or as the next message on a link.
 ///
 /// The event loop has no check for these commands. A message in flight is taken out of its queue
-/// (`alterMessage`). A command for a later message waits in `pendingCommands`, which sets
-/// `network.hasFaults`. All messages then take the slower path for faulty links, and that path
-/// calls `intercept`.
+/// (`alterMessage`). A command for a later message waits in `pendingCommands`. While one waits, all
+/// messages take the slower path for faulty links, and that path calls `intercept`.
 extension Simulation {
     /// Applies `command` to its message in flight, or keeps it until the message is sent. Does
     /// nothing if the message has arrived or is lost. O(pending events).
@@ -63,7 +62,10 @@ extension Simulation {
 
         // Discard the commands for this number, and for earlier numbers, which will not be sent
         // again. Commands for a link have no number, and stay.
-        pendingCommands.removeAll { ($0.number ?? .max) <= message.number }
+        pendingCommands.removeAll { command in
+            guard let number = command.number else { return false }
+            return number <= message.number
+        }
         return effects
     }
 
@@ -102,19 +104,19 @@ extension Simulation {
             if inboxes[receiver.index].taken?.message == message {
                 // The delivering thread sleeps for this message. Cancel that, and let it take the
                 // next.
-                rebuildQueue { event, _ in event == .waking(receiver) }
+                removeFirstEvent { event, _ in event == .waking(receiver) }
                 return wakeThread(receiver)
             }
             if inboxes[receiver.index].withdraw(message) { return }
         }
 
-        rebuildQueue { event, instant in event == .arrival(message) && instant == due }
+        removeFirstEvent { event, instant in event == .arrival(message) && instant == due }
     }
 
     /// Removes the first event that matches. An `EventQueue` cannot remove an event, so all other
-    /// events move to a new queue, in their order. Relay batches are replaced by their messages, so
-    /// that each message can match.
-    private mutating func rebuildQueue(without isMatch: (PendingEvent, Instant) -> Bool) {
+    /// events move to a new queue, in their order. A relay batch, which is one event for many
+    /// messages of a flood, is replaced by its messages, so that each of them can match.
+    private mutating func removeFirstEvent(where isMatch: (PendingEvent, Instant) -> Bool) {
         relayBatches.close()
         var previous = queue
         queue = EventQueue()
@@ -131,8 +133,7 @@ extension Simulation {
         }
 
         while true {
-            // As in `step`, the rest of the arriving batch comes before the next event of the
-            // queue.
+            // The rest of a batch that has begun to arrive comes before the next queued event.
             while relayBatches.arriving.remainingCount > 0, let next = relayBatches.arriving.next()
             {
                 requeueUnlessMatch(.arrival(next), at: relayBatches.arriving.due, in: &queue)

@@ -35,7 +35,7 @@ extension Simulation {
     }
 
     mutating func scheduleAwakening(of node: NodeID) {
-        queue.insert(.awakening(node), at: now + Self.dormancy)
+        queue.insert(.lateStart(node), at: now + Self.dormancy)
     }
 
     /// Starts a restarted node. A paused node is retried later; a node that is down will be
@@ -83,8 +83,8 @@ extension Simulation {
         guard holdings.insert(value, at: node) else { return false }
         recordLearning(of: value, by: node, from: source)
 
-        // A pacer may be waiting for its latest value to spread. Once that value has reached all
-        // live nodes, the next value can be scheduled.
+        // If values are sent one at a time, the pacer may be waiting for this value to spread. Once
+        // it has reached all live nodes, the next value can be scheduled.
         let hasReachedAll = pacer?.learn(value, at: now) ?? false
         if hasReachedAll, phase == .operating { scheduleOperation() }
         return true

@@ -22,29 +22,22 @@ extension Simulation {
         }
         digest.foldRelay(of: value, by: relay.node, messageCount, at: now)
 
-        if let latency = network.uniformLatency {
-            // No message is lost, and all are due at the same time, so they are queued together.
-            let needsEachMessage = isObserved || !isMeasured
-            if needsEachMessage {
-                forEachMessage(of: relay) { simulation, message in
-                    simulation.recordSendingInRelay(of: message, value)
-                }
-            }
-            // `addToBatch` advances `messageCount` itself.
-            if isIdeal { return addToBatch(relay, count, due: now + latency) }
+        guard let latency = network.uniformLatency else { return sendSeparately(relay, count) }
 
-            // On Maelstrom's network, each message goes into the inbox of its receiver.
-            let hasIdleReceiver = inboxes.insert(
-                relay, messageCount, over: links, sentAt: now, due: now + latency)
-            if hasIdleReceiver { wakeReceivers(of: relay) }
-        } else {
-            // Latency, loss or faults may differ between the messages, so each is sent on its own.
+        // No message is lost, and all are due at the same time, so they are queued together. The
+        // dashboard and a buffered trace still need a record of each.
+        let needsEachMessage = isObserved || !isMeasured
+        if needsEachMessage {
             forEachMessage(of: relay) { simulation, message in
                 simulation.recordSendingInRelay(of: message, value)
-                simulation.dispatch(message)
             }
         }
-        messageCount += count
+
+        if isIdeal {
+            addToBatch(relay, count, due: now + latency)
+        } else {
+            addToInboxes(relay, count, due: now + latency)
+        }
     }
 
     /// Calls `body` with each message of `relay`, numbered from `messageCount`, which it leaves
@@ -63,14 +56,37 @@ extension Simulation {
         }
     }
 
-    /// Wakes the idle threads among the receivers, so that they take their message.
+    // MARK: The three ways to send a relay
+
+    // Each sends the `count` messages of a relay, and adds them to `messageCount`.
+
+    /// Sends each message on its own, because latency, loss or faults may differ between them.
+    @inline(__always)
+    private mutating func sendSeparately(_ relay: Relay, _ count: Int) {
+        forEachMessage(of: relay) { simulation, message in
+            simulation.recordSendingInRelay(of: message, relay.value)
+            simulation.dispatch(message)
+        }
+        messageCount += count
+    }
+
+    /// Puts each message into the inbox of its receiver, on Maelstrom's network.
+    @inline(__always)
+    private mutating func addToInboxes(_ relay: Relay, _ count: Int, due: Instant) {
+        let hasIdleReceiver = inboxes.insert(
+            relay, firstNumber: messageCount, over: links, sentAt: now, due: due)
+        if hasIdleReceiver { wakeReceivers(of: relay) }
+        messageCount += count
+    }
+
+    /// Wakes the receivers whose simulated delivering threads are idle, to take a message.
     private mutating func wakeReceivers(of relay: Relay) {
         for index in links.indices(of: relay.node) where links[index] != relay.source {
             if !inboxes[links[index].index].isBusy { wakeThread(links[index]) }
         }
     }
 
-    /// Sends the `count` messages of a relay in a relay batch, and adds them to `messageCount`.
+    /// Adds the messages to a relay batch, on an ideal network.
     @inline(__always)
     private mutating func addToBatch(_ relay: Relay, _ count: Int, due: Instant) {
         let isAdded = relayBatches.append(
@@ -107,6 +123,8 @@ extension Simulation {
     /// receiver learn and relay the value, and add up counts. So the protocol must be a simple
     /// flood, all nodes must be running normally, and nothing may need to see single messages:
     /// neither a buffered trace, the dashboard, a pacer, nor the tracking of duplicated messages.
+    /// (A pacer sends values one at a time. Dormant and outdated nodes have yet to start, or to
+    /// hear of a change of settings.)
     var isPlainFlood: Bool {
         isMeasured && !isObserved && pacer == nil && !outages.areAnyStopped && dormantNodes.isEmpty
             && outdatedNodes.isEmpty && current.broadcastProtocol.floodsAtOnce

@@ -11,10 +11,10 @@
 /// The network, the workload, the choice of faults and their effects on messages each have their
 /// own random stream, so that changing one does not shift the random numbers of the others.
 ///
-/// Everything that happens is recorded as a `RunEvent`. This sequence, the trace, is either
-/// measured at once or buffered for another consumer. The simulation is not generic over its
-/// consumer, because the event loop would then be compiled once for each type of consumer, which
-/// doubles the engine's build time.
+/// There are two kinds of events. A `PendingEvent` waits in `queue`, and counts in `eventCount`
+/// once handled. A `RunEvent` records something that has happened. The sequence of those records,
+/// the *trace*, is either measured at once or buffered for another consumer. (Making the simulation
+/// generic over its consumer would double the engine's build time.)
 struct Simulation: Sendable {
     /// The scenario at the start.
     let scenario: Scenario
@@ -97,6 +97,7 @@ struct Simulation: Sendable {
     /// The node whose code runs now. The `NodeHost` methods act on its behalf; see `prepare`.
     var actingNode = NodeID(0)
 
+    /// The state of the tests that end a run once its gossip is over.
     var convergence = ConvergenceLog()
     /// The mistake in a protocol file (a protocol written in Python) that has ended the run.
     var failure: ProtocolFailure?
@@ -118,7 +119,7 @@ struct Simulation: Sendable {
     var isEndOfOperationsOverdue = false
     /// True if clients begin no further operations, and the run finishes once they are all done.
     var awaitsLastReplies = false
-    /// True if clients time out after `clientTimeout`.
+    /// True if clients time out after `clientTimeout`. The tester of real nodes switches this off.
     var areClientsTimed = true
 
     // MARK: Faults
@@ -240,9 +241,9 @@ struct Simulation: Sendable {
     /// Handles the next event if it is due at `limit` or before. Returns false if there is none.
     ///
     /// A `RelayBatch` is one entry of the queue, but holds many messages. It becomes the arriving
-    /// batch, whose messages are delivered one per step before the queue is read again. If
-    /// `allowsFastFlood` is true and the run `isPlainFlood`, a single step may deliver them all.
-    /// Each message still adds one to `eventCount`.
+    /// batch, whose messages are delivered one per step before the queue is read again. With
+    /// `allowsFastFlood`, a single step may deliver them all, provided that nothing needs to see
+    /// single messages (`isPlainFlood`). Each message still adds one to `eventCount`.
     @inline(__always)
     mutating func step(
         until limit: Instant, allowsFastFlood: Bool = false, _ nodes: inout some ClusterNodes
@@ -275,12 +276,12 @@ struct Simulation: Sendable {
     private mutating func handle(_ event: PendingEvent, _ nodes: inout some ClusterNodes) {
         switch event {
         case .arrival(let message): arrive(message, at: &nodes)
-        case .relayBatch: preconditionFailure("a wave is not one event, but one for each message")
+        case .relayBatch: preconditionFailure("a batch is not one event, but one for each message")
         case .waking(let node): wake(node, of: &nodes)
         case .timer(let node, let timer): fire(timer, of: node, of: &nodes)
         case .operation: operate(&nodes)
         case .timeout(let operation): giveUp(operation)
-        case .awakening(let node): awakenUnlessStopped(node, of: &nodes)
+        case .lateStart(let node): awakenUnlessStopped(node, of: &nodes)
         case .storing(let operation): finishStoring(operation, &nodes)
         case .fault(let event): handle(event, &nodes)
         case .endOfRound: endRound(&nodes)

@@ -7,7 +7,7 @@ struct RecentArrivals: Sendable {
     /// The number of messages kept at most, however young they are.
     private static let maxCount = 2_000
 
-    /// The messages, oldest first.
+    /// The messages, oldest first. It is a slice, so that removing the first takes constant time.
     private(set) var messages: ArraySlice<InFlightMessage> = []
 
     /// Adds a message that arrives `now`, and forgets the messages that are too old or too many.

@@ -63,6 +63,7 @@ struct RecordedCluster: WatchedCluster {
         answers = NodeAnswers(nodeCount: nodeCount, haveKeys: recording.hasKeys)
     }
 
+    /// The scenario at the start of the recording.
     var scenario: Scenario { recording.scenario }
 
     /// Empty, because `snapshot` takes the neighbours from `usedLinks` instead.
@@ -113,8 +114,8 @@ struct RecordedCluster: WatchedCluster {
     private mutating func replay(_ next: RecordedEvent) {
         if case .changed(let change) = next.event { applyChange(change) }
 
-        // `measurements.deliveryLog` works out which deliveries a fault has delayed. It needs the
-        // present routes before it sees a fault, or a value that a node learned without a known
+        // To tell which deliveries a fault has delayed, the measurements need the *routes*: the
+        // links that values take. Update them before a fault, and before a value without a known
         // sender, as from a client.
         switch next.event {
         case .cut, .impaired, .nodes, .learned(_, _, from: nil): updateRoutes()
@@ -186,6 +187,8 @@ struct RecordedCluster: WatchedCluster {
         change.apply(to: &current)
         guard change.overlay != nil else { return }
 
+        // A *period* is a part of the run with the same settings. The present change has not ended
+        // its period yet, so these are the earlier changes.
         let replacesFirstTopology = measurements.periods.ended.allSatisfy {
             $0.change.overlay == nil
         }
@@ -248,6 +251,7 @@ struct RecordedCluster: WatchedCluster {
         return spread
     }
 
+    /// Returns what the dashboard draws, with the spreads of the `newest` most recent values.
     func snapshot(newest: Int) -> ClusterSnapshot {
         var snapshot = ClusterSnapshot(
             of: self, valueStates, nodeStates: nodeStates, blockedLinks: blockedLinks,

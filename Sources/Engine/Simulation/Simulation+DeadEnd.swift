@@ -1,0 +1,63 @@
+/// The test that ends a run whose only value can get no further because of faults.
+///
+/// It applies to a run that waits until the value has reached the *live* nodes, those that are not
+/// down. The *holders* are the nodes that have the value. Faults are *final* if none is due to end.
+extension Simulation {
+    /// Returns the ending of a run whose value can get no further because of faults; nil if the
+    /// value may still reach another node, or has reached all live nodes.
+    ///
+    /// The value has died out if no node holds it. The ending is `.unreachable` if its holders
+    /// cannot pass it on. The numbered steps are the ways in which the value may still spread.
+    func deadEnd() -> RunEnding? {
+        // Until the broadcast has its reply, the value may not have reached its first node.
+        let isBroadcastOpen = clients.extraOperationCount > 0
+        let hasHadFault = effort.faultCount > 0
+        guard scenario.judgesLiveNodes, hasHadFault, !isBroadcastOpen else { return nil }
+
+        let value = ValueID(0)
+        let isFinal = areFaultsFinal
+        let holders = holdings.holders(of: value)
+
+        // 1. A durable node recovers the value from its disk when it starts again. A dormant node
+        //    has restarted, but has yet to start its code.
+        let mayNodeStartAgain = !isFinal || !dormantNodes.isEmpty
+        let areNodesDurable = !stores.isEmpty
+        if areNodesDurable && mayNodeStartAgain { return nil }
+
+        // 2. A holder may pass the value on, now or after a fault has ended.
+        if !holders.isEmpty && (!isFinal || canSpread(from: holders)) { return nil }
+
+        // 3. A message in flight may bring the value to another node.
+        let isOnItsWay = messagesInFlight().messages.contains { transfer in
+            let receiver = transfer.message.destination
+            let isStoppedForGood = isFinal && outages.isStopped(receiver)
+            return transfer.message.content.carries(value) && !holders.contains(receiver)
+                && !isStoppedForGood
+        }
+        if isOnItsWay { return nil }
+
+        if holders.isEmpty { return .diedOut }
+        // If all live nodes hold the value, this is no dead end. The run may just be waiting for
+        // its last messages, and the ordinary test for convergence will end it.
+        let liveCount = outages.states.count { $0 != .down }
+        return holders.count < liveCount ? .unreachable : nil
+    }
+
+    /// Returns true if one of `holders` can push its value to another node, or that node can pull
+    /// it.
+    private func canSpread(from holders: NodeSet) -> Bool {
+        let broadcastProtocol = current.broadcastProtocol
+        let antiEntropyMode = broadcastProtocol.antiEntropy?.mode
+
+        let onlyPulls = antiEntropyMode == .pull && broadcastProtocol.rule.sendsNothing
+        let holdersPush = !onlyPulls
+
+        let repairOnlyPushes = antiEntropyMode == .push
+        let othersPull = broadcastProtocol.repairsLosses && !repairOnlyPushes
+
+        // A pull needs the link in both directions: for the request, and for the reply.
+        return hasContact(across: holders) { isSenderHolder, canReply in
+            isSenderHolder ? holdersPush : (othersPull && canReply)
+        }
+    }
+}

@@ -1,0 +1,80 @@
+/// The effects of faults on nodes: crashes, restarts, pauses and resumptions.
+///
+/// Each change is recorded in the trace, and reported to the nodes with `carryOut`. Messages and
+/// requests for a paused node wait in `outages`.
+extension Simulation {
+    /// Updates the states of nodes. A node is down or paused as long as at least one fault keeps it
+    /// so.
+    mutating func applyNodeFaults(_ nodes: inout some ClusterNodes) {
+        let changes = outages.change(
+            down: nodeSet(of: faults.compactMap(\.killed)),
+            paused: nodeSet(of: faults.compactMap(\.paused)))
+        connectionVersion += 1
+
+        if !changes.killed.isEmpty { kill(changes.killed, of: &nodes) }
+        if !changes.restarted.isEmpty { restart(changes.restarted, of: &nodes) }
+        if !changes.paused.isEmpty {
+            record(.nodes(changes.paused, .paused))
+            nodes.carryOut(.paused, of: changes.paused, in: current)
+        }
+        if !changes.resumed.isEmpty { resume(changes.resumed, of: &nodes) }
+
+        // If values are sent one at a time, the pacer may be waiting for the latest to reach all
+        // live nodes, so it must count them again.
+        pacer?.count(outages.states, holdings)
+    }
+
+    /// Returns the nodes that belong to any of `groups`.
+    func nodeSet(of groups: [NodeGroup]) -> NodeSet {
+        groups.reduce(NodeSet()) { $0.union($1.nodes(nodeCount: scenario.nodeCount)) }
+    }
+
+    /// Crashes nodes. Their timers and everything that waits for them are lost.
+    private mutating func kill(_ killed: NodeSet, of nodes: inout some ClusterNodes) {
+        effort.crashCount += 1
+        recordCrash(of: killed)
+        holdings.clear(killed)
+        nodes.carryOut(.killed, of: killed, in: current)
+
+        for node in killed {
+            connectionHistory.recordCrash(of: node, at: connectionVersion)
+            // The node will restart as a new node, so it needs no late start and no missed changes.
+            dormantNodes.remove(node)
+            outdatedNodes.remove(node)
+            for timer in 0..<timers.count { timers[timer, of: node] = nil }
+        }
+        for item in outages.takeWaiting(for: killed) { lose(item) }
+    }
+
+    /// Restarts crashed nodes. They are *dormant* at first: their code starts only when something
+    /// reaches them. A node with work of its own also starts by itself after a delay.
+    private mutating func restart(_ restarted: NodeSet, of nodes: inout some ClusterNodes) {
+        record(.nodes(restarted, .restarted))
+        nodes.carryOut(.restarted, of: restarted, in: current)
+        dormantNodes = dormantNodes.union(restarted)
+
+        let areNodesDurable = !stores.isEmpty
+        let startsUnprompted = areNodesDurable || current.detectsFailures || announcesRestarts
+        if startsUnprompted {
+            for node in restarted { scheduleAwakening(of: node) }
+        }
+    }
+
+    /// Resumes nodes. They get the changes that they missed, fire each timer that has become due
+    /// once, and receive the waiting items in the order of arrival.
+    private mutating func resume(_ resumed: NodeSet, of nodes: inout some ClusterNodes) {
+        record(.nodes(resumed, .resumed))
+        nodes.carryOut(.resumed, of: resumed, in: current)
+
+        for node in resumed {
+            if outdatedNodes.contains(node) {
+                outdatedNodes.remove(node)
+                notify(node, of: &nodes)
+            }
+            actingNode = node
+            nodes.resume(node, on: &self)
+            for timer in 0..<timers.count { fire(timer, of: node, of: &nodes) }
+        }
+        for item in outages.takeWaiting(for: resumed) { deliverWaiting(item, to: &nodes) }
+    }
+}

@@ -1,0 +1,74 @@
+/// The test, at the end of each round, that decides whether the only value of a run has finished
+/// spreading.
+///
+/// The value is *complete* if all live nodes, those that are not down, hold it. Once the gossip is
+/// over, a complete value has *converged*, and an incomplete value has *died out*. A node's
+/// `unsent` values are those that its protocol has yet to send.
+extension Simulation {
+    /// Returns whether the run's only value has converged or died out; nil if the run should go on.
+    /// The first step that applies decides.
+    func testSpread(among nodes: some ClusterNodes) -> RunEnding? {
+        let value = ValueID(0)
+        let broadcastProtocol = current.broadcastProtocol
+        let states = outages.states
+        let live = (0..<scenario.nodeCount).lazy.filter { states[$0] != .down }
+        if scenario.judgesLiveNodes && live.isEmpty { return nil }
+        let isComplete = live.allSatisfy { holdings.contains(value, at: NodeID($0)) }
+
+        // 1. A repair or a batch may still bring the value to a node after a silence, so only
+        //    completeness counts.
+        if broadcastProtocol.repairsLosses || broadcastProtocol.batching != .eager {
+            return isComplete ? .converged : nil
+        }
+
+        // 2. A node that chooses its own times to send may send again.
+        if broadcastProtocol.traits.sending.decidesWhenToSend,
+            live.contains(where: { nodes.all[$0].maySendLater })
+        {
+            // In a built-in protocol, these later messages (such as lazy repair) end by themselves,
+            // and belong to the cost of the value, so the run waits for them. The timers of a
+            // protocol file (a protocol written in Python) may never end.
+            let isFile = broadcastProtocol.traits.file != nil
+            return isComplete && isFile ? .converged : nil
+        }
+
+        // 3. A node may still retransmit an incomplete value.
+        let retransmits = broadcastProtocol.repair?.scope == .lostMessages
+        if retransmits, !isComplete,
+            live.contains(where: { nodes.all[$0].unsent.contains(value) })
+        {
+            return nil
+        }
+
+        // 4. The gossip is over once the value causes no more traffic.
+        guard isQuiet(about: value, among: live, of: nodes) else { return nil }
+        return isComplete ? .converged : .diedOut
+    }
+
+    /// Returns true if the broadcast of `value` has ended, no message is in flight, and none of the
+    /// `live` nodes will send the value in a later round. The run waits for this, because the cost
+    /// of a value includes the messages after the last node has learned it.
+    private func isQuiet(
+        about value: ValueID, among live: some Sequence<Int>, of nodes: some ClusterNodes
+    ) -> Bool {
+        guard clients.extraOperationCount == 0 else { return false }
+
+        // Only rounds of the dissemination rule itself count here, not those of anti-entropy.
+        let hasRounds = current.broadcastProtocol.rule.roundInterval != nil
+        // A node that gossips in rounds may stop only when replies tell it to. If all its peers
+        // have failed for good, no reply comes, and the run must not wait for that node.
+        let ignoresFailedPeers = hasRounds && areFaultsFinal
+
+        // Between two rounds nothing is in flight, although nodes may have more to send.
+        if hasRounds {
+            for index in live where nodes.all[index].unsent.contains(value) {
+                let isIsolatedForGood = ignoresFailedPeers && !canReachPeer(NodeID(index))
+                if !isIsolatedForGood { return false }
+            }
+        }
+
+        let inFlight = messagesInFlight().messages
+        guard ignoresFailedPeers else { return inFlight.isEmpty }
+        return inFlight.allSatisfy { outages.isStopped($0.message.destination) }
+    }
+}
