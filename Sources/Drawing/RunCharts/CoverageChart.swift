@@ -74,9 +74,9 @@ package struct CoverageChart {
     /// slower of the two runs.
     private var axisEnd: TimeSpan {
         let spreadTime = max(arrivals.duration ?? .zero, comparison?.duration ?? .zero)
-        // If the value has not spread yet in either run, that time is zero. The axis then covers
-        // the time up to the present instead.
-        let longest = max(spreadTime == .zero ? age : spreadTime, .milliseconds(1))
+        // While the value has not spread in either run, the axis covers the time up to the present.
+        let hasSpread = spreadTime != .zero
+        let longest = max(hasSpread ? spreadTime : age, .milliseconds(1))
         return .microseconds(longest.microseconds * 11 / 10)
     }
 

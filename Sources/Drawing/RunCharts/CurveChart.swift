@@ -10,7 +10,7 @@ import Text
 ///
 /// The plot has two parts: the *goal* row, for 100 % reached (at the top) or 0 missing (at the
 /// bottom), and the *body*, in which the lines run. Only a complete curve gets a mark in the goal
-/// row, with its name and its finishing time.
+/// row, with its name and its finishing time. `CurveGoalRow` draws that row.
 ///
 /// ```
 /// 100%┤       pull 12 ○    ● push 16
@@ -84,19 +84,19 @@ package struct CurveChart {
     /// The least height of a body that has a label at 50 %.
     private static let minRowsForHalfLabel = 5
 
-    /// Creates a chart whose horizontal axis is in `least.unit`, and reaches at least `least.end`.
+    /// Creates a chart whose horizontal axis has the given `unit`, and reaches at least `end`.
     package init(
-        curves: [Curve], measure: Measure, reaching least: (end: Double, unit: String),
+        curves: [Curve], measure: Measure, reaching minimumAxis: (end: Double, unit: String),
         glyphs: GlyphSet
     ) {
         self.curves = Array(curves.prefix(Self.maxCurveCount))
         self.measure = measure
-        unit = least.unit
+        unit = minimumAxis.unit
         self.glyphs = glyphs
 
         // The axis grows by half at a time, so that it does not move in every frame.
         let latestTime = curves.compactMap { $0.points.last?.x }.reduce(1, max)
-        var endTime = max(Self.minEndTime, least.end)
+        var endTime = max(Self.minEndTime, minimumAxis.end)
         while endTime < latestTime { endTime = (endTime * 1.5).rounded(.up) }
         self.endTime = endTime
 
@@ -129,8 +129,9 @@ package struct CurveChart {
         guard plot.columns >= Self.smallestPlot.columns, plot.rows >= Self.smallestPlot.rows else {
             return
         }
-        let body = measure == .reached ? plot.droppingRows(1) : plot.highest(plot.rows - 1)
-        let goal = plot.line(measure == .reached ? 0 : plot.rows - 1)
+        let isGoalAtTop = measure == .reached
+        let body = isGoalAtTop ? plot.droppingRows(1) : plot.highest(plot.rows - 1)
+        let goal = plot.line(isGoalAtTop ? 0 : plot.rows - 1)
 
         // All lines come before all marks, so that no line covers a mark.
         let lines = curves.map(corners)
@@ -138,8 +139,12 @@ package struct CurveChart {
             drawLine(line, style: mark.style, on: &canvas, in: body)
         }
         drawMarks(along: lines, on: &canvas, in: body)
-        drawFinishes(on: &canvas, in: goal)
+        CurveGoalRow(curves: curves, marks: marks, area: goal)
+            .draw(on: &canvas) { offset(of: $0, in: goal) }
+        drawAxes(around: plot, body: body, goal: goal, on: &canvas)
+    }
 
+    private func drawAxes(around plot: Rect, body: Rect, goal: Rect, on canvas: inout Canvas) {
         let bodyLabels = labels(of: body).map { (row: $0.row - plot.row, label: $0.text) }
         let goalLabel = (row: goal.row - plot.row, label: measure == .reached ? "100%" : "0")
         let maxTickCount = max(2, plot.columns / Self.columnsPerTick)
@@ -216,7 +221,7 @@ package struct CurveChart {
 
     /// Returns the labels of the vertical axis, without that of the goal.
     private func labels(of body: Rect) -> [(row: Int, text: String)] {
-        guard measure == .missing else {
+        if measure == .reached {
             let hasRoomForHalf = body.rows >= Self.minRowsForHalfLabel
             let half = hasRoomForHalf ? [(row(of: 0.5, in: body), "50%")] : []
             return half + [(body.endRow - 1, "0%")]
@@ -283,64 +288,6 @@ package struct CurveChart {
                 let x = time(atOffset: Double(offset), in: body)
                 guard let height = Self.height(of: line, at: x) else { continue }
                 canvas[body.column + offset, row(of: height, in: body)] = marks[index]
-            }
-        }
-    }
-
-    // MARK: The goal row
-
-    /// The mark of a complete curve in the goal row.
-    private struct Finish {
-        let curveIndex: Int
-        let time: Double
-        let column: Int
-    }
-
-    /// Draws the marks of the complete curves, and then labels them in the room that is left.
-    private func drawFinishes(on canvas: inout Canvas, in goal: Rect) {
-        var finishes: [Finish] = []
-        for (index, curve) in curves.enumerated() {
-            guard let last = curve.points.last, last.share >= 1 else { continue }
-
-            // If another mark has taken its column, a mark moves to the nearest free column. With
-            // four curves at most, it need not move by more than three.
-            let wanted = goal.column + offset(of: last.x, in: goal)
-            let column = [0, 1, -1, 2, -2, 3, -3].map { wanted + $0 }.first {
-                goal.columnRange.contains($0) && canvas[$0, goal.row] == .blank
-            }
-            guard let column else { continue }
-            canvas[column, goal.row] = marks[index]
-            finishes.append(Finish(curveIndex: index, time: last.x, column: column))
-        }
-
-        for finish in finishes.sorted(by: { $0.column < $1.column }) {
-            drawLabel(of: finish, on: &canvas, in: goal)
-        }
-    }
-
-    /// Writes the curve's name and finishing time beside its mark, or only the time if both do not
-    /// fit or there is just one curve. The text goes left of the mark if possible, and else right.
-    private func drawLabel(of finish: Finish, on canvas: inout Canvas, in goal: Rect) {
-        /// Returns true if `text` stays in the row, and has two free cells on each side. The
-        /// curve's own mark may be in one of these cells.
-        func fits(_ text: String, at start: Int) -> Bool {
-            let end = start + text.columns
-            guard start >= goal.column, end <= goal.endColumn else { return false }
-            return (start - 2..<end + 2).allSatisfy { column in
-                column == finish.column || !goal.columnRange.contains(column)
-                    || canvas[column, goal.row] == .blank
-            }
-        }
-
-        let time = finish.time.whole
-        let name = curves[finish.curveIndex].name
-        let style = marks[finish.curveIndex].style
-        let texts = curves.count == 1 ? [time] : ["\(name) \(time)", time]
-        for text in texts {
-            let left = finish.column - 1 - text.columns
-            let right = finish.column + 2
-            for start in [left, right] where fits(text, at: start) {
-                return canvas.write(text, column: start, row: goal.row, style: style)
             }
         }
     }

@@ -91,9 +91,9 @@ package struct HistogramPair {
         // The last row is for the labels of the axis; the histograms share the others.
         // A spare row goes between the two.
         let rows = (area.rows - 1) / 2
-        let aboveLabels = area.lowest(rows + 1).highest(rows)
+        let changedWithLabels = area.lowest(rows + 1)
         draw(.baseline, on: &canvas, in: area.highest(rows), scales)
-        draw(.changed, on: &canvas, in: aboveLabels, scales)
+        draw(.changed, on: &canvas, in: changedWithLabels.highest(rows), scales)
         drawLabels(of: axis, on: &canvas, in: area.lowest(1))
     }
 
@@ -104,13 +104,15 @@ package struct HistogramPair {
         let histogram = histograms[side]
         canvas.writeLine(histogram.heading, in: area)
 
+        // Below its heading, a tall histogram has a free row, then the plot, then the base line.
         let isTall = area.rows >= Self.minTallRows
         let plot = area.droppingRows(1).inset(columns: 0, rows: isTall ? 1 : 0)
         if isTall { canvas.fill(area.lowest(1), with: Cell(glyph: "▔", style: .frame)) }
 
         canvas.write(histogram.placeholder, wrappedIn: plot, style: .label)
 
-        // The counts above the bars need the free row, which the limits would use too.
+        // The free row serves either the counts above the bars, or the labels of the limits. With
+        // limits, neither side has counts, although only the changed side shows the limits.
         let barColumns = scales.axis.barColumns
         let hasCounts = isTall && !hasLimits && suitsCounts(histogram, barColumns: barColumns)
 
@@ -124,7 +126,8 @@ package struct HistogramPair {
             guard hasCounts else { return }
             let topOfBar = place.rowRange.first { canvas[place.column, $0] != .blank }
             guard let topOfBar else { return }
-            canvas.write(.label("\(count)"), centeredIn: place.line(topOfBar - place.row - 1))
+            let lineAboveBar = place.line(topOfBar - place.row - 1)
+            canvas.write(.label("\(count)"), centeredIn: lineAboveBar)
         }
 
         let gap = barColumns >= Self.minColumnsForGap ? 1 : 0
@@ -135,7 +138,6 @@ package struct HistogramPair {
         let heldUpPlace = plot.droppingColumns(plot.columns - Self.heldUpColumns)
         drawBar(histogram.heldUpCount, in: heldUpPlace, style: .lagging)
 
-        // The labels of the limits need the free row above the bars.
         if hasLimits, isTall, side == .changed, histogram.placeholder.isEmpty {
             LimitLines(latencies: histogram.latencies, axis: scales.axis, plot: plot).draw(
                 on: &canvas)

@@ -29,49 +29,6 @@ package struct LatencyChart {
     /// The name of the samples, which is the heading of the vertical axis.
     package var noun = "values"
 
-    /// The expectations that keep the axes of a live histogram steady.
-    package struct Growth {
-        /// The latency that the axis covers even while all latencies are shorter.
-        package var expectedLatency: TimeSpan
-        /// The number of samples that a value adds on its way through the cluster.
-        let samplesPerValue: Int
-        /// The time that a message takes over one link, if all latencies are about multiples of
-        /// it; otherwise zero.
-        package var hop = TimeSpan.zero
-
-        package init(expectedLatency: TimeSpan, samplesPerValue: Int) {
-            self.expectedLatency = max(.milliseconds(1), expectedLatency)
-            self.samplesPerValue = max(1, samplesPerValue)
-        }
-
-        /// Returns the end of an axis that covers `maximum`. So that the axis seldom changes, it
-        /// grows in steps: the expected latency times 1, 1.5, 2, 3 or 4.
-        func end(covering maximum: TimeSpan) -> TimeSpan {
-            // Beyond the last step, as after a partition, the axis simply ends at the maximum.
-            guard maximum <= expectedLatency * 4 else { return maximum }
-
-            let once = expectedLatency.microseconds
-            let oneAndAHalfTimes = once * 3 / 2
-            let twice = oneAndAHalfTimes * 4 / 3
-            let threeTimes = twice * 3 / 2
-            let fourTimes = threeTimes * 4 / 3
-
-            for end in [once, oneAndAHalfTimes, twice, threeTimes] {
-                // A latency just past the end is no reason to grow, because the last bar also
-                // counts the latencies beyond the axis.
-                let tolerance = end / 60
-                if maximum.microseconds <= end + tolerance { return .microseconds(end) }
-            }
-            return .microseconds(fourTimes)
-        }
-
-        /// Returns the number of samples once the values that are spreading have arrived: `count`
-        /// rounded up to a multiple of `samplesPerValue`.
-        func total(after count: Int) -> Int {
-            max(1, (count + samplesPerValue - 1) / samplesPerValue) * samplesPerValue
-        }
-    }
-
     package init(
         latencies: LatencyHistogram, hasLimits: Bool = false, scale: LatencyScale = .linear,
         comparison: LatencyHistogram? = nil, drawsComparison: Bool = true
@@ -101,6 +58,8 @@ package struct LatencyChart {
     /// The least room for the counts beside the vertical axis.
     private static let minCountColumns = 2
 
+    private var isLive: Bool { growth != nil }
+
     /// The division of the chart's area.
     private struct Layout {
         /// True for a low live chart, which has no base line and no `noun`.
@@ -120,21 +79,14 @@ package struct LatencyChart {
         let comparisonBars = comparisonBars(on: axis)
 
         // The peak is the count at the top of the vertical axis. In a live chart, it is at least a
-        // third of the samples of one value, so that the first few samples do not fill the height.
-        let leastPeak = growth.map { ($0.samplesPerValue + 2) / 3 } ?? 0
+        // third of the samples of one value, rounded up, so that the first few samples do not fill
+        // the height.
+        let samplesPerValue = growth?.samplesPerValue ?? 0
+        let leastPeak = (samplesPerValue + 2) / 3
         let comparisonPeak = Int((comparisonBars.max() ?? 0).rounded(.up))
         let peak = max(bars.max() ?? 0, comparisonPeak, leastPeak)
 
-        if layout.hasVerticalAxis {
-            let peakLabel = isLive ? Self.abbreviated(peak) : peak.grouped
-            var countLabels = [(row: 0, label: peakLabel)]
-            if !layout.isCompact { countLabels.append((row: plot.rows, label: "0")) }
-            ChartAxes(plot: plot, hasBaseLine: !layout.isCompact).draw(
-                vertical: countLabels, horizontal: axis.tickLabels, unit: axis.unit, on: &canvas)
-        } else {
-            ChartAxes.drawLabels(
-                axis.tickLabels, ending: .label(axis.unit), on: &canvas, in: area.lowest(1))
-        }
+        drawAxes(axis, peak: peak, layout: layout, on: &canvas, in: area)
 
         // The outline is drawn first, and shows in the gaps between the bars.
         if drawsComparison {
@@ -151,7 +103,21 @@ package struct LatencyChart {
         if hasLimits { LimitLines(latencies: latencies, axis: axis, plot: plot).draw(on: &canvas) }
     }
 
-    private var isLive: Bool { growth != nil }
+    private func drawAxes(
+        _ axis: any LatencyAxis, peak: Int, layout: Layout, on canvas: inout Canvas, in area: Rect
+    ) {
+        let plot = layout.plot
+        if layout.hasVerticalAxis {
+            let peakLabel = isLive ? Self.abbreviated(peak) : peak.grouped
+            var countLabels = [(row: 0, label: peakLabel)]
+            if !layout.isCompact { countLabels.append((row: plot.rows, label: "0")) }
+            ChartAxes(plot: plot, hasBaseLine: !layout.isCompact).draw(
+                vertical: countLabels, horizontal: axis.tickLabels, unit: axis.unit, on: &canvas)
+        } else {
+            ChartAxes.drawLabels(
+                axis.tickLabels, ending: .label(axis.unit), on: &canvas, in: area.lowest(1))
+        }
+    }
 
     /// Returns true if each bar leaves its last column free. Only live charts have such gaps.
     private func hasGaps(barColumns: Int) -> Bool {

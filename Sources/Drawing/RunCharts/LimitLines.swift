@@ -23,7 +23,7 @@ struct LimitLines {
     let plot: Rect
 
     private struct Limit {
-        /// The versions of the label, longest first. Each has the word "limit", because "median"
+        /// The versions of the name, longest first. Each has the word "limit", because "median"
         /// alone would read as the measured median.
         let names: [String]
         let milliseconds: Int
@@ -33,7 +33,7 @@ struct LimitLines {
     /// The styles that a limit can have: met, exceeded, and not measured yet.
     private static let styles: [Style] = [.pass, .fail, .label]
 
-    /// The limits, ascending.
+    /// The median and the maximum limit of each challenge. In this order, the limits ascend.
     private var limits: [Limit] {
         ChallengeLimits.all.flatMap { challenge -> [Limit] in
             func limit(_ name: String, _ bound: TimeSpan, measured: TimeSpan?) -> Limit {
@@ -72,19 +72,24 @@ struct LimitLines {
         }
 
         for (index, column) in columns.enumerated() {
-            // A label should end before the next line, which leaves room for that line's label. It
-            // should also stay in the plot: the top row is the only place for the label of a limit
-            // under the tallest bars, or beyond the axis. Failing that, any free place will do.
             let isLastLine = index == columns.count - 1
             let end = isLastLine ? plot.endColumn : columns[index + 1] - 1
-            let width = max(column + 1, end) - plot.column
-            let areas = [plot.leftmost(width), topRow.leftmost(width), topRow, plot]
+            let areas = labelAreas(endingBefore: max(column + 1, end))
             drawLine(limits[index], at: column, labelledInAnyOf: areas, on: &canvas)
         }
 
         if let firstBeyondAxis = limits.dropFirst(columns.count).first {
             drawAtEnd(firstBeyondAxis, on: &canvas)
         }
+    }
+
+    /// Returns the areas in which a label may stand, the best first. It should end before
+    /// `endColumn`, to leave room for the next line's label. It should also stay in the plot,
+    /// because other labels may fit only into the top row.
+    private func labelAreas(endingBefore endColumn: Int) -> [Rect] {
+        let plotBeforeNextLine = plot.leftmost(endColumn - plot.column)
+        let topRowBeforeNextLine = topRow.leftmost(endColumn - plot.column)
+        return [plotBeforeNextLine, topRowBeforeNextLine, topRow, plot]
     }
 
     /// Draws a line with its name in the first of `areas` that has room. If none has, the areas are
@@ -128,14 +133,14 @@ struct LimitLines {
         let firstFreeRow = lowestCrossedRow.map { $0 + 1 } ?? area.row
 
         for name in names {
-            let hasRoomOnRight = column + name.columns < area.endColumn
+            let endsWithinArea = column + name.columns < area.endColumn
             let rightText = "┊\(name)"
             let leftText = "\(name)┊"
             let leftStart = column - name.columns
 
             // In each row, the name is tried right of the line, and then left of it.
             for row in area.rowRange where row >= firstFreeRow {
-                if hasRoomOnRight, fits(rightText, at: column, row, on: canvas) {
+                if endsWithinArea, fits(rightText, at: column, row, on: canvas) {
                     return Label(text: rightText, start: column, row: row)
                 }
                 if fits(leftText, at: leftStart, row, on: canvas) {

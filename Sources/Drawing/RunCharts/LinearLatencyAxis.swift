@@ -27,38 +27,30 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
 
     /// Creates an axis for latencies up to `maximum` in `columns` cells, 1 or more.
     ///
-    /// `hop` is the time of a hop if that is constant, and otherwise zero. `narrowestBar` is the
-    /// least number of columns for a bar in step 2 below; step 3 may choose narrower bars.
+    /// `hop` is the time of a hop if that is constant, and otherwise zero. A bar gets at least
+    /// `narrowestBar` columns if the axis is that wide, unless narrower bars keep hops apart.
     init(upTo maximum: TimeSpan, columns: Int, hop: TimeSpan = .zero, narrowestBar: Int = 2) {
         self.hop = hop
         let hasConstantHop = hop > .zero
 
-        // 1. The finest span is the largest round number that does not exceed a hop, or else 1 ms.
-        var finestSpan = 1
-        while Double(Self.roundNumber(after: finestSpan)) <= hop.inMilliseconds {
-            finestSpan = Self.roundNumber(after: finestSpan)
-        }
-
-        // 2. The span grows through the round numbers until all bars fit.
+        // 1. The span is the least round number, from the finest span on, with which all bars fit.
+        let finestSpan = Self.finestSpan(for: hop)
         let maxBarCount = max(1, columns / narrowestBar)
         var roundSpan = finestSpan
         while Self.barCount(upTo: maximum, span: roundSpan) > maxBarCount {
             roundSpan = Self.roundNumber(after: roundSpan)
         }
 
-        // 3. Round numbers are far apart, so a span that had to grow may merge more hops than
-        // necessary, and leave much of the axis empty. With a constant hop, other multiples of the
-        // finest span are tried, about a tenth of the round span apart. The smallest one whose bars
-        // fill the axis is taken.
+        // 2. Round numbers are far apart, so a span that had to grow may merge more hops than
+        // necessary, and leave much of the axis empty. Another span may then do better.
         var span = roundSpan
         if hasConstantHop, roundSpan > finestSpan {
-            let step = finestSpan * max(1, roundSpan / finestSpan / 10)
-            let choices = stride(from: step, through: 2 * roundSpan, by: step)
+            let choices = Self.multiples(of: finestSpan, around: roundSpan)
             span = choices.first { Self.fills(columns, upTo: maximum, span: $0) } ?? roundSpan
         }
         barMilliseconds = span
 
-        // 4. Empty bars fill the remaining columns. With a constant hop, they extend the axis only
+        // 3. Empty bars fill the remaining columns. With a constant hop, they extend the axis only
         // by a quarter or to `shortAxisBars`, so that its labels do not suggest hops that never
         // come.
         let neededCount = Self.barCount(upTo: maximum, span: span)
@@ -67,8 +59,8 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         if hasConstantHop { count = min(count, max(Self.shortAxisBars, neededCount * 5 / 4)) }
         barCount = max(1, count)
 
-        // 5. The distance between ticks is the smallest round number that is a multiple of the
-        // round span, and has room for the longest label and two blank columns.
+        // 4. The ticks must be at round numbers even if `span` is not one, so their distance is a
+        // round multiple of `roundSpan`: the least with room for any label and two blank columns.
         let longestLabel = (span * (barCount - 1)).grouped
         let labelColumns = longestLabel.columns + 2
         var tick = roundSpan
@@ -94,6 +86,24 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
     func bar(of latency: TimeSpan) -> Int? {
         let bar = Self.nearestBar(to: latency, span: barMilliseconds)
         return bar < barCount ? bar : nil
+    }
+
+    // MARK: Choosing the span
+
+    /// Returns the largest round number of milliseconds that does not exceed `hop`, or else 1.
+    private static func finestSpan(for hop: TimeSpan) -> Int {
+        var span = 1
+        while Double(roundNumber(after: span)) <= hop.inMilliseconds {
+            span = roundNumber(after: span)
+        }
+        return span
+    }
+
+    /// Returns multiples of `finestSpan` up to twice `roundSpan`, about a tenth of `roundSpan`
+    /// apart where possible. For 10 and 200, they are 20, 40, 60 and so on up to 400.
+    private static func multiples(of finestSpan: Int, around roundSpan: Int) -> StrideThrough<Int> {
+        let step = finestSpan * max(1, roundSpan / finestSpan / 10)
+        return stride(from: step, through: 2 * roundSpan, by: step)
     }
 
     /// Returns true if bars of `span` milliseconds fit into `columns`, and take at least three

@@ -13,7 +13,8 @@ import Text
 /// If the matrix does not fit, a row or a column stands for a group of nodes. Alive is then a small
 /// dot (·), and dead a full block (█). If only some pairs of an observer and a subject in a cell
 /// have the status dead, the cell is shaded (▒). A cell of two observers and one subject is more
-/// exact: a half block (▀, ▄) shows which of the two has declared the subject dead.
+/// exact: a half block (▀, ▄) shows which of the two has declared the subject dead. A
+/// dash (─) means that the observers of the row are down.
 package struct MembershipChart {
     private let matrix: MembershipMatrix
     /// Entry i has the observers of row i.
@@ -39,6 +40,8 @@ package struct MembershipChart {
     private static let minSpaciousRows = 20
     /// The distance from one subject to the next in a spacious chart.
     private static let spaciousColumnStep = 4
+    /// The symbols for dead nodes in a cell that stands for a group.
+    private static let blockGlyphs: [Unicode.Scalar] = ["█", "▀", "▄", "▒"]
 
     /// Creates the chart with the nodes in the order of `sides`. These are the parts of a divided
     /// cluster: the sides of a partition, or groups that have declared each other dead.
@@ -55,8 +58,9 @@ package struct MembershipChart {
 
         // If two observers per row fill the area exactly, a header would force larger groups, which
         // half blocks cannot show. The header is then left out.
-        let pairsNeedEveryRow = (matrix.rows.count + 1) / 2 == area.rows
-        headerRows = pairsNeedEveryRow && area.rows >= Self.minRowsWithoutHeader ? 0 : 1
+        let rowsWithHalfBlocks = (matrix.rows.count + 1) / 2
+        let needsEveryRow = rowsWithHalfBlocks == area.rows
+        headerRows = needsEveryRow && area.rows >= Self.minRowsWithoutHeader ? 0 : 1
 
         observers = Self.groups(of: sides, atMost: max(1, area.rows - headerRows))
         subjects = Self.groups(of: sides, atMost: max(1, area.columns - nameColumns))
@@ -90,6 +94,8 @@ package struct MembershipChart {
         return entries.map { StyledText.sign($0.glyph, $0.style) + .label(" \($1)") }
     }
 
+    // MARK: Drawing
+
     /// Draws the matrix, and highlights the name of `selected` if that node has a row to itself.
     package func draw(on canvas: inout Canvas, selected: NodeID?) {
         guard area.rows >= 2, area.columns > nameColumns else { return }
@@ -111,7 +117,7 @@ package struct MembershipChart {
                 canvas[column, row] = cell
                 // If one column is free between the subjects, a block fills that column too, so
                 // that adjacent blocks form one area. Other symbols leave it blank.
-                if step == 2 && ["█", "▀", "▄", "▒"].contains(cell.glyph) {
+                if step == 2 && Self.blockGlyphs.contains(cell.glyph) {
                     canvas[column + 1, row] = cell
                 }
             }
@@ -141,6 +147,8 @@ package struct MembershipChart {
             firstFreeOffset = offset + name.columns + 1
         }
     }
+
+    // MARK: Groups and cells
 
     /// Divides the nodes of `sides`, in order, into at most `limit` small groups.
     private static func groups(of sides: [[NodeID]], atMost limit: Int) -> [[NodeID]] {

@@ -95,10 +95,15 @@ package struct RoundChart {
             draw(samples[offset * sampleStep], scale, in: strip, on: &canvas)
         }
 
-        // The labels come last, because `drawTimeAxis` draws the line of the vertical axis again.
+        if hasTimeAxis { drawTimeAxis(below: plot, sampleStep: sampleStep, on: &canvas) }
+        drawVerticalAxis(scale, beside: plot, on: &canvas, in: area)
+    }
+
+    private func drawVerticalAxis(
+        _ scale: VerticalScale, beside plot: Rect, on canvas: inout Canvas, in area: Rect
+    ) {
         let axisColumn = plot.column - 1
         for row in plot.rowRange { canvas[axisColumn, row] = Cell(glyph: "│", style: .frame) }
-        if hasTimeAxis { drawTimeAxis(below: plot, sampleStep: sampleStep, on: &canvas) }
         for (value, text) in verticalLabels(of: scale) {
             let row = plot.row + scale.row(of: value)
             canvas.write(
@@ -120,20 +125,27 @@ package struct RoundChart {
             return drawStack(parts, of: scale.high, in: strip, on: &canvas)
         }
 
-        // The half rows that are drawn solid: the whole range, or only the mean if there is one.
-        var solidHalves = scale.halfRow(of: range.lowerBound)...scale.halfRow(of: range.upperBound)
+        let style: Style = sample.isOnTarget ? .pass : .bar
         if let mean = sample.mean {
             for row in scale.row(of: range.upperBound)...scale.row(of: range.lowerBound) {
                 canvas[strip.column, strip.row + row] = Cell(glyph: "░", style: .faint)
             }
-            solidHalves = scale.halfRow(of: mean)...scale.halfRow(of: mean)
+            let halfRow = scale.halfRow(of: mean)
+            fill(halfRow...halfRow, style: style, in: strip, on: &canvas)
+        } else {
+            let halfRows = scale.halfRow(of: range.lowerBound)...scale.halfRow(of: range.upperBound)
+            fill(halfRows, style: style, in: strip, on: &canvas)
         }
+    }
 
+    /// Fills the `halfRows` of `strip`, which count from the bottom, with blocks.
+    private func fill(
+        _ halfRows: ClosedRange<Int>, style: Style, in strip: Rect, on canvas: inout Canvas
+    ) {
         // A level is a row, counted from the bottom. Level n has the half rows 2n and 2n + 1.
-        let style: Style = sample.isOnTarget ? .pass : .bar
-        for level in solidHalves.lowerBound / 2...solidHalves.upperBound / 2 {
-            let hasLowerHalf = solidHalves.contains(2 * level)
-            let hasUpperHalf = solidHalves.contains(2 * level + 1)
+        for level in halfRows.lowerBound / 2...halfRows.upperBound / 2 {
+            let hasLowerHalf = halfRows.contains(2 * level)
+            let hasUpperHalf = halfRows.contains(2 * level + 1)
             let glyph: Unicode.Scalar =
                 if hasLowerHalf && hasUpperHalf { "█" } else if hasLowerHalf { "▄" } else { "▀" }
             canvas[strip.column, strip.endRow - 1 - level] = Cell(glyph: glyph, style: style)
@@ -172,7 +184,8 @@ package struct RoundChart {
             return [scale.low, scale.high, chart.target].map { ($0, Self.label(of: $0)) }
         }
 
-        // The target is a share; its label is in percent, rounded to three decimals.
+        // The target is a share; its label is in percent, rounded to three decimals. For example,
+        // 0.000123456 becomes `0.012 %`.
         let percent = (chart.target * 100_000).rounded() / 1_000
         return [(1, "100 %"), (chart.target, "\(percent.plain) %")]
     }

@@ -38,7 +38,7 @@ package struct TallyChart {
     private static let minRowsForAxisLine = 5
     /// The least height of a bar's area in which a block is a whole row high.
     private static let minRowsForFullBlocks = 4
-    /// The number of blocks that fill a lower area.
+    /// The number of blocks that fill a bar's area of fewer rows than that.
     private static let blocksPerLowArea = 8
     /// The number of heights that block characters, `▁` to `█`, can show in one row.
     private static let eighthsPerRow = 8
@@ -78,10 +78,10 @@ package struct TallyChart {
             plot.rows -= 1
         }
 
-        let newestBar = newest.flatMap(axis.bar(of:))
-        for (bar, count) in counts[index].enumerated() where count > 0 {
-            let place = plot.droppingColumns(bar * axis.barColumns).leftmost(axis.barColumns)
-            drawBar(count, isNewest: bar == newestBar, on: &canvas, in: place)
+        let newestIndex = newest.flatMap(axis.bar(of:))
+        for (barIndex, count) in counts[index].enumerated() where count > 0 {
+            let place = plot.droppingColumns(barIndex * axis.barColumns).leftmost(axis.barColumns)
+            drawBar(count, isNewest: barIndex == newestIndex, on: &canvas, in: place)
         }
     }
 
@@ -115,12 +115,11 @@ package struct TallyChart {
         }
 
         // 3. Highlight the newest block, which is on top. A cell has only one colour, so this is
-        // done only if no older block reaches into the top row. A block is `bar.rows / capacity`
-        // rows high; the comparison multiplies both sides by `capacity`.
+        // done only if all older blocks fit into the rows below the top row.
         let olderBlockCount = count - 1
         let rowsBelowTop = bar.endRow - 1 - topRow
-        let areOlderBlocksBelowTop = olderBlockCount * bar.rows <= rowsBelowTop * capacity
-        if isNewest, areOlderBlocksBelowTop {
+        let capacityBelowTop = capacity * rowsBelowTop / bar.rows
+        if isNewest, olderBlockCount <= capacityBelowTop {
             for column in bar.columnRange { canvas[column, topRow].style = .metric }
         }
 

@@ -65,7 +65,8 @@ extension ValueSetChart {
             return listsHolders ? isHolder : !isHolder
         }
 
-        // Add one name after the other, and keep the last text that fits.
+        // Add one name after the other, and keep the last text that fits. A text that is too wide
+        // does not end the search, since the complete list needs no "and 1 more".
         var fittingText = "\(count.grouped) of \(total.grouped) nodes"
         var list = listsHolders ? "" : "all but "
         var unnamedCount = listsHolders ? count : total - count

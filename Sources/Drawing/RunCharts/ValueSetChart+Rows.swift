@@ -34,7 +34,8 @@ extension ValueSetChart {
             return entries.reduce(0) { $0 + $1.shortHeading.columns } + gapCount
         }
 
-        // Start as if each heading were one digit and a gap, and merge until the headings fit.
+        // Start as if each heading were one digit and a gap. Then ask for ever fewer entries,
+        // until the headings fit.
         var entries = sets.entries(atMost: room / 2)
         while width(of: entries) > room { entries = sets.entries(atMost: entries.count - 1) }
         return entries
@@ -112,6 +113,7 @@ extension ValueSetChart {
         let oneLine = Headings(
             lines: entries.map { [$0.label()] },
             indent: max(nameColumns, Self.cornerHeading.columns))
+        // Two lines are used only if all nodes of the cluster would fit below them.
         let hasRoomForTwoLines = block.rows >= states.count + 2
         let candidates = hasRoomForTwoLines ? [twoLines, oneLine] : [oneLine]
 

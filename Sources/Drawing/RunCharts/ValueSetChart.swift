@@ -81,22 +81,15 @@ package struct ValueSetChart {
     /// 2. Columns, if they show 1 entry in a single band, or 2 in each of several bands.
     /// 3. The list.
     private func bestForm(for shortNames: ShortNames) -> Form {
-        let nodeCount = states.count
+        guard let blockCount = neededBlockCount, let bandCount = neededBandCount else {
+            return .list
+        }
 
-        // If the nodes need several bands, a band holds only whole groups.
-        var nodesPerBand = area.columns - Self.minLabelColumns
-        if nodeCount > nodesPerBand { nodesPerBand -= nodesPerBand % Self.groupSize }
-        // A block and a band each need one row for their headings.
-        let nodesPerBlock = area.rows - 1
-        guard nodesPerBlock > 0, nodesPerBand > 0 else { return .list }
-
-        let blockCount = (nodeCount + nodesPerBlock - 1) / nodesPerBlock
         let roomInBlock = area.columns / blockCount - nameColumns - Self.blockMarginColumns
         let entriesInRows = roomInBlock / Self.assumedEntryColumns
 
         // Columns name only the first node of a group. Its name must be narrower than the group,
         // and the reader must be able to count on from it.
-        let bandCount = (nodeCount + nodesPerBand - 1) / nodesPerBand
         let canNameGroups = shortNames.areConsecutive && shortNames.columns < Self.groupSize
         let entriesInColumns = canNameGroups ? entriesPerBand(bandCount: bandCount) : 0
 
@@ -105,6 +98,22 @@ package struct ValueSetChart {
         let neededInColumns = bandCount == 1 ? 1 : 2
         if entriesInColumns >= neededInColumns { return .columns(bandCount: bandCount) }
         return .list
+    }
+
+    /// The number of blocks that the form `rows` needs; nil if no node fits below the headings.
+    private var neededBlockCount: Int? {
+        let nodesPerBlock = area.rows - 1
+        guard nodesPerBlock > 0 else { return nil }
+        return (states.count + nodesPerBlock - 1) / nodesPerBlock
+    }
+
+    /// The number of bands that the form `columns` needs; nil if the area is too narrow for it.
+    private var neededBandCount: Int? {
+        // If the nodes need several bands, a band holds only whole groups.
+        var nodesPerBand = area.columns - Self.minLabelColumns
+        if states.count > nodesPerBand { nodesPerBand -= nodesPerBand % Self.groupSize }
+        guard nodesPerBand > 0 else { return nil }
+        return (states.count + nodesPerBand - 1) / nodesPerBand
     }
 
     /// True if the chart has a symbol for each node and value.
@@ -154,7 +163,8 @@ package struct ValueSetChart {
         if heldCount == 0 { return Cell(glyph: signs.missingValue, style: .faint) }
         if heldCount < entry.ranges.count { return Cell(glyph: "▒", style: .faint) }
 
-        // The square is hollow if only messages, and no read, show that the node has some value.
+        // A real program is only *presumed* to hold a value if it was sent the value, but none of
+        // its replies to clients has shown the value yet. The square is then hollow.
         let isPresumed = entry.ranges.contains { $0.presumedHolders.contains(node) }
         return Cell(glyph: isPresumed ? signs.pick("□", "o", "o") : "■", style: style)
     }

@@ -16,7 +16,7 @@ import Text
 /// During a partition, the entries may instead gather the values by the side that holds them.
 package struct ValueSets {
     /// All values, ascending.
-    private let ranges: [HeldRange]
+    let ranges: [HeldRange]
     /// The number of nodes that are not down. A value that so many nodes hold is *complete*.
     let liveCount: Int
     /// One more than the newest value to show, if the user has scrolled back; otherwise nil.
@@ -58,12 +58,14 @@ package struct ValueSets {
         var newest = ranges.last?.values.upperBound ?? 0
         if let end { newest = min(end - 1, newest) }
 
-        var shown = ranges.separating([highlighted ?? newest, newest])
+        var shown = ranges
+        if let highlighted { shown = shown.separating(highlighted) }
+        shown = shown.separating(newest)
         shown.removeAll { $0.values.lowerBound > newest }
 
         for age in 1..<Self.maxSplitOff {
             guard shown.count < count else { break }
-            shown = shown.separating([newest - age])
+            shown = shown.separating(newest - age)
         }
         return shown
     }
@@ -90,9 +92,13 @@ package struct ValueSets {
     /// The leading part is the first range, if that is complete. The separate part is normally the
     /// newest ranges, and no newer part follows. If the highlighted value would then be among the
     /// older ranges, and `count` is at least 3, the separate part starts at that value instead.
+    ///
+    /// For example, ten ranges a to j, of which a is complete, are merged into 5 entries:
+    ///
+    ///     nothing highlighted    a   b-g   h   i   j
+    ///     d highlighted          a   b-c   d   e   f-j
     private func merging(_ shown: [HeldRange], into count: Int) -> [Entry] {
-        let isFirstRangeComplete = shown[0].holders.count >= liveCount
-        var leadingCount = isFirstRangeComplete ? 1 : 0
+        var leadingCount = isComplete(shown[0]) ? 1 : 0
         // The older part takes one entry, and the separate part all that remain.
         let separateCount = count - leadingCount - 1
         var separate = (shown.count - separateCount)..<shown.count
@@ -113,6 +119,10 @@ package struct ValueSets {
         return parts.filter { !$0.isEmpty }.map { Entry(shown[$0]) }
     }
 
+    private func isComplete(_ range: HeldRange) -> Bool { range.holders.count >= liveCount }
+
+    // MARK: Styles
+
     /// Returns true if `entry` consists of the highlighted value alone.
     private func isHighlighted(_ entry: Entry) -> Bool {
         entry.values.count == 1 && entry.values.lowerBound == highlighted
@@ -123,61 +133,15 @@ package struct ValueSets {
     func style(of entry: Entry) -> Style {
         if isHighlighted(entry) { return .focus }
 
-        // If all nodes are down, a value without holders does not count as complete.
-        let isComplete = entry.ranges.allSatisfy { $0.holders.count >= max(1, liveCount) }
-        return isComplete ? .faint : .label
+        // If all nodes are down, even a value without holders is complete, but it does not fade.
+        let fades = entry.ranges.allSatisfy { isComplete($0) && $0.holders.count > 0 }
+        return fades ? .faint : .label
     }
 
     /// Returns the style of an entry's label.
     func labelStyle(of entry: Entry) -> Style {
         guard isHighlighted(entry) else { return .label }
         return selected == nil ? .focus : .selected
-    }
-
-    /// Returns the values of `node` as a set, such as `{0-30 32}`, after the text `start`, in at
-    /// most `rows` lines. Presumed values, known only from messages, are faint and in parentheses.
-    /// An ellipsis replaces the middle of a long set: `{0-30 32 … 97-99}`.
-    package func lines(of node: NodeID, after start: StyledText, columns: Int, rows: Int)
-        -> [StyledText]
-    {
-        // Each range of the node's values is one word. The last word includes the closing brace.
-        let held = ranges.values(of: node, separatesPresumed: true)
-        func word(_ index: Int) -> StyledText {
-            let text = held[index].values.setNotation
-            return held[index].isPresumed ? .faint("(\(text))") : .metric(text)
-        }
-        guard let lastIndex = held.indices.last else { return [start + .label("{}")] }
-        let lastWord = word(lastIndex) + .label("}")
-
-        var finishedLines: [StyledText] = []
-        var line = start + .label("{")
-        var lineHasWords = false
-        var isInLastRow: Bool { finishedLines.count + 1 >= rows }
-        for index in held.indices {
-            let next = index == lastIndex ? lastWord : word(index)
-
-            // Wrap to a new, indented line if the word does not fit and another row is left.
-            if lineHasWords, !isInLastRow, line.columns + 1 + next.columns > columns {
-                finishedLines.append(line)
-                line = .label(" ")
-                lineHasWords = false
-            }
-            let blank = lineHasWords ? " " : ""
-
-            // In the last row, a word must leave room for the last word, and for an ellipsis if
-            // other words come between them. If it does not, the set is cut short here.
-            if isInLastRow, index < lastIndex {
-                let separatorColumns = index == lastIndex - 1 ? " ".count : " … ".count
-                let reservedColumns = separatorColumns + lastWord.columns
-                if line.columns + blank.count + next.columns + reservedColumns > columns {
-                    return finishedLines + [line + .label("\(blank)… ") + lastWord]
-                }
-            }
-
-            line += .label(blank) + next
-            lineHasWords = true
-        }
-        return finishedLines + [line]
     }
 }
 
@@ -254,8 +218,8 @@ extension ValueSets {
             return [Entry(gathering: ranges, as: bothSidesLabels)].compactMap(\.self)
         }
 
-        let complete = ranges.filter { $0.holders.count >= liveCount }
-        let partial = ranges.filter { $0.holders.count < liveCount }
+        let complete = ranges.filter(isComplete)
+        let partial = ranges.filter { !isComplete($0) }
         return [
             Entry(gathering: complete, as: ["all nodes", "all"]),
             Entry(gathering: partial, as: bothSidesLabels),
@@ -264,26 +228,24 @@ extension ValueSets {
 }
 
 extension [HeldRange] {
-    /// Returns the same ranges, split so that each of `numbers` is a range of its own: separating 5
-    /// turns `0-9` into `0-4`, `5` and `6-9`.
-    fileprivate func separating(_ numbers: [Int]) -> [HeldRange] {
-        var ranges = self
-        for number in numbers {
-            guard let index = ranges.lastIndex(where: { $0.values.contains(number) }),
-                ranges[index].values.count > 1
-            else { continue }
+    /// Returns the same ranges, split so that `number` is a range of its own: separating 5 turns
+    /// `0-9` into `0-4`, `5` and `6-9`.
+    fileprivate func separating(_ number: Int) -> [HeldRange] {
+        guard let index = lastIndex(where: { $0.values.contains(number) }),
+            self[index].values.count > 1
+        else { return self }
 
-            let whole = ranges[index]
-            let before = whole.values.lowerBound..<number
-            let single = number..<(number + 1)
-            let after = (number + 1)..<(whole.values.upperBound + 1)
-            let pieces = [before, single, after].filter { !$0.isEmpty }.map {
-                HeldRange(
-                    values: ClosedRange($0), holders: whole.holders,
-                    presumedHolders: whole.presumedHolders)
-            }
-            ranges.replaceSubrange(index...index, with: pieces)
+        let whole = self[index]
+        let before = whole.values.lowerBound..<number
+        let single = number..<(number + 1)
+        let after = (number + 1)..<(whole.values.upperBound + 1)
+        let pieces = [before, single, after].filter { !$0.isEmpty }.map {
+            HeldRange(
+                values: ClosedRange($0), holders: whole.holders,
+                presumedHolders: whole.presumedHolders)
         }
+        var ranges = self
+        ranges.replaceSubrange(index...index, with: pieces)
         return ranges
     }
 }

@@ -30,7 +30,8 @@ package struct HopScale {
     /// The number of lines from one row to the next, 1 to `maxPitch`.
     private let pitch: Int
     /// The lines that are left over if each hop has a row and the pitch is 1; otherwise 0. The
-    /// first hops each get one of them as a free line below their row.
+    /// first hops each get one of them as a free line below their row. With 2 extra lines, the
+    /// hops 0 to 4 are on the lines 0, 2, 4, 5 and 6.
     private let extraLines: Int
     /// The number of hops that share a row. The origin has a row of its own.
     let hopsPerRow: Int
@@ -52,22 +53,17 @@ package struct HopScale {
         let linesBelowOrigin = lines - 1
         longestTime = trees.flatMap(\.hops).map(\.latency).max() ?? .zero
 
-        // 1. Space the rows as if the trees had the reserved depth. If that leaves no free line
-        // between the rows, space them for the actual depth. Bars get at most one free line.
+        // 1. Choose the pitch. The *reserved* depth is the depth for which there should be room,
+        // even if the trees do not reach it. A tree too large for single nodes may be drawn as
+        // bars, which get at most one free line.
         let deepestPossible = nodeCount - 1
         let reservedDepth = max(1, depth, otherDepth, min(Self.usualDepth, deepestPossible))
         let hasBars = trees.contains { $0.isLarge && !$0.showsTimes }
-        let pitchLimit = hasBars ? Self.spacedPitch : Self.maxPitch
-        let reservedPitch = min(pitchLimit, linesBelowOrigin / reservedDepth)
-        if reservedPitch >= Self.spacedPitch {
-            pitch = reservedPitch
-        } else if Self.spacedPitch * depth <= linesBelowOrigin {
-            pitch = Self.spacedPitch
-        } else {
-            pitch = 1
-        }
+        pitch = Self.pitch(
+            depth: depth, reservedDepth: reservedDepth, lines: linesBelowOrigin,
+            atMost: hasBars ? Self.spacedPitch : Self.maxPitch)
 
-        // 2. Let hops share rows if there are too few lines. The heading then has its own line.
+        // 2. Let hops share rows if there are too few lines. The heading then takes one of them.
         let sharesRows = depth > linesBelowOrigin
         let linesForSharedRows = max(1, linesBelowOrigin - 1)
         let hopsPerRow =
@@ -89,6 +85,15 @@ package struct HopScale {
         }
     }
 
+    /// Returns the widest pitch at which `reservedDepth` rows fit into `lines`. If that leaves no
+    /// free line between the rows, the reserve is given up, and only the actual `depth` counts.
+    private static func pitch(depth: Int, reservedDepth: Int, lines: Int, atMost limit: Int) -> Int
+    {
+        let reservedPitch = min(limit, lines / reservedDepth)
+        if reservedPitch >= spacedPitch { return reservedPitch }
+        return spacedPitch * depth <= lines ? spacedPitch : 1
+    }
+
     /// Returns the least round number of hops per row with which `depth` hops fit into `rowCount`.
     /// A round number is a digit followed by any number of zeros, so 23 becomes 30.
     private static func roundStep(toFit depth: Int, into rowCount: Int) -> Int {
@@ -97,6 +102,8 @@ package struct HopScale {
         while least > 10 * unit { unit *= 10 }
         return (least + unit - 1) / unit * unit
     }
+
+    // MARK: Rows
 
     /// One or more hops of a tree.
     struct Row {

@@ -32,9 +32,8 @@ struct SpreadLayout: Sendable {
         /// The column of the node's first cell.
         var start: Int { column - (width - 1) / 2 }
 
-        /// The cells after the node that the tree's width includes, because the picture may draw up
-        /// to two marks there, such as `◦`. With a gap of 1 no cell is included, so the mark of the
-        /// rightmost node may lie just outside the available width.
+        /// The cells after the node that count toward the tree's width, as room for up to two marks
+        /// such as `◦`: none for a gap of 0 or 1, one for a gap of 2, and two for a wider gap.
         fileprivate var markColumns: Int { min(2, max(0, gap - 1)) }
     }
 
@@ -190,10 +189,10 @@ struct SpreadLayout: Sendable {
     {
         let tree = input.tree
 
-        // `TidyTree` knows a node by its position in `nodes`.
-        var positions = [Int](repeating: 0, count: tree.nodeCount)
-        for (position, node) in nodes.enumerated() { positions[node.index] = position }
-        let parents = nodes.map { node in tree.parent(of: node).map { positions[$0.index] } }
+        // `TidyTree` knows a node by its rank, which is its index in `nodes`.
+        var ranks = [Int](repeating: 0, count: tree.nodeCount)
+        for (rank, node) in nodes.enumerated() { ranks[node.index] = rank }
+        let parents = nodes.map { node in tree.parent(of: node).map { ranks[$0.index] } }
 
         // Each node claims its own cells and the gap after them.
         let cells = shapes.map { shape -> ClosedRange<Int> in
@@ -202,7 +201,7 @@ struct SpreadLayout: Sendable {
         }
 
         // From the first compact hop on, a node also claims the cells above its children, through
-        // which its branches run.
+        // which its branches run. `TidyTree` does this for the ranks from `firstCovering` on.
         let firstCompactNode = tree.hops.prefix(input.firstCompactHop).reduce(0) {
             $0 + $1.nodes.count
         }

@@ -76,6 +76,7 @@ extension SpreadPicture {
         // The fullest row has the longest bar, with at most two cells for each of its nodes.
         let fullCount = scale.maxNodesPerRow
         let fullLength = max(1, min(body.columns - 1, 2 * fullCount))
+        // `pick` chooses the character for a terminal with braille, with blocks, or with ASCII.
         let glyph = glyphs.pick("▁", "▁", "#")
 
         for row in scale.rows(of: tree) {
@@ -86,16 +87,19 @@ extension SpreadPicture {
 
             // The row's nodes are spread evenly over the bar, hop after hop. Each cell takes the
             // colour of the node at its middle, which is (cell + ½) / length of the way along.
-            // `remainingHops` starts with the hop of that node, and `passedCount` is the number of
-            // nodes in the hops before it.
             var remainingHops = row.hops
-            var passedCount = 0
+            var nodesInPassedHops = 0
             for cell in 0..<length {
                 let rankInRow = (2 * cell + 1) * count / (2 * length)
-                while let hop = remainingHops.first, rankInRow >= passedCount + hop.nodes.count {
-                    passedCount += remainingHops.removeFirst().nodes.count
+
+                // Pass the hops that end before that node.
+                while let hop = remainingHops.first,
+                    rankInRow >= nodesInPassedHops + hop.nodes.count
+                {
+                    nodesInPassedHops += remainingHops.removeFirst().nodes.count
                 }
-                guard let node = remainingHops.first?.nodes[rankInRow - passedCount] else { break }
+                guard let hop = remainingHops.first else { break }
+                let node = hop.nodes[rankInRow - nodesInPassedHops]
                 canvas[body.column + cell, line] = Cell(glyph: glyph, style: arrivalStyle(of: node))
             }
         }

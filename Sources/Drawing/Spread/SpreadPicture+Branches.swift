@@ -11,7 +11,8 @@ import Engine
 extension SpreadPicture {
     /// The kinds of branches. Where branches overlap, the kind that is listed later is shown.
     private enum BranchKind: Comparable {
-        /// The message is in flight, or no read has shown yet that its receiver has the value.
+        /// The message is in flight, or its receiver is a real program that has not shown the value
+        /// to a client yet.
         case unconfirmed
         /// A repair, such as anti-entropy, brought the value.
         case repair

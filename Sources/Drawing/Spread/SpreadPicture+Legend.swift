@@ -20,17 +20,22 @@ extension SpreadPicture {
 
         let marks = StyledText.joining(notes(on: nodes), within: columns)
 
-        // The colours of the nodes stand for their arrival times. If the map shows these times as
-        // digits instead, no key is added, because the label of each row already gives its time.
-        guard map.scale == .colors, let arrivalMap = map.arrivalMap else { return marks }
         let gapColumns = 2
-        var colorKey = arrivalMap.legend(within: columns - marks.columns - gapColumns, .colors)
+        guard let key = colorKey(within: columns - marks.columns - gapColumns) else { return marks }
+        return .joining([marks, key])
+    }
 
-        // The longest version of the key ends with the mark of a repair. That mark is left to
-        // `notes`, so ask for the next shorter version.
-        let explainsRepair = colorKey.spans.contains { $0.style == .repair }
-        if explainsRepair { colorKey = arrivalMap.legend(within: colorKey.columns - 1, .colors) }
-        return .joining([marks, colorKey])
+    /// Returns the key to the colours of the nodes, which stand for their arrival times as on the
+    /// cluster's map. Nil if the map has no such times, or shows them as digits: the label of each
+    /// row gives its time already.
+    private func colorKey(within columns: Int) -> StyledText? {
+        guard map.scale == .colors, let arrivalMap = map.arrivalMap else { return nil }
+        let key = arrivalMap.legend(within: columns, .colors)
+
+        // The longest version of the map's key may explain the mark of a repair too. That mark is
+        // left to `notes`, so take the next shorter version.
+        let explainsRepair = key.spans.contains { $0.style == .repair }
+        return explainsRepair ? arrivalMap.legend(within: key.columns - 1, .colors) : key
     }
 
     /// Returns the notes on the marks. `nodes` are the nodes that the picture shows one by one;

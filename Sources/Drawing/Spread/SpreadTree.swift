@@ -118,9 +118,9 @@ extension ClusterSnapshot {
     /// Returns the *nominal* time of an arrival after `hop` hops: the `measured` time without the
     /// jitter of delivery. Six hops of 100 ms may take 603 ms, which the screen shows as 600.
     fileprivate func nominalTime(_ measured: TimeSpan, atHop hop: Int) -> TimeSpan {
-        // Both calls return `measured` itself if they do not round. The first applies the screen's
-        // rules for when to round, but guesses the number of hops from the time. On a long path,
-        // the jitter can add up to another hop, so the known number is better if both round.
+        // The screen's general rule decides whether the time is rounded at all, but it guesses the
+        // number of hops from the time. On a long path, the jitter can add up to another hop, so
+        // rounding by the known number is better. A call that does not round returns `measured`.
         let byGuessedHops = nominalTime(measured)
         let byKnownHops = scenario.nominalTime(measured, hops: hop)
         let areBothRounded = byGuessedHops != measured && byKnownHops != measured

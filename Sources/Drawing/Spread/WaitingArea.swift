@@ -20,11 +20,22 @@ struct WaitingArea {
 
     /// The strip, with its heading in the first line; empty in a picture that is too small.
     let area: Rect
-    /// The text of each node; empty if nodes are dots, or have no places.
-    private let labels: [String]
-    /// The width of a place, including a cell before the node for a sign, such as that for a crash;
-    /// 0 if nodes have no places.
-    private let placeColumns: Int
+    /// The way in which the nodes are shown one by one; nil if they are only counted.
+    private let form: NodeForm?
+
+    /// A way to show the nodes one by one.
+    private struct NodeForm {
+        /// The text of each node; nil for dots.
+        let labels: [String]?
+        /// The width of a place, including a cell before the node for a sign, as for a crash.
+        let placeColumns: Int
+
+        init(labels: [String]?) {
+            self.labels = labels
+            let nodeColumns = labels?.lazy.map(\.columns).reduce(1, max) ?? 1
+            placeColumns = nodeColumns + 1
+        }
+    }
 
     /// Creates the strip in `picture`. `names` has the names of all nodes in ever shorter versions,
     /// as in `ClusterSnapshot.nameVersions`.
@@ -37,21 +48,11 @@ struct WaitingArea {
         let maxColumns = max(Self.guaranteedColumns, picture.columns / 6)
         let linesBelowHeading = picture.rows - 1
         let nodesPerLine = (nodeCount + linesBelowHeading - 1) / max(1, linesBelowHeading)
-        func placeWidth(for labels: [String]) -> Int {
-            // Without labels, a node is a dot of one cell.
-            let nodeColumns = labels.lazy.map(\.columns).reduce(1, max)
-            return nodeColumns + 1
+        let choices: [[String]?] = hasStrip ? names + [nil] : []
+        form = choices.lazy.map(NodeForm.init).first {
+            nodesPerLine * $0.placeColumns <= maxColumns
         }
-        let dots: [String] = []
-        let choices = hasStrip ? names + [dots] : []
-        if let fitting = choices.first(where: { nodesPerLine * placeWidth(for: $0) <= maxColumns })
-        {
-            labels = fitting
-            placeColumns = placeWidth(for: fitting)
-        } else {
-            labels = []
-            placeColumns = 0
-        }
+        let placeColumns = form?.placeColumns ?? 0
 
         // 2. The strip must hold the places, its heading, and the number of waiting nodes.
         let headingColumns = isWide ? Self.longHeadingColumns : Self.shortHeadingColumns
@@ -63,7 +64,7 @@ struct WaitingArea {
     }
 
     /// True if the nodes are shown one by one, and not only counted.
-    var hasPlaces: Bool { placeColumns > 0 }
+    var hasPlaces: Bool { form != nil }
 
     /// The text above the nodes.
     var heading: String { area.columns >= Self.longHeadingColumns ? "not yet" : "lack" }
@@ -72,7 +73,8 @@ struct WaitingArea {
     func place(of node: NodeID, rank: Int) -> SpreadPicture.Place {
         let linesBelowHeading = area.rows - 1
         let (across, down) = rank.quotientAndRemainder(dividingBy: linesBelowHeading)
-        let label = labels.isEmpty ? nil : labels[node.index]
+        let label = form?.labels?[node.index]
+        let placeColumns = form?.placeColumns ?? 0
 
         // Skip the cell for the sign, and the line of the heading.
         let cells = Rect(

@@ -53,7 +53,7 @@ struct CutWall: Sendable {
         }
     }
 
-    /// True if the nodes are on different sides.
+    /// True if the nodes are on different sides; false if the wall knows no side for one.
     func separates(_ one: NodeID, _ other: NodeID) -> Bool {
         max(one.index, other.index) < sides.count && sides[one.index] != sides[other.index]
     }
@@ -110,7 +110,8 @@ struct CutWall: Sendable {
 }
 
 extension ClusterPicture {
-    /// Draws the wall, if there is one, with heavy box-drawing characters.
+    /// Draws the wall, if there is one, with heavy box-drawing characters. It may cover links, but
+    /// no node, label or message.
     mutating func drawWall() {
         guard let cells = wall?.cells else { return }
         for (cell, directions) in cells where isVacant(cell) {
@@ -121,7 +122,7 @@ extension ClusterPicture {
     /// Returns the wall of the current partition; nil if no link is cut or no wall can be drawn.
     static func wall(in snapshot: ClusterSnapshot, _ plan: LinkPlan) -> CutWall? {
         guard !snapshot.blockedLinks.isEmpty else { return nil }
-        return wallCache.value(for: WallKey(sides: snapshot.sides, picture: plan.input)) {
+        return wallCache.value(for: WallKey(sides: snapshot.sides, planInput: plan.input)) {
             CutWall(between: snapshot.sides, in: plan)
         }
     }
@@ -129,7 +130,7 @@ extension ClusterPicture {
     /// The inputs from which a wall is computed.
     private struct WallKey: Equatable {
         let sides: [Int]
-        let picture: LinkPlan.Input
+        let planInput: LinkPlan.Input
     }
 
     private static let wallCache = Cache<WallKey, CutWall?>()

@@ -25,11 +25,11 @@ struct MarkingOverlay {
         .heard5, .heard4, .heard2, .heard0, .holder, .heard6, .heard7, .heard8, .heard9,
     ]
 
-    /// Creates the overlay. `scale` only says whether the picture can rely on colours; it is
-    /// unrelated to a scale of marks.
-    init(_ marking: Marking, scale: ArrivalScale) {
+    /// Creates the overlay for a picture that shows arrival times in the way `arrivalScale`: by
+    /// colours alone, or with digits if the terminal has too few colours.
+    init(_ marking: Marking, scale arrivalScale: ArrivalScale) {
         self.marking = marking
-        hasAllColors = scale == .colors
+        hasAllColors = arrivalScale == .colors
     }
 
     /// True if the marks are the steps of a scale.
@@ -74,6 +74,7 @@ struct MarkingOverlay {
         }
 
         let states = pane.snapshot.nodeStates
+        // The marks may be about one broadcast value. The nodes then list their values.
         let isAboutValue = marking.value != nil
         let heldValues = isAboutValue ? pane.tileValues(in: layout) : nil
         for index in layout.positions.indices.prefix(states.count) where states[index] == .running {
@@ -90,17 +91,10 @@ struct MarkingOverlay {
                 continue
             }
 
-            // The symbol takes the top right cell. In a node of one or two rows, the name is in the
-            // top row too, and has one column less.
             let nameRow = area.rows == 2 ? area.row : area.middle.row
-            let sharesRowWithSymbol = showsSymbols && area.rows <= 2
-            let room = area.columns - (sharesRowWithSymbol ? 1 : 0)
             let fullName = layout.labels.isEmpty ? pane.snapshot.names[node] : layout.labels[index]
             let name = shortName(for: fullName, of: node, beside: mark, in: area, of: pane)
-                .shortened(to: room)
-            canvas.write(
-                name, column: area.column + (room - name.columns) / 2, row: nameRow,
-                style: textStyle)
+            drawName(name, style: textStyle, row: nameRow, in: area, on: &canvas)
             if showsSymbols { canvas[area.endColumn - 1, area.row] = cell(of: mark) }
 
             // The node's values, or else its number, go below the name if they fit.
@@ -114,7 +108,18 @@ struct MarkingOverlay {
         }
     }
 
-    /// The least room for a name that is cut short. In less room, a node shows its number.
+    /// Writes `name` centred in `row`. The symbol takes the top right cell of a node. In a node of
+    /// one or two rows, the name is in the top row too, and is cut to leave that cell free.
+    private func drawName(
+        _ name: String, style: Style, row: Int, in area: Rect, on canvas: inout Canvas
+    ) {
+        let sharesRowWithSymbol = showsSymbols && area.rows <= 2
+        let room = area.columns - (sharesRowWithSymbol ? 1 : 0)
+        let text = name.shortened(to: room)
+        canvas.write(text, column: area.column + (room - text.columns) / 2, row: row, style: style)
+    }
+
+    /// The least room for a name that is cut short. In less room, a node shows its ID instead.
     private static let minColumnsForCutName = 3
 
     /// Returns what fits of a node's name into its `area`. In a node of one row, the name stands
@@ -131,11 +136,12 @@ struct MarkingOverlay {
 
         var name = fullName
         if name.columns > room {
-            // `n12` becomes `12`. If not even that fits, the node shows no name.
-            let number = "\(pane.snapshot.overlay.editNumber(of: node))"
-            let hasDefaultName = name == "n\(number)"
+            // `n12` becomes its ID, `12`. If not even that fits, the node shows no name. Unlike the
+            // node's index, its `editNumber` stays the same when other nodes are removed.
+            let id = "\(pane.snapshot.overlay.editNumber(of: node))"
+            let hasDefaultName = name == "n\(id)"
             if hasDefaultName || room < Self.minColumnsForCutName {
-                name = number.columns <= room ? number : ""
+                name = id.columns <= room ? id : ""
             }
             name = name.shortened(to: room)
         }

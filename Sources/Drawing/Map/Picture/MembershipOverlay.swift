@@ -36,7 +36,7 @@ package struct MembershipOverlay {
         self.probe = probe
     }
 
-    /// Returns the meaning of the symbols in at most `columns`.
+    /// Returns the meaning of the signs in at most `columns`.
     func legend(of layout: ClusterLayout, in pane: ClusterPane, within columns: Int) -> StyledText {
         let names = pane.snapshot.names
         let showsAliveSigns = Self.showsAliveSigns(in: layout, of: pane)
@@ -63,12 +63,13 @@ package struct MembershipOverlay {
         return layout.positions.indices.allSatisfy { index in
             let columns = layout.area(of: index).columns
             guard columns >= minColumnsForName else { return true }
-            return name(of: NodeID(index), within: columns, pane).columns < columns
+            let spareColumns = columns - name(of: NodeID(index), within: columns, pane).columns
+            return spareColumns > 0
         }
     }
 
     /// Returns the node's name, shortened to `columns`. The narrowest nodes get only their number:
-    /// `12` for `n12`.
+    /// `12` for `n12`. That is the `editNumber`, which stays when other nodes are removed.
     private static func name(of node: NodeID, within columns: Int, _ pane: ClusterPane) -> String {
         columns == minColumnsForName
             ? "\(pane.snapshot.overlay.editNumber(of: node))"
@@ -166,8 +167,8 @@ package struct MembershipOverlay {
         }
 
         // `pick` chooses the character for a terminal with braille, with blocks, or with ASCII.
-        let signs = ClusterGlyphs(glyphs)
-        let dot = Cell(glyph: signs.pick("·", "·", "."), style: Self.probeStyle)
+        let symbols = ClusterGlyphs(glyphs)
+        let dot = Cell(glyph: symbols.pick("·", "·", "."), style: Self.probeStyle)
         for helper in probe.helpers {
             let detour =
                 cells(from: probe.source, to: helper) + cells(from: helper, to: probe.target)
@@ -176,20 +177,21 @@ package struct MembershipOverlay {
 
         let direct = cells(from: probe.source, to: probe.target)
         for cell in direct {
-            canvas[cell] = Cell(glyph: signs.pick("•", "•", "*"), style: .missing)
+            canvas[cell] = Cell(glyph: symbols.pick("•", "•", "*"), style: .missing)
         }
 
-        // The cross goes in the middle of the cells that no node will cover.
+        // The cross goes in the middle of the cells that no node will cover. A territory has no
+        // boxes to avoid, since its nodes are drawn as dots.
         let free = direct.filter { cell in
             layout.isTerritory
                 || !layout.positions.indices.contains { layout.area(of: $0).contains(cell) }
         }
-        if !free.isEmpty { canvas[free[free.count / 2]] = Cell(glyph: signs.cut, style: .fail) }
+        if !free.isEmpty { canvas[free[free.count / 2]] = Cell(glyph: symbols.cut, style: .fail) }
     }
 }
 
 extension MemberStatus {
-    /// The symbol of the status on the map.
+    /// The sign of the status on the map.
     package var sign: Unicode.Scalar {
         switch self {
         case .alive: "✓"

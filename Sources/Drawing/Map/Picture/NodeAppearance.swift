@@ -22,9 +22,9 @@ struct NodeAppearance {
     var colorIndex: Int?
     /// The arrival time as a digit, in a terminal that has too few colours for it; otherwise nil.
     var digit: Unicode.Scalar?
-    /// The style of a filled tile, and of a filled dot that has an `colorIndex`.
+    /// The style of a filled tile, and of a filled dot that has a `colorIndex`.
     var fillStyle = Style.holder
-    /// The style of other dots, and of a `sign` that stands outside its tile.
+    /// The style of a dot that has no arrival colour, and of a `sign` outside its tile.
     var lineStyle: Style
     /// The style of the name in a tile that is not filled.
     var textStyle = Style.label
@@ -82,8 +82,8 @@ struct NodeAppearance {
             digit = picture.pane.arrivalMap?.digit(at: node.index, colorIndex: colorIndex)
         }
 
-        // After a partition has healed, the picture shows the message that took the value across.
-        // If that message has no line, its sender and its receiver get a colour of their own.
+        // A repair, such as the message that crossed a healed partition, is drawn as a line. If
+        // there was no room for the line, its sender and its receiver get a colour of their own.
         if picture.crossingEnds.contains(node) { fillStyle = .crossingEnd }
 
         // Dots and wide nodes in groups show a repair with their own `sign`. For a tile outside

@@ -23,6 +23,9 @@ struct SeparatingLine {
 
     var cornerCount: Int { path.count - 2 }
 
+    // The costs rank what a line should avoid. Worst is to cross an intact link, which would then
+    // look cut.
+
     /// The cost of a cell of an intact link, which is a link between two nodes of the same side.
     private static let intactCrossingCost = 400
     private static let cornerCost = 150
@@ -43,7 +46,7 @@ struct SeparatingLine {
         let plan: LinkPlan
         /// True if the rows here are the columns of the real picture, and the other way round.
         let isTransposed: Bool
-        /// Entry i is the *gap* of row i: the first and the last column that the line may take
+        /// Element i is the *gap* of row i: the first and the last column that the line may take
         /// there. A gap may include column -1 and column `columns`, just outside the picture.
         private(set) var gaps: [(first: Int, last: Int)] = []
         /// False if the sides touch in some row.
@@ -78,13 +81,18 @@ struct SeparatingLine {
                 }
             }
 
-            // A gap is empty if the sides touch in its row. Widen such a gap by a column at each
-            // end, so that the line can pass behind a node. If the sides overlap by more than a
-            // column, the gap stays empty, and this orientation has no line.
+            widenClosedGaps()
+        }
+
+        /// Lets the line pass behind a node in each row where the sides touch, or overlap by one
+        /// column. If they overlap by more, the gap stays empty, and this orientation has no line.
+        ///
+        /// For example, a left node that ends in column 4 and a right node that starts in column 5
+        /// leave the empty gap from 5 to 4. It becomes the gap from 4 to 5.
+        private mutating func widenClosedGaps() {
             for (row, gap) in gaps.enumerated() {
-                let overlapColumns = gap.first - gap.last - 1
-                let sidesTouch = overlapColumns == 0 || overlapColumns == 1
-                guard sidesTouch else { continue }
+                let width = gap.last - gap.first + 1
+                guard width == 0 || width == -1 else { continue }
 
                 // While nodes move to a new layout, they may overhang the picture.
                 gaps[row] = (first: max(-1, gap.first - 1), last: min(columns, gap.last + 1))
@@ -131,8 +139,8 @@ struct SeparatingLine {
         var lines: [SeparatingLine] = []
         for isLeft in [isInside, isOutside] {
             for isTransposed in [false, true] {
-                let picture = Orientation(plan, isLeft: isLeft, isTransposed: isTransposed)
-                guard let line = Self(picture), line.cornerCount <= Self.maxCornerCount else {
+                let orientation = Orientation(plan, isLeft: isLeft, isTransposed: isTransposed)
+                guard let line = Self(orientation), line.cornerCount <= Self.maxCornerCount else {
                     continue
                 }
                 lines.append(line)
@@ -144,6 +152,8 @@ struct SeparatingLine {
         guard let cheapest = candidates.min(by: { $0.cost < $1.cost }) else { return nil }
         self = cheapest
     }
+
+    // MARK: The search in one orientation
 
     /// A number for each column that a line can take, from column -1, just left of the picture, to
     /// the column just right of it.
@@ -172,15 +182,15 @@ struct SeparatingLine {
 
     /// Finds the cheapest line from the top to the bottom; nil if the gap of some row is empty, or
     /// if the gaps do not connect.
-    private init?(_ picture: Orientation) {
-        guard picture.gaps.allSatisfy({ $0.first <= $0.last }) else { return nil }
+    private init?(_ orientation: Orientation) {
+        guard orientation.gaps.allSatisfy({ $0.first <= $0.last }) else { return nil }
 
         // Go down row by row. Above the picture, a line may start in any column at no cost.
-        let rows = picture.gaps.indices
-        var costs = ByColumn(numbers: Array(repeating: 0, count: picture.columns + 2))
+        let rows = orientation.gaps.indices
+        var costs = ByColumn(numbers: Array(repeating: 0, count: orientation.columns + 2))
         var entryColumnsByRow: [ByColumn] = []
         for row in rows {
-            let exits = Self.exits(from: row, of: picture, entryCosts: costs)
+            let exits = Self.exits(from: row, of: orientation, entryCosts: costs)
             costs = exits.costs
             entryColumnsByRow.append(exits.entryColumns)
         }
@@ -190,30 +200,30 @@ struct SeparatingLine {
 
         // Trace the line back from the bottom. It has two corners wherever it moves sideways.
         var column = endColumn
-        var path = [picture.cell(column, rows.count)]
+        var path = [orientation.cell(column, rows.count)]
         for row in rows.reversed() {
             let entryColumn = entryColumnsByRow[row][column]
             guard entryColumn != column else { continue }
-            path.append(picture.cell(column, row))
-            path.append(picture.cell(entryColumn, row))
+            path.append(orientation.cell(column, row))
+            path.append(orientation.cell(entryColumn, row))
             column = entryColumn
         }
-        self.path = path + [picture.cell(column, -1)]
+        self.path = path + [orientation.cell(column, -1)]
         cost = costs[endColumn]
-        hasRoomEverywhere = picture.hasRoomEverywhere
+        hasRoomEverywhere = orientation.hasRoomEverywhere
     }
 
     /// Extends the cheapest lines through `row`. `entryCosts` has their costs up to that row.
-    private static func exits(from row: Int, of picture: Orientation, entryCosts: ByColumn)
+    private static func exits(from row: Int, of orientation: Orientation, entryCosts: ByColumn)
         -> RowExits
     {
-        let gap = picture.gaps[row].first...picture.gaps[row].last
-        let cells = gap.map { (column: $0, cost: picture.cost($0, row)) }
+        let gap = orientation.gaps[row].first...orientation.gaps[row].last
+        let cells = gap.map { (column: $0, cost: orientation.cost($0, row)) }
 
         // A line may pass straight down, so that it leaves the row in the column where it entered.
         var exits = RowExits(
-            costs: ByColumn(numbers: Array(repeating: unreachable, count: picture.columns + 2)),
-            entryColumns: ByColumn(numbers: Array(-1...picture.columns)))
+            costs: ByColumn(numbers: Array(repeating: unreachable, count: orientation.columns + 2)),
+            entryColumns: ByColumn(numbers: Array(-1...orientation.columns)))
         for cell in cells { exits.costs[cell.column] = entryCosts[cell.column] + cell.cost }
 
         // Or it may turn, run sideways, and turn down again. One sweep tries the runs to the right,

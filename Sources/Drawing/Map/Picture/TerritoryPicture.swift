@@ -17,7 +17,8 @@ struct TerritoryPicture {
     @Indirect private var pane: ClusterPane
     private let glyphs: ClusterGlyphs
     private let territory: any Territory
-    /// The cell that fills the area of a node without the value; blank if such areas stay empty.
+    /// The cell that fills the area of a node without the value. It is the legend's `lackingCell`
+    /// if such areas are drawn, and otherwise blank.
     private let lackingFill: Cell
     private(set) var canvas: Canvas
     private let states: [NodeState]
@@ -45,7 +46,7 @@ struct TerritoryPicture {
         states = snapshot.nodeStates
         sides = snapshot.sides
 
-        let shading = TerritoryShading(pane, layout: layout, lackingCell: lackingFill)
+        let shading = TerritoryShading(pane, layout: layout, lackingFill: lackingFill)
         shading.draw(map.nodes, on: &canvas)
 
         if let treeLevels = layout.levels {
@@ -120,6 +121,7 @@ struct TerritoryPicture {
 
         // Where two adjacent cells are on different sides, one of them becomes a piece of wall. If
         // only one of the two has nodes, the wall takes the other, so that it hides no node.
+        // Otherwise it takes the left cell; or the upper cell, unless both are empty.
         var walls: [(point: Point, glyph: Unicode.Scalar)] = []
         for row in 0..<canvas.rows {
             for column in 0..<canvas.columns {
@@ -143,7 +145,8 @@ struct TerritoryPicture {
         }
     }
 
-    /// Returns the side of the partition that a cell belongs to; nil if there is none.
+    /// Returns the side of the partition that a cell belongs to; nil if there is none. A cell
+    /// without nodes can have a side too, since the territory assigns it to a node, its `owner`.
     private func side(of cell: Point) -> Int? {
         territory.owner(of: cell).map { sides[$0] }
     }
@@ -168,7 +171,8 @@ struct TerritoryPicture {
             for step in 0...path.lastStep {
                 let point = path.cell(at: step)
                 let old = canvas[point]
-                let mayCover = old == .blank || old == lackingFill || old.glyph == "·"
+                let mayCover =
+                    old == .blank || old == lackingFill || old.glyph == Self.nodeDot.glyph
                 if mayCover { canvas[point] = lineDot }
             }
         }

@@ -12,7 +12,7 @@ import Engine
 /// | at least half                                  | a half block, `▀` or `▄`                  |
 /// | fewer but some, in a tree                      | a dot                                     |
 /// | fewer, and a message is bringing the value     | `░`                                       |
-/// | otherwise                                      | `lackingCell`                             |
+/// | otherwise                                      | `lackingFill`                             |
 struct TerritoryShading {
     private let glyphs: ClusterGlyphs
     /// True if the picture shows the levels of a tree (`TreeLevels`), and false for a `TileGrid`.
@@ -20,7 +20,7 @@ struct TerritoryShading {
     /// True if the picture shows which nodes are up to date, instead of one value.
     private let isAboutAllValues: Bool
     /// The cell for nodes without the value.
-    private let lackingCell: Cell
+    private let lackingFill: Cell
     private let holders: NodeSet
     private let states: [NodeState]
     /// The time at which each node got the value in focus; nil if unknown.
@@ -30,12 +30,12 @@ struct TerritoryShading {
     /// Entry i is true if a message in flight is about to deliver the value to node i.
     private var isArriving: [Bool]
 
-    init(_ pane: ClusterPane, layout: ClusterLayout, lackingCell: Cell) {
+    init(_ pane: ClusterPane, layout: ClusterLayout, lackingFill: Cell) {
         let snapshot = pane.snapshot
         glyphs = ClusterGlyphs(pane.glyphs)
         isTree = layout.levels != nil
         isAboutAllValues = pane.isAboutAllValues
-        self.lackingCell = lackingCell
+        self.lackingFill = lackingFill
         holders = pane.filledNodes
         states = snapshot.nodeStates
         arrivalMap = pane.arrivalMap
@@ -66,13 +66,13 @@ struct TerritoryShading {
         }
     }
 
-    /// Returns the cell for some nodes. `rows` has a range of nodes for each row of the grid, or
-    /// each level of the tree, that lies in the cell; the upper ones come first.
-    private func cell(for rows: [Range<Int>]) -> Cell {
+    /// Returns the cell for some nodes. `nodeRows` has a range of nodes for each row of the grid,
+    /// or each level of the tree, that lies in the cell; the upper ones come first.
+    private func cell(for nodeRows: [Range<Int>]) -> Cell {
         // If levels of a tree share a cell, only the lowest level is counted, so that the few nodes
         // of the upper levels do not hide how far a value has spread. But if the picture shows
         // which nodes are up to date, all levels are counted: any of them may have missed a value.
-        let countedRows = isTree && !isAboutAllValues ? rows.suffix(1) : rows[...]
+        let countedRows = isTree && !isAboutAllValues ? nodeRows.suffix(1) : nodeRows[...]
         var nodeCount = 0
         var holderCount = 0
         var isValueArriving = false
@@ -92,21 +92,21 @@ struct TerritoryShading {
 
         // Fewer than half of the nodes are holders.
         if 2 * holderCount < nodeCount {
-            let emptyStyle = isTree ? lackingCell.style : .frame
+            let emptyStyle = isTree ? lackingFill.style : .frame
             // The first hops in a tree reach single nodes, far apart, and would fill no cell. So a
             // dot shows that the cell has a holder, even if it is in a level that was not counted.
-            if isTree, holderCount > 0 || rows.dropLast().contains(where: hasHolder) {
+            if isTree, holderCount > 0 || nodeRows.dropLast().contains(where: hasHolder) {
                 let dot = glyphs.useful
                 return Cell(glyph: dot, style: emptyStyle)
             }
-            return isValueArriving ? Cell(glyph: "░", style: emptyStyle) : lackingCell
+            return isValueArriving ? Cell(glyph: "░", style: emptyStyle) : lackingFill
         }
 
         // At least half are holders, but some node still lacks the value. The upper half of the
         // cell stays empty if such a node is in the top row, and otherwise the lower half.
         if let firstLackingRow {
             let style = isAboutAllValues ? TerritoryPicture.filledCell.style : .bar
-            return Cell(glyph: firstLackingRow == rows[0] ? "▄" : "▀", style: style)
+            return Cell(glyph: firstLackingRow == nodeRows.first ? "▄" : "▀", style: style)
         }
 
         // All nodes are holders, or down.

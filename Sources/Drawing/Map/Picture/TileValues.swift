@@ -41,8 +41,8 @@ struct TileValues {
     /// Returns true if a node is likely to get a newer value before an older one: if values follow
     /// each other closely, or if clients keep sending values and the nodes batch them.
     private static func expectsGaps(in snapshot: ClusterSnapshot) -> Bool {
-        // A paced workload sends single values by a schedule, and not at its `rate`. It is a stream
-        // if that schedule has a short, fixed interval.
+        // Clients send either at the workload's `rate`, or by a schedule (`isPaced`). A schedule
+        // with a short, fixed interval is a stream.
         let workload = snapshot.scenario.workload
         let hasHighRate = !workload.isPaced && workload.rate > maxOrderlyRate
         return workload.isStream || hasHighRate || (workload.rate > 0 && snapshot.sendsBatches)
@@ -62,7 +62,8 @@ struct TileValues {
     {
         let known = heldRanges ?? snapshot.recentValues.reduce(into: [HeldRange]()) { $0.add($1) }
         let knownCount = known.reduce(0) { $0 + $1.values.count }
-        guard knownCount >= snapshot.valueStates.acceptedCount else { return nil }
+        let knowsEveryValue = knownCount >= snapshot.valueStates.acceptedCount
+        guard knowsEveryValue else { return nil }
 
         var texts: [String] = []
         for index in snapshot.nodeStates.indices {
@@ -114,7 +115,7 @@ extension ClusterPane {
 
     /// Returns the texts for the tiles of `layout`; nil if the tiles show no values.
     func tileValues(in layout: ClusterLayout) -> TileValues? {
-        // Only real nodes whose workload broadcasts no values, such as a counter, have `answers`.
+        // A workload that spreads no values, such as a counter, leaves nothing to list.
         guard layout.hasRoomForValueSets, snapshot.hasSpreadingWorkload, valueForm != .hidden else {
             return nil
         }

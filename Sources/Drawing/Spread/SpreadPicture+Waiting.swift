@@ -1,0 +1,72 @@
+import Engine
+import Text
+
+/// The strip at the right edge of the picture, for the *waiting* nodes: those that are not in the
+/// tree of the value's spread yet. `WaitingArea` lays it out. It lists the nodes if it has places
+/// for them (left), and otherwise counts them above a gauge (right).
+///
+/// ```
+/// ┊not yet      not yet
+/// ┊n5           412
+/// ┊n6           ░░░░░░
+/// ```
+extension SpreadPicture {
+    /// Returns the places of the nodes that are not in the tree; empty if they are only counted.
+    func waitingPlaces(in geometry: Geometry) -> [Place] {
+        guard geometry.waiting.hasPlaces else { return [] }
+        let waitingNodes = (0..<tree.nodeCount).map(NodeID.init).filter { !tree.contains($0) }
+        return waitingNodes.enumerated().map { rank, node in
+            geometry.waiting.place(of: node, rank: rank)
+        }
+    }
+
+    /// Draws the nodes that the value has not reached: one by one if they have places, and
+    /// otherwise as their number above a gauge.
+    func drawWaiting(in geometry: Geometry, on canvas: inout Canvas) {
+        // The first column of the waiting area is for a divider, and for the signs of nodes.
+        let strip = geometry.waiting.area.droppingColumns(1)
+        guard strip.columns > 0 else { return }
+
+        // 1. The nodes that have places, each with its sign before it.
+        let places = waitingPlaces(in: geometry)
+        let listsNodes = !places.isEmpty
+        let divider = geometry.waiting.area.leftmost(1).highest(places.count + 1)
+        if listsNodes { canvas.fill(divider, with: Cell(glyph: "┊", style: .frame)) }
+        for place in places {
+            draw(place, on: &canvas)
+            if !place.isDot, let sign = sign(of: place.node) {
+                canvas[place.area.column - 1, place.area.row] = sign
+            }
+        }
+
+        // 2. The heading, as long as some node that is not down still waits for the value.
+        let states = map.snapshot.nodeStates
+        let waitingCount = states.indices.count {
+            states[$0] != .down && !tree.hasReached(NodeID($0))
+        }
+        guard waitingCount > 0 else {
+            let lastRow = strip.line(geometry.scale.line(ofHop: tree.hops.count - 1))
+            if !listsNodes { drawCompletion(on: &canvas, in: lastRow) }
+            return
+        }
+        canvas.writeLine(.label(geometry.waiting.heading), in: strip)
+
+        // 3. Without places, the number of waiting nodes above a gauge. The gauge's height is their
+        // share of all nodes, rounded up.
+        guard !listsNodes else { return }
+        canvas.writeLine(.metric(waitingCount.grouped), in: strip.line(1))
+        let gauge = strip.droppingRows(2).leftmost(strip.columns - 1)
+        let height = (gauge.rows * waitingCount + states.count - 1) / states.count
+        canvas.fill(gauge.highest(height), with: Cell(glyph: "░", style: .faint))
+    }
+
+    /// Writes `all 25` into `area` if all 25 nodes of the cluster have the value.
+    private func drawCompletion(on canvas: inout Canvas, in area: Rect) {
+        // For an old value, assume that all live nodes still have it.
+        let holderCount = holding?.holderCount ?? map.snapshot.liveCount
+        guard holderCount == tree.nodeCount else { return }
+        let words = "all \(tree.nodeCount.grouped)"
+        let text = StyledText(words.columns <= area.columns ? words : "all", .informed)
+        canvas.writeLine(text, in: area)
+    }
+}
