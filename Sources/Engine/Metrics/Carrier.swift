@@ -1,5 +1,5 @@
-/// A `ValueJourney` follows one value through a run. A *carrier* is a message with that value; this
-/// type keeps its envelope, and drops its content.
+/// A message that carried the value which a `ValueJourney` follows through a run. It has the
+/// message's ends, kind and time, but not its content.
 public struct Carrier: Hashable, Sendable {
     /// The message's number in the run; a duplicate has the same number.
     public let number: Int
@@ -24,9 +24,9 @@ public struct Carrier: Hashable, Sendable {
         /// The time for which a node checks a value before it forwards it, by the settings at the
         /// time of sending.
         package var validationTime = TimeSpan.zero
-        /// Some protocols have an exchange of their own, besides dissemination and anti-entropy.
-        /// This is its name if the message belongs to it: the name of the protocol's repair or, for
-        /// a protocol file, a text such as `'ask' messages`. Nil for any other message.
+        /// The name of the protocol's own exchange to which the message belongs; nil if there is
+        /// none. Such an exchange comes besides dissemination and anti-entropy. It is a repair of
+        /// the protocol or, in a protocol that the user has written, e.g. its `'ask' messages`.
         package var ownExchange: String?
     }
 

@@ -4,7 +4,7 @@
 /// Messages are numbered in sending order, so the log stores nothing per message. For each change
 /// of the clogs, it stores the number of the first message that was sent after the change.
 struct ClogLog: Sendable {
-    /// The clogs that were active for a run of messages, which ends where the next stretch begins.
+    /// The clogs that were active from one message up to the first of the next stretch.
     private struct Stretch: Sendable {
         let firstMessageNumber: Int
         let clogs: [Fault]

@@ -123,64 +123,6 @@ public struct ClusterSnapshot: Hashable, Sendable {
 }
 
 extension ClusterSnapshot {
-    /// A limit on the work of `role`. A message with several values is useful if it carries an
-    /// *incomplete* value, one that some live node lacks, to a node without it. Only this many of
-    /// the newest incomplete values are tried.
-    private static let mostSearchedValues = 1_000
-
-    /// Sets `messages` to the `transfers`, soonest arrival first, each with its role and its fate.
-    /// The roles depend on `valueStates`, so call `use(_:)` first.
-    mutating func add(_ transfers: [Transfer], _ ledger: SpreadLedger) {
-        let incomplete = valueStates.incomplete.suffix(Self.mostSearchedValues)
-
-        // Sort small keys instead of whole messages, which is cheaper. Ties go by message number.
-        var keys = transfers.enumerated().map { index, transfer in
-            (due: transfer.due, number: transfer.message.number, index: index)
-        }
-        keys.sort { $0.due == $1.due ? $0.number < $1.number : $0.due < $1.due }
-
-        messages = keys.map { key in
-            let transfer = transfers[key.index]
-            return InFlightMessage(
-                transfer.message, role: role(of: transfer.message, incomplete, in: ledger),
-                arrivesAt: transfer.due, fate: fate(of: transfer))
-        }
-    }
-
-    /// Returns the outcome for a message if the active faults last.
-    private func fate(of transfer: Transfer) -> InFlightMessage.Fate {
-        let message = transfer.message
-        let willBeCut =
-            transfer.canBeCut
-            && blockedLinks.contains(from: message.source, to: message.destination)
-        if willBeCut { return .cut }
-
-        switch nodeStates[message.destination.index] {
-        case .running: return .arrives
-        case .paused: return .waits
-        case .down: return .lost
-        }
-    }
-
-    /// Returns the role of `message`. `incomplete` are values that some live node lacks, and
-    /// `ledger` knows the holders of every value.
-    private func role(
-        of message: Message, _ incomplete: ArraySlice<ValueStates.Entry>, in ledger: SpreadLedger
-    ) -> InFlightMessage.Role {
-        let bringsNewValue: Bool
-        if case .one(let value) = message.content.payload {
-            bringsNewValue = !ledger.holders(of: value).contains(message.destination)
-        } else {
-            bringsNewValue = incomplete.contains {
-                !$0.holders.contains(message.destination) && message.content.carries($0.value)
-            }
-        }
-        guard bringsNewValue else { return .redundant }
-
-        let purpose = message.content.purpose(under: scenario.broadcastProtocol.rule)
-        return purpose == .repair ? .repair : .useful
-    }
-
     /// The nodes that have crashed, and have not restarted.
     package var downNodes: NodeSet {
         NodeSet(nodeStates.indices.filter { nodeStates[$0] == .down }.map(NodeID.init))
@@ -190,12 +132,14 @@ extension ClusterSnapshot {
     package mutating func use(_ states: ValueStates) {
         valueStates = states
         outdatedNodes = NodeSet()
-        let overdue = states.incomplete.filter { $0.state.isStranded || phase == .finished }
-        guard !overdue.isEmpty else { return }
 
-        // A live node is outdated unless it holds all of the overdue values.
+        // Once the run has finished, no value will spread further, so all count as stranded.
+        let stranded = states.incomplete.filter { $0.state.isStranded || phase == .finished }
+        guard !stranded.isEmpty else { return }
+
+        // A live node is outdated unless it holds all of those values.
         let live = downNodes.complement(nodeCount: nodeStates.count)
-        let upToDate = overdue.reduce(live) { nodes, value in nodes.intersection(value.holders) }
+        let upToDate = stranded.reduce(live) { nodes, value in nodes.intersection(value.holders) }
         outdatedNodes = live.intersection(upToDate.complement(nodeCount: scenario.nodeCount))
     }
 }

@@ -1,12 +1,13 @@
 /// The message counts of the newest values, from which `mean` computes the messages per value.
-/// `WatchLog` feeds it.
+/// It is part of the `WatchLog`, the details that only an observed run collects.
 ///
 /// Each message is *charged* to one value. A message that disseminates a list of values is charged
 /// to the first, so values that travel together share their messages. Any other message, such as an
 /// empty batch, an acknowledgement or one of anti-entropy, is charged to the newest value.
 ///
-/// A message is *useful* if it brings its receiver a new value. A *change* is a change of topology,
-/// protocol, network or rate.
+/// A message is *useful* if it brings its receiver a new value. It is *credited* to the first new
+/// value that it brings. A *change* is a change of topology, protocol, network or rate; a message
+/// that goes on to bring a value from after the change is credited to that value as well.
 struct CostLog: Sendable {
     /// The counts of one value.
     private struct Entry: Sendable {
@@ -14,8 +15,7 @@ struct CostLog: Sendable {
         var isAccepted = false
         /// The messages that are charged to the value.
         var sentCount: Int32 = 0
-        /// The useful messages in which this was the first new value, or the first new value
-        /// since a change.
+        /// The useful messages that are credited to the value.
         var usefulCount: Int32 = 0
         /// The new values in those useful messages, including this one.
         var newValueCount: Int32 = 0
@@ -23,6 +23,21 @@ struct CostLog: Sendable {
         var copyCount: Int32 = 0
         /// The messages with a node's whole set that included the value while it was the newest.
         var wholeSetCount: Int32 = 0
+    }
+
+    /// The sums over some entries.
+    private struct Sums {
+        var valueCount = 0
+        var sentCount = 0
+        var usefulCount = 0
+        var newValueCount = 0
+
+        mutating func add(_ entry: Entry) {
+            valueCount += 1
+            sentCount += Int(entry.sentCount)
+            usefulCount += Int(entry.usefulCount)
+            newValueCount += Int(entry.newValueCount)
+        }
     }
 
     /// The number of values that are kept. Under load, hundreds of them are still spreading.
@@ -40,6 +55,8 @@ struct CostLog: Sendable {
     private var acceptedCountBeforeChange = 0
     /// The first value since the last change.
     private(set) var firstSinceChange = ValueID(0)
+
+    // MARK: Counting
 
     /// Counts a message that was sent.
     @inline(__always)
@@ -59,12 +76,12 @@ struct CostLog: Sendable {
         }
     }
 
-    /// Counts a useful message for `value`, the first new value that it brought.
+    /// Credits a useful message to `value`.
     mutating func countUseful(_ value: ValueID) {
         update(value) { $0.usefulCount += 1 }
     }
 
-    /// Counts one of the new values in the message that `countUseful` has counted for `value`.
+    /// Counts one of the new values in a message that is credited to `value`.
     mutating func countNewValue(inMessageOf value: ValueID) {
         update(value) { $0.newValueCount += 1 }
     }
@@ -93,6 +110,8 @@ struct CostLog: Sendable {
         if entries.indices.contains(index) { body(&entries[index]) }
     }
 
+    // MARK: Queries
+
     /// Returns the number of messages that have listed `value`; nil if it is no longer kept.
     func copyCount(of value: ValueID) -> Int? {
         entries.indices.contains(value.index) ? Int(entries[value.index].copyCount) : nil
@@ -116,49 +135,52 @@ struct CostLog: Sendable {
     func mean(
         of traffic: TrafficCounts, isSinceChange: Bool, isOver: Bool, hasSpread: (ValueID) -> Bool?
     ) -> ValueCost? {
-        // Start from the totals.
-        let earlierValueCount = isSinceChange ? acceptedCountBeforeChange : 0
-        var valueCount = isOver ? traffic.broadcastCount : acceptedCount - earlierValueCount
-        var messageCount = traffic.serverSendCount
-        var usefulCount = traffic.outcomes[.useful]
+        let (sample, spreading) = sumNewestValues(isOver: isOver, hasSpread: hasSpread)
 
-        // Go back from the newest value. A value that has spread joins the sample, and a value that
-        // is still spreading is taken out of the totals.
-        var sampledValueCount = 0
-        var sampledUsefulCount = 0
-        var sampledNewValueCount = 0
-        for index in entries.indices.reversed() {
-            guard sampledValueCount < Self.sampleSize else { break }
-            guard let hasSpread = hasSpread(ValueID(index)) else { continue }
-            if hasSpread || isOver {
-                sampledValueCount += 1
-                sampledUsefulCount += Int(entries[index].usefulCount)
-                sampledNewValueCount += Int(entries[index].newValueCount)
-            } else {
-                messageCount -= Int(entries[index].sentCount)
-                usefulCount -= Int(entries[index].usefulCount)
-                valueCount -= 1
-            }
-        }
-        guard sampledValueCount > 0, valueCount > 0 else { return nil }
+        // Take the values that are still spreading out of the totals.
+        let earlierValueCount = isSinceChange ? acceptedCountBeforeChange : 0
+        let totalValueCount = isOver ? traffic.broadcastCount : acceptedCount - earlierValueCount
+        let valueCount = totalValueCount - spreading.valueCount
+        let messageCount = traffic.serverSendCount - spreading.sentCount
+        let usefulCount = traffic.outcomes[.useful] - spreading.usefulCount
+        guard sample.valueCount > 0, valueCount > 0 else { return nil }
 
         // The totals cover more values than the sample, but after a change they also include
         // messages that were useful for earlier values. That error is large while there are few
         // values, so the useful messages come from the sample until it is full.
-        let isSampleFull = sampledValueCount >= Self.sampleSize
+        let isSampleFull = sample.valueCount >= Self.sampleSize
         let usefulPerValue =
             isSampleFull
             ? Double(max(0, usefulCount)) / Double(valueCount)
-            : Double(sampledUsefulCount) / Double(sampledValueCount)
+            : Double(sample.usefulCount) / Double(sample.valueCount)
 
         var cost = ValueCost(
             messageCount: Double(max(0, messageCount)) / Double(valueCount),
             usefulCount: usefulPerValue)
-        if sampledUsefulCount > 0 {
+        if sample.usefulCount > 0 {
             cost.newValuesPerUsefulMessage =
-                Double(sampledNewValueCount) / Double(sampledUsefulCount)
+                Double(sample.newValueCount) / Double(sample.usefulCount)
         }
         return cost
+    }
+
+    /// Goes back from the newest value until the sample is full. A value that has spread joins the
+    /// `sample`, and one that has not counts as `spreading`. The parameters are those of `mean`.
+    private func sumNewestValues(isOver: Bool, hasSpread: (ValueID) -> Bool?)
+        -> (sample: Sums, spreading: Sums)
+    {
+        var sample = Sums()
+        var spreading = Sums()
+        for index in entries.indices.reversed() {
+            guard sample.valueCount < Self.sampleSize else { break }
+            guard let isFinished = hasSpread(ValueID(index)) else { continue }
+            if isFinished || isOver {
+                sample.add(entries[index])
+            } else {
+                spreading.add(entries[index])
+            }
+        }
+        return (sample, spreading)
     }
 }
 

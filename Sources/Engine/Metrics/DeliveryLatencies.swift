@@ -24,6 +24,7 @@ struct DeliveryLatencies: Sendable {
             return nil
         }
 
+        // Only a node that has crashed can have held the value before, or have been down.
         let mayHaveCrashed = node.index < lostValues.count
         if mayHaveCrashed {
             if lostValues[node.index].contains(value) { return nil }

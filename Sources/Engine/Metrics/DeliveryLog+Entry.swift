@@ -48,5 +48,54 @@ extension DeliveryLog {
         var repairsAreLateAfter = Instant.distantFuture
         /// The time after which all deliveries are late; set by an untraced fault.
         var deadline = Instant.distantFuture
+
+        // MARK: Queries
+
+        /// Returns true if `node` is one of the `waiting` nodes.
+        func isWaiting(_ node: NodeID) -> Bool { blocked.contains(node) || delayed.contains(node) }
+
+        /// Returns the time after which a delivery to `node` is late, however it comes.
+        func dueTime(at node: NodeID) -> Instant { min(dueTimes[node] ?? .distantFuture, deadline) }
+
+        /// Returns true if the value has reached no node for longer than a hop takes, and for more
+        /// than twice its longest gap so far.
+        func hasHalted(at instant: Instant, hopTime: TimeSpan) -> Bool {
+            instant > progressAt + max(hopTime, longestGap * 2)
+        }
+
+        // MARK: Changes
+
+        /// Records that the active faults leave no route to `nodes`.
+        mutating func block(_ nodes: NodeSet, at instant: Instant, routeVersion: Int) {
+            blocked = nodes
+            self.routeVersion = routeVersion
+            // A node that an earlier fault has spared must be judged again when this fault ends.
+            spared = spared.subtracting(nodes)
+
+            // The gaps between deliveries are measured from the first block on.
+            blockedSince = min(blockedSince, instant)
+            progressAt = max(progressAt, blockedSince)
+        }
+
+        /// Ends the block: `sparedNodes` become `spared`, and the other blocked nodes `delayed`.
+        mutating func releaseBlocked(sparing sparedNodes: NodeSet) {
+            delayed = delayed.union(blocked.subtracting(sparedNodes))
+            spared = spared.union(sparedNodes)
+            blocked = NodeSet()
+        }
+
+        /// Records that the value has arrived at `node`.
+        mutating func recordDelivery(to node: NodeID, isLate: Bool, at instant: Instant) {
+            if isLate {
+                late.insert(node)
+            } else if !blocked.isEmpty {
+                longestGap = max(longestGap, instant - progressAt)
+            }
+            progressAt = instant
+
+            // Both records apply to this delivery only, not to another one after a crash.
+            dueTimes.removeValue(forKey: node)
+            spared.remove(node)
+        }
     }
 }

@@ -11,8 +11,8 @@ struct DetectorLog {
         var detectionTime = Double.infinity
     }
 
-    /// The time from which the first suspicion and death are measured: that of a lesson's first
-    /// command, or else the start of the run.
+    /// The time from which `firstSuspicion` and `firstDeath` are measured, such as the start of the
+    /// run, or the first command of a script.
     private let start: Instant
     /// The nodes that have been suspected.
     private(set) var suspects = NodeSet()

@@ -6,79 +6,19 @@
 ///
 /// A *cut* is a set of blocked links, and an *outage* is a crash or a pause of one node.
 package struct FaultLog: Sendable {
-    /// A time for which a fault kept a node from others.
+    /// The duration of one cut, pause or crash. Its `obstacle` tells which of the three it is.
     package struct Period: Hashable, Sendable {
         package let obstacle: ValueState.Obstacle
         package let start: Instant
         /// `distantFuture` while the fault lasts.
-        package fileprivate(set) var end = Instant.distantFuture
+        package internal(set) var end = Instant.distantFuture
 
         /// True while the fault lasts.
-        fileprivate var isOngoing: Bool { end == .distantFuture }
+        var isOngoing: Bool { end == .distantFuture }
 
         /// Returns the length of the overlap with `times`; negative if there is a gap between them.
         fileprivate func overlap(with times: ClosedRange<Instant>) -> TimeSpan {
             min(end, times.upperBound) - max(start, times.lowerBound)
-        }
-    }
-
-    /// The number of nodes from which a cut must separate a node, for that node to be described as
-    /// cut off: half of the cluster, or all other nodes.
-    package enum Isolation: Sendable {
-        case fromHalf
-        case fromAll
-    }
-
-    /// A set of blocked links with its time.
-    ///
-    /// `BlockedLinks` stores, for each destination, the set of sources that cannot reach it. Many
-    /// destinations share such a set: `sourceSets` lists the different sets, and
-    /// `sourceSetIndex[node]` is the index of the node's set, or -1 if it has none.
-    package struct Cut: Sendable {
-        package let links: BlockedLinks
-        package fileprivate(set) var period: Period
-        /// Entry i is the number of destinations whose blocked sources are `links.sourceSets[i]`.
-        private var destinationCounts: [Int]
-
-        fileprivate init(_ links: BlockedLinks, from start: Instant) {
-            self.links = links
-            period = Period(obstacle: .cut, start: start)
-            destinationCounts = Array(repeating: 0, count: links.sourceSets.count)
-            for index in links.sourceSetIndex where index >= 0 {
-                destinationCounts[Int(index)] += 1
-            }
-        }
-
-        /// Returns the end of a blocked link that should be described as cut off: the end that is
-        /// separated from more nodes or, in a tie, the destination. Returns nil if neither end is
-        /// separated from as many nodes as `isolation` requires.
-        fileprivate func cutOffEnd(
-            from source: NodeID, to destination: NodeID, _ isolation: Isolation
-        ) -> NodeID? {
-            // An end's *separation* is a number of nodes: for the destination, those that cannot
-            // reach it, and for the source, those that it cannot reach.
-            let destinationSetIndex = Int(links.sourceSetIndex[destination.index])
-            let destinationSeparation = links.sourceSets[destinationSetIndex].count
-            var sourceSeparation = 0
-            for (sources, destinationCount) in zip(links.sourceSets, destinationCounts) {
-                if sources.contains(source) { sourceSeparation += destinationCount }
-            }
-
-            let nodeCount = links.sourceSetIndex.count
-            let required =
-                switch isolation {
-                case .fromHalf: (nodeCount + 1) / 2
-                case .fromAll: nodeCount - 1
-                }
-            guard max(destinationSeparation, sourceSeparation) >= required else { return nil }
-
-            let isOnlySourceCutOffFromAll =
-                isolation == .fromAll && destinationSeparation < required
-            if isOnlySourceCutOffFromAll { return source }
-
-            // The halves of an odd number of nodes differ by one node, which counts as a tie.
-            let isSourceMoreIsolated = sourceSeparation > destinationSeparation + 1
-            return isSourceMoreIsolated ? source : destination
         }
     }
 
@@ -99,13 +39,7 @@ package struct FaultLog: Sendable {
     /// Entry i holds the drops of value i, with one element for each reason that has occurred.
     private var drops = ValueTable<[Drops]>()
 
-    /// Returns true if a node has crashed or restarted after `instant`.
-    package func hasCrashOrRestart(after instant: Instant) -> Bool {
-        outages.joined().contains { outage in
-            let latestChange = outage.isOngoing ? outage.start : outage.end
-            return outage.obstacle == .crash && latestChange > instant
-        }
-    }
+    // MARK: Recording
 
     /// Records a cut, a change of nodes or a dropped message, and ignores other events. A drop is
     /// only recorded for the values for which `cover` has made room.
@@ -121,19 +55,7 @@ package struct FaultLog: Sendable {
         case .nodes(let nodes, let change):
             for node in nodes { record(change, of: node.index, at: instant) }
         case .dropped(let message, let reason):
-            // A node's whole set is sent again in the next round of anti-entropy, so no value
-            // depends on this message.
-            if case .all = message.content.payload { return }
-            for value in message.content.values {
-                recordDrop(of: value, to: message.destination, reason)
-            }
-
-            // A control message names values without carrying them. If it offers them, its receiver
-            // misses them; if it requests them, its sender does. Record the drop for both nodes.
-            for value in message.content.controlMessage?.named ?? [] {
-                recordDrop(of: value, to: message.destination, reason)
-                recordDrop(of: value, to: message.source, reason)
-            }
+            recordDrop(of: message, reason)
         default: break
         }
     }
@@ -149,15 +71,34 @@ package struct FaultLog: Sendable {
         outages[node].append(Period(obstacle: change == .killed ? .crash : .pause, start: instant))
     }
 
+    private mutating func recordDrop(of message: Message, _ reason: DropReason) {
+        // A node's whole set is sent again in the next round of anti-entropy, so no value depends
+        // on this message.
+        if case .all = message.content.payload { return }
+        for value in message.content.values {
+            recordDrop(of: value, to: message.destination, reason)
+        }
+
+        // A control message names values without carrying them. If it offers them, its receiver
+        // misses them; if it requests them, its sender does. Record the drop for both nodes.
+        for value in message.content.controlMessage?.named ?? [] {
+            recordDrop(of: value, to: message.destination, reason)
+            recordDrop(of: value, to: message.source, reason)
+        }
+    }
+
     private mutating func recordDrop(of value: ValueID, to node: NodeID, _ reason: DropReason) {
         // A control message may name a number that belongs to no value, even a negative number.
         guard (0..<drops.count).contains(value.index) else { return }
 
         drops.update(value.index) { dropsOfValue in
-            let index = dropsOfValue.firstIndex { $0.reason == reason } ?? dropsOfValue.count
-            let isNewReason = index == dropsOfValue.count
-            if isNewReason { dropsOfValue.append(Drops(reason: reason)) }
-            dropsOfValue[index].nodes.insert(node)
+            if let index = dropsOfValue.firstIndex(where: { $0.reason == reason }) {
+                dropsOfValue[index].nodes.insert(node)
+            } else {
+                var newDrops = Drops(reason: reason)
+                newDrops.nodes.insert(node)
+                dropsOfValue.append(newDrops)
+            }
         }
     }
 
@@ -165,6 +106,14 @@ package struct FaultLog: Sendable {
     mutating func cover(valueCount count: Int) { while drops.count < count { drops.append([]) } }
 
     // MARK: Queries
+
+    /// Returns true if a node has crashed or restarted after `instant`.
+    package func hasCrashOrRestart(after instant: Instant) -> Bool {
+        outages.joined().contains { outage in
+            let latestChange = outage.isOngoing ? outage.start : outage.end
+            return outage.obstacle == .crash && latestChange > instant
+        }
+    }
 
     /// Returns the crashes and pauses of `node`, oldest first.
     package func outages(of node: NodeID) -> [Period] {
@@ -202,21 +151,24 @@ package struct FaultLog: Sendable {
     /// The crashes of all nodes.
     var crashes: [Period] { outages.joined().filter { $0.obstacle == .crash } }
 
-    /// Returns the state of a value that no node will send again, and that the nodes in `others`
-    /// lack. The first rule that applies decides:
+    // MARK: Explanations
+
+    /// Returns the state of a value that no node will send again, and that the `lacking` nodes do
+    /// not hold. The first rule that applies decides:
     ///
-    /// 1. A drop of the value concerned one of the `others`: lost, for the reason of that drop.
-    /// 2. One of the `others` has lost or missed the value in a crash: lost in a crash.
+    /// 1. A drop of the value concerned a lacking node: lost, for the reason of that drop.
+    /// 2. A lacking node has lost or missed the value in a crash: lost in a crash.
     /// 3. Otherwise it died out, and `isCutOff` tells whether it was accepted during a cut.
-    func stoppedState(of value: ValueID, acceptedAt start: Instant, missingAt others: NodeSet)
+    func stoppedState(of value: ValueID, acceptedAt start: Instant, missingAt lacking: NodeSet)
         -> ValueState
     {
         let dropsOfValue = value.index < drops.count ? drops[value.index] : []
-        if let drop = dropsOfValue.first(where: { !$0.nodes.intersection(others).isEmpty }) {
+        if let drop = dropsOfValue.first(where: { !$0.nodes.intersection(lacking).isEmpty }) {
             return .lost(drop.reason)
         }
 
-        if !outages.isEmpty, others.contains(where: { hasCrashedOrRestarted($0, since: start) }) {
+        // A run without outages needs no search through the nodes.
+        if !outages.isEmpty, lacking.contains(where: { mayHaveLostValue($0, acceptedAt: start) }) {
             return .lost(.down)
         }
 
@@ -224,9 +176,9 @@ package struct FaultLog: Sendable {
         return .diedOut(isCutOff: beganDuringCut)
     }
 
-    /// Returns true if `node` has crashed or restarted since `start`. A node that has been down
-    /// all that time does not count.
-    private func hasCrashedOrRestarted(_ node: NodeID, since start: Instant) -> Bool {
+    /// Returns true if `node` has crashed or restarted since a value was accepted at `start`. A
+    /// node that has been down all that time does not count.
+    private func mayHaveLostValue(_ node: NodeID, acceptedAt start: Instant) -> Bool {
         guard let crash = outages(of: node).last(where: { $0.obstacle == .crash }) else {
             return false
         }

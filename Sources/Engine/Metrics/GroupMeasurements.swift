@@ -1,6 +1,6 @@
 /// The measurements of a run whose nodes are divided into groups, such as data centres. They add
-/// results for each group to the usual `measurements`. `Experiment` passes each event of the run to
-/// `fold`, and then reads the `report`.
+/// results for each group to the usual `measurements`, whose `ledger` knows the holders of each
+/// value. `Experiment` passes each event of the run to `fold`, and then reads the `report`.
 ///
 /// For each group, they count the messages to every group, and measure two times:
 ///
@@ -79,8 +79,8 @@ struct GroupMeasurements: Sendable {
 
     /// Records the next event of the run.
     mutating func fold(_ event: RunEvent, at instant: Instant) {
-        // 1. Handle the events that come before `measurements`. In particular, `crash` needs the
-        // values that the nodes held, which `measurements` is about to forget.
+        // 1. Record learned values and crashes. `crash` needs the values that the nodes held, which
+        // `measurements` forgets in step 2.
         switch event {
         case .learned(let node, let value, let source):
             learn(value, at: node, isAccepted: source == nil, instant: instant)
@@ -92,8 +92,8 @@ struct GroupMeasurements: Sendable {
         let earlierBytes = measurements.traffic.sentBytes
         measurements.fold(event, at: instant)
 
-        // 3. Handle the other events. The size of a sent message is only known now, as the growth
-        // of the total bytes.
+        // 3. Record sent messages and the ends of faults. The size of a message is the growth of
+        // the total bytes in step 2.
         switch event {
         case .sent(let message):
             let index =
@@ -131,8 +131,11 @@ struct GroupMeasurements: Sendable {
             return spread.learn(in: group, of: liveCount, at: instant)
         }
         if let latency { groups[group].latencies.record(latency) }
+        advanceCatchUp(of: group, by: value, at: instant)
+    }
 
-        // If the group is catching up and had missed this value, it now lacks one copy fewer.
+    /// Counts a copy of `value` as arrived, if the group is catching up and had missed the value.
+    private mutating func advanceCatchUp(of group: Int, by value: ValueID, at instant: Instant) {
         guard let catchUp = catchUps[group], let acceptedAt = spreads[value.index].acceptedAt
         else { return }
         let wasMissed = acceptedAt + gracePeriod <= catchUp.start
@@ -173,7 +176,8 @@ struct GroupMeasurements: Sendable {
         for group in groups.indices where hasCrash[group] { catchUps[group] = nil }
     }
 
-    /// Starts the catch-up of each group that has missed values, because a fault has ended.
+    /// Starts the catch-up of each group that has missed values, because a fault has ended. It
+    /// replaces a catch-up that is still in progress.
     private mutating func beginCatchUps(at instant: Instant) {
         let missed = shortfalls(ofValuesAcceptedBy: instant - gracePeriod)
         for (group, shortfall) in missed.enumerated() {
@@ -195,8 +199,7 @@ struct GroupMeasurements: Sendable {
         var shortfalls = Array(repeating: Shortfall(), count: groups.count)
 
         // The latest value counted for each group, so that a value counts once for all its nodes.
-        // It is -1 before the first.
-        var lastValue = Array(repeating: -1, count: groups.count)
+        var lastValue = [Int?](repeating: nil, count: groups.count)
         for value in spreads.indices {
             guard let acceptedAt = spreads[value].acceptedAt, acceptedAt <= instant,
                 !measurements.ledger.isComplete(ValueID(value))
@@ -211,51 +214,5 @@ struct GroupMeasurements: Sendable {
             }
         }
         return shortfalls
-    }
-}
-
-/// The progress of one value: the number of nodes in each group that hold it.
-///
-/// The value is *complete* in a group from the first moment at which all live nodes of the group
-/// hold it. After that, its holders in the group are no longer counted.
-private struct GroupSpread: Sendable {
-    /// The mark that replaces the count of a group in which the value is complete.
-    private static let completeMark: Int32 = -1
-
-    /// The time at which a node accepted the value from a client; nil before.
-    var acceptedAt: Instant?
-    /// Entry i is the number of holders in group i, or `completeMark`. The array is emptied once
-    /// the value is complete in all groups.
-    private var holderCounts: [Int32]
-
-    init(groupCount: Int) { holderCounts = Array(repeating: 0, count: groupCount) }
-
-    /// True if the value is complete in all groups.
-    var isComplete: Bool { holderCounts.isEmpty }
-
-    /// Adds a holder in `group`, which has `liveCount` live nodes. Returns the time since the value
-    /// was accepted if all of them now hold it for the first time.
-    mutating func learn(in group: Int, of liveCount: Int32, at instant: Instant) -> TimeSpan? {
-        guard !isComplete, holderCounts[group] != Self.completeMark else { return nil }
-        holderCounts[group] += 1
-        return markIfComplete(in: group, of: liveCount, at: instant)
-    }
-
-    /// Removes a holder in `group`.
-    mutating func forget(in group: Int) {
-        guard !isComplete, holderCounts[group] != Self.completeMark else { return }
-        holderCounts[group] -= 1
-    }
-
-    /// Marks the value as complete in `group` if all its `liveCount` nodes now hold it, and returns
-    /// the time since acceptance. Returns nil if it is not complete there, or was so already.
-    mutating func markIfComplete(in group: Int, of liveCount: Int32, at instant: Instant)
-        -> TimeSpan?
-    {
-        guard !isComplete, liveCount > 0, holderCounts[group] == liveCount, let acceptedAt
-        else { return nil }
-        holderCounts[group] = Self.completeMark
-        if holderCounts.allSatisfy({ $0 == Self.completeMark }) { holderCounts = [] }
-        return instant - acceptedAt
     }
 }

@@ -56,9 +56,12 @@ package struct KindCounts: Hashable, Sendable {
     /// Adds one message to the entry of `kind`, which it creates if necessary.
     private mutating func add(kind: String, bytes: Int) {
         if entries.isEmpty || entries[latestIndex].kind != kind {
-            latestIndex = entries.firstIndex { $0.kind == kind } ?? entries.count
-            let isNewKind = latestIndex == entries.count
-            if isNewKind { entries.append(Entry(kind: kind)) }
+            if let index = entries.firstIndex(where: { $0.kind == kind }) {
+                latestIndex = index
+            } else {
+                latestIndex = entries.count
+                entries.append(Entry(kind: kind))
+            }
         }
         entries[latestIndex].messageCount += 1
         entries[latestIndex].byteCount += bytes
@@ -94,11 +97,14 @@ extension TrafficCounts {
         // Verbs that differ only in case are one kind.
         for entry in kinds.entries {
             let kind = entry.kind.lowercased()
-            let index = all.firstIndex { $0.kind == kind } ?? all.count
-            let isNewKind = index == all.count
-            if isNewKind { all.append(KindCounts.Entry(kind: kind)) }
-            all[index].messageCount += entry.messageCount
-            all[index].byteCount += entry.byteCount
+            if let index = all.firstIndex(where: { $0.kind == kind }) {
+                all[index].messageCount += entry.messageCount
+                all[index].byteCount += entry.byteCount
+            } else {
+                all.append(
+                    KindCounts.Entry(
+                        kind: kind, messageCount: entry.messageCount, byteCount: entry.byteCount))
+            }
         }
 
         let pushes = all.prefix(1)

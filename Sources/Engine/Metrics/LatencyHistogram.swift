@@ -47,8 +47,8 @@ public struct LatencyHistogram: Hashable, Sendable {
     /// Creates an empty histogram whose quantiles have a relative error of at most 1 in
     /// 2^`precision`.
     ///
-    /// `precision` is in 1...20. With 13, whole milliseconds below 8 s are exact, and a histogram
-    /// of such latencies takes up to three megabytes.
+    /// `precision` is in 1...20. With 13, buckets below 8 s are at most 512 us wide, so whole
+    /// milliseconds never share a bucket. Such a histogram takes up to three megabytes.
     public init(precision: Int = 7) {
         precondition(
             (1...20).contains(precision),
@@ -117,6 +117,7 @@ public struct LatencyHistogram: Hashable, Sendable {
 
     /// Adds a latency to `exactLatencies`, or gives that list up beyond `exactLimit`.
     private mutating func insertExactLatency(_ latency: TimeSpan) {
+        // `take` moves the list out of the property, so that the insertion does not copy it.
         guard count <= Self.exactLimit, var kept = exactLatencies.take() else {
             exactLatencies = nil
             return
@@ -167,7 +168,7 @@ public struct LatencyHistogram: Hashable, Sendable {
     /// Returns the index of the bucket for a latency.
     @inline(__always)
     private func bucket(of microseconds: Int) -> Int {
-        // Below 2^(precision + 1), each microsecond has its own bucket.
+        // Below 2 * 2^precision, which is 256 by default, each microsecond has its own bucket.
         let hasOwnBucket = (microseconds &>> precision) < 2
         if hasOwnBucket { return microseconds }
 

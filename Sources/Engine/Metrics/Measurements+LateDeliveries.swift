@@ -7,7 +7,7 @@ extension Measurements {
     /// Passes a fault, a dropped message or a change of settings to the delivery log. Call it after
     /// the ledger and the periods have recorded the event.
     @inline(never)
-    mutating func passToDeliveryLog(by event: RunEvent, at instant: Instant) {
+    mutating func passToDeliveryLog(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .changed(let change):
             // The log knows how long values usually take, and must forget that under new settings.

@@ -2,7 +2,8 @@
 /// of a run between two changes of settings; see `PeriodLog`. A value is *accepted* when its first
 /// node learns it, and is *complete* while every live node holds it.
 extension Measurements {
-    /// The results that Maelstrom's checker would report now. O(values x nodes).
+    /// The results that the test harness Maelstrom would now report for the broadcast workload.
+    /// O(values x nodes).
     public var workload: SetFullResults { checker.results(holders: ledger.holders) }
 
     /// Returns the same results for a run whose ledger only counts the holders of each value. The
@@ -13,7 +14,7 @@ extension Measurements {
 
     /// Returns the statistics at `now` since topology, protocol, network or rate last changed.
     package func statistics(at now: Instant) -> RunFigures {
-        var statistics = statistics(of: periods.current, openFrom: firstOpenInPeriod, at: now)
+        var statistics = valueStatistics(of: periods.current, openFrom: firstOpenInPeriod, at: now)
 
         // The traffic of the current period is that of the whole run without the ended periods.
         statistics.traffic = traffic.since(periods.endedTraffic)
@@ -23,9 +24,22 @@ extension Measurements {
         return statistics
     }
 
+    /// Returns the statistics since the last change.
+    ///
+    /// At the end of a run without changes, the stable latencies are those of Maelstrom's report,
+    /// which include values that did not reach every node. Before that, only complete values are
+    /// counted.
+    func statistics(at now: Instant, in phase: RunPhase) -> RunFigures {
+        var statistics = statistics(at: now)
+        let coversWholeRun = statistics.since == .zero
+        guard phase == .finished, coversWholeRun else { return statistics }
+        statistics.stable = LatencyHistogram(ofMilliseconds: workload.stableLatencies)
+        return statistics
+    }
+
     /// Returns the statistics at `now` of an earlier period.
     func statistics(of ended: PeriodLog.Ended, at now: Instant) -> RunFigures {
-        var statistics = statistics(of: ended.period, openFrom: ledger.firstOpen, at: now)
+        var statistics = valueStatistics(of: ended.period, openFrom: ledger.firstOpen, at: now)
         statistics.traffic = ended.traffic
         statistics.sentPerQuarterSecond = ended.sentPerQuarterSecond
         return statistics
@@ -33,7 +47,7 @@ extension Measurements {
 
     /// Returns the statistics of the values of `period`, without its traffic. The search for
     /// incomplete values begins at the value `firstOpen`; the period's earlier values are complete.
-    private func statistics(of period: RunPeriod, openFrom firstOpen: Int, at now: Instant)
+    private func valueStatistics(of period: RunPeriod, openFrom firstOpen: Int, at now: Instant)
         -> RunFigures
     {
         var statistics = RunFigures(
@@ -63,10 +77,7 @@ extension Measurements {
         guard isAnyNodeDown, ledger.valueCount > 0 else { return ledger.nodeCount }
 
         let firstAcceptance = ledger.spread(of: ValueID(0)).acceptedAt
-        let absentCount = faults.crashes.count { crash in
-            let isStillDown = crash.end == .distantFuture
-            return crash.start <= firstAcceptance && isStillDown
-        }
+        let absentCount = faults.crashes.count { $0.start <= firstAcceptance && $0.isOngoing }
         return ledger.nodeCount - absentCount
     }
 
@@ -86,18 +97,5 @@ extension Measurements {
         // was not due, so it does not count as delivered either.
         let deliveredCount = periods.deliveries.count - deliveries.catchUpCount
         return dueCount > 0 ? min(1, Double(deliveredCount) / Double(dueCount)) : nil
-    }
-
-    /// Returns the statistics since the last change.
-    ///
-    /// At the end of a run without changes, the stable latencies are those of Maelstrom's report,
-    /// which include values that did not reach every node. Before that, only complete values are
-    /// counted.
-    func statistics(at now: Instant, in phase: RunPhase) -> RunFigures {
-        var statistics = statistics(at: now)
-        let coversWholeRun = statistics.since == .zero
-        guard phase == .finished, coversWholeRun else { return statistics }
-        statistics.stable = LatencyHistogram(ofMilliseconds: workload.stableLatencies)
-        return statistics
     }
 }

@@ -4,14 +4,15 @@
 ///
 ///     traffic       the counts of messages and operations
 ///     ledger        which nodes hold each value, and when it reached them all
-///     checker       Maelstrom's verdict, from the clients' reads
+///     checker       the verdict that the test harness Maelstrom would give on the clients' reads
 ///     periods       the latencies and the traffic of each *period*, the part of a run between two
 ///                   changes of settings; all periods but the current one are *ended*
 ///     faults        the cuts, outages and dropped messages
 ///     deliveries    the latency of each *delivery*, the arrival of a value at one node
 ///     deliveryLog   which deliveries a fault has made *late*
 ///
-/// A value is *complete* if every live node holds it, and *open* if it may not be complete yet.
+/// A value is *complete* if every live node holds it. Values are numbered, and a search for
+/// incomplete ones begins at the first *open* value: the first that a live node may still lack.
 /// The *outcome* of a message says what it has achieved, such as being useful or redundant.
 ///
 /// For speed, the simulation also calls methods such as `countSent` and `learn` directly, without
@@ -61,27 +62,10 @@ public struct Measurements: Sendable {
     /// owner must track which nodes they are. The periods then keep less detail too.
     init(nodeCount: Int, keepsHolders: Bool, valueSize: Int = 0) {
         self.valueSize = valueSize
-        periods = PeriodLog(isWatched: keepsHolders)
+        periods = PeriodLog(keepsDetail: keepsHolders)
         ledger = SpreadLedger(nodeCount: nodeCount, keepsHolders: keepsHolders)
         checker = SetFullChecker(nodeCount: nodeCount)
     }
-
-    /// Estimates the number of values whose records take memory of their own, because they are not
-    /// shared with `previous`, an earlier copy of these measurements.
-    func copiedValueCount(since previous: Measurements) -> Int {
-        // A crash updates the records of all values.
-        let hasCrashedSince = crashCount != previous.crashCount
-        if hasCrashedSince { return ledger.valueCount }
-
-        // Otherwise, count the newest records: a `ValueTable` keeps up to about this many in one
-        // array, which any change copies whole.
-        let newestRecordCount = 1_000
-        return min(ledger.valueCount, newestRecordCount)
-    }
-
-    /// The bytes of the checker that count for each copy of the measurements. They exclude the
-    /// checker's records of values, which copies share.
-    var checkerBytes: Int { checker.ownBytes }
 
     // MARK: Events
 
@@ -206,13 +190,21 @@ public struct Measurements: Sendable {
     /// Records any event other than `sent`, `delivered` and `learned`.
     private mutating func recordRare(_ event: RunEvent, at instant: Instant) {
         disturbances.record(event, at: instant)
+        passToFaultLog(event, at: instant)
+        apply(event, at: instant)
 
-        // 1. Update the fault log.
+        // The delivery log comes last, because it reads the ledger and the periods.
+        if deliveryLog != nil { passToDeliveryLog(event, at: instant) }
+    }
+
+    @inline(__always)
+    private mutating func passToFaultLog(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .nodes(_, .killed):
-            // `crash` does that in step 2, because the simulation also calls `crash` directly.
+            // `crash` passes this on, because the simulation also calls `crash` without an event.
             break
         case .invoked, .completed:
+            // Requests and replies of clients are no faults.
             break
         case .dropped:
             // The log lists drops by value, so it first needs room for all values.
@@ -221,9 +213,12 @@ public struct Measurements: Sendable {
         default:
             faults.record(event, at: instant)
         }
+    }
 
-        // 2. Update the counts, the checker, the periods and the ledger. For an event that the
-        // checker does not judge, `skip` only advances its history.
+    /// Updates the counts, the checker, the periods and the ledger for an event of `recordRare`.
+    /// The checker numbers all requests and replies, so it must `skip` those that it cannot judge.
+    @inline(__always)
+    private mutating func apply(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .sent, .delivered, .learned: preconditionFailure("`fold` must handle \(event)")
         case .dropped(let message, let reason):
@@ -259,9 +254,6 @@ public struct Measurements: Sendable {
         case .nodes, .believed, .impaired, .entered:
             break
         }
-
-        // 3. Update the delivery log. It comes last, because it reads the ledger and the periods.
-        if deliveryLog != nil { passToDeliveryLog(by: event, at: instant) }
     }
 
     private mutating func invoke(_ operation: ClientOperation, at instant: Instant) {
@@ -345,4 +337,25 @@ public struct Measurements: Sendable {
             deliveryLog?.complete(value, after: latency, over: periods.current.scenario.network)
         }
     }
+
+    // MARK: Memory
+
+    // A watched run keeps copies of itself as checkpoints, and estimates their size with these.
+
+    /// Estimates the number of values whose records take memory of their own, because they are not
+    /// shared with `previous`, an earlier copy of these measurements.
+    func copiedValueCount(since previous: Measurements) -> Int {
+        // A crash updates the records of all values.
+        let hasCrashedSince = crashCount != previous.crashCount
+        if hasCrashedSince { return ledger.valueCount }
+
+        // Otherwise, count the newest records: a `ValueTable` keeps up to about this many in one
+        // array, which any change copies whole.
+        let newestRecordCount = 1_000
+        return min(ledger.valueCount, newestRecordCount)
+    }
+
+    /// The bytes of the checker that count for each copy of the measurements. They exclude the
+    /// checker's records of values, which copies share.
+    var checkerBytes: Int { checker.ownBytes }
 }

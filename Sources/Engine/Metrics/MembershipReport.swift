@@ -7,6 +7,9 @@ package struct ProbeTraffic: Hashable, Sendable {
 
 /// The detection times and false positives of a cluster's failure detector. They are computed after
 /// a run, by comparing what the nodes believed with the actual outages, both in a `MembershipLog`.
+///
+/// An *update* is a `StatusChange`: one node, the *observer* `by`, now considers another `node`
+/// alive, suspect or dead.
 package struct MembershipReport: Sendable {
     /// The detection of a crash. Times are measured from the crash, and are nil if that stage was
     /// not reached. A node *knows* of the crash once it has declared the crashed node dead.
@@ -45,13 +48,14 @@ package struct MembershipReport: Sendable {
 
     init(_ log: MembershipLog, nodeCount: Int) {
         let updates = log.statusChanges
-        let changes = log.outageChanges
-        let outages = OutageTimes(changes, nodeCount: nodeCount)
-        crashes = changes.filter { $0.change == .killed }.flatMap { change in
+        let outages = OutageTimes(log.outageChanges, nodeCount: nodeCount)
+        crashes = log.outageChanges.filter { $0.change == .killed }.flatMap { change in
             change.nodes.map { Self.crash(of: $0, at: change.at, updates, outages) }
         }
         falsePositives = Self.falsePositives(in: updates, outages, nodeCount: nodeCount)
     }
+
+    // MARK: Crashes
 
     /// Returns the detection of the crash of `node` at `start`.
     private static func crash(
@@ -88,53 +92,73 @@ package struct MembershipReport: Sendable {
         return crash
     }
 
+    // MARK: False positives
+
     /// The time that an update is assumed to take to reach every node.
     private static let disseminationTime = TimeSpan.seconds(1)
 
-    /// A false positive that some nodes still believe.
-    private struct OpenFalsePositive {
-        /// Its index in the list of all false positives.
-        let index: Int
-        /// The nodes that consider the node dead now.
-        var believers: NodeSet
+    /// The false positives so far, while the updates are read in order.
+    private struct FalsePositiveList {
+        /// A false positive that some nodes still believe.
+        private struct Open {
+            /// Its index in `all`.
+            let index: Int
+            /// The nodes that consider the node dead now.
+            var believers: NodeSet
+        }
+
+        /// The false positives, oldest first.
+        private(set) var all: [FalsePositive] = []
+        /// Entry i is the open false positive about node i; nil if there is none.
+        private var openByNode: [Open?]
+
+        init(nodeCount: Int) { openByNode = Array(repeating: nil, count: nodeCount) }
+
+        func isOpen(about node: NodeID) -> Bool { openByNode[node.index] != nil }
+
+        mutating func open(_ new: FalsePositive) {
+            openByNode[new.node.index] = Open(index: all.count, believers: NodeSet([new.source]))
+            all.append(new)
+        }
+
+        /// Adds the observer to the believers of the open false positive, if there is one.
+        mutating func addBeliever(of update: StatusChange) {
+            guard var open = openByNode[update.node.index] else { return }
+            open.believers.insert(update.by)
+            openByNode[update.node.index] = open
+            all[open.index].believerCount = max(all[open.index].believerCount, open.believers.count)
+        }
+
+        /// Removes the observer from the believers, and closes the false positive with the last.
+        mutating func removeBeliever(of update: StatusChange) {
+            guard var open = openByNode[update.node.index] else { return }
+            open.believers.remove(update.by)
+            if open.believers.isEmpty {
+                all[open.index].duration = update.at - all[open.index].at
+                openByNode[update.node.index] = nil
+            } else {
+                openByNode[update.node.index] = open
+            }
+        }
     }
 
     /// Returns the false positives, oldest first. A false positive opens when a node that is not
-    /// down is declared dead. It closes when all its believers consider the node alive again.
+    /// down is declared dead. It closes when all its believers consider the node alive again, so a
+    /// mere suspicion neither opens nor closes one.
     private static func falsePositives(
         in updates: [StatusChange], _ outages: OutageTimes, nodeCount: Int
     ) -> [FalsePositive] {
-        var all: [FalsePositive] = []
-        var openByNode = [OpenFalsePositive?](repeating: nil, count: nodeCount)
+        var list = FalsePositiveList(nodeCount: nodeCount)
         for update in updates where update.status != .suspect {
-            let node = update.node.index
-            let isDeclaredDead = update.status == .dead
-
-            guard var open = openByNode[node] else {
-                if isDeclaredDead, let new = falsePositive(openedBy: update, outages) {
-                    openByNode[node] = OpenFalsePositive(
-                        index: all.count, believers: NodeSet([update.by]))
-                    all.append(new)
-                }
-                continue
-            }
-
-            if isDeclaredDead {
-                open.believers.insert(update.by)
-                all[open.index].believerCount = max(
-                    all[open.index].believerCount, open.believers.count)
-            } else {
-                open.believers.remove(update.by)
-            }
-
-            if open.believers.isEmpty {
-                all[open.index].duration = update.at - all[open.index].at
-                openByNode[node] = nil
-            } else {
-                openByNode[node] = open
+            if update.status != .dead {
+                list.removeBeliever(of: update)
+            } else if list.isOpen(about: update.node) {
+                list.addBeliever(of: update)
+            } else if let new = falsePositive(openedBy: update, outages) {
+                list.open(new)
             }
         }
-        return all
+        return list.all
     }
 
     /// Returns the false positive that a declaration of death opens; nil if the node really is

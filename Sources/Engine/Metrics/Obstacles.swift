@@ -11,7 +11,7 @@ struct Obstacles: Sendable {
     var isEmpty: Bool { cuts.isEmpty && clogs.isEmpty && stoppedNodes.isEmpty }
 
     /// Returns true if a fault stops or delays a message from `source` to `destination`.
-    func block(from source: NodeID, to destination: NodeID) -> Bool {
+    func hinder(from source: NodeID, to destination: NodeID) -> Bool {
         stoppedNodes.contains(source) || stoppedNodes.contains(destination)
             || cuts.contains(from: source, to: destination)
             || clogs.contains(from: source, to: destination)

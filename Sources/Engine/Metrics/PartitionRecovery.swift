@@ -1,19 +1,21 @@
 /// The values before and since the latest partition, and their progress after it has healed.
 /// `PeriodLog` keeps this record, from which the dashboard shows what the partition has cost.
 ///
-///     last change        partition begins       heals
-///          ├──── baseline ──────┼──────── changed ─┼──────────▶ values, in order
-///                  └ caught ────┘                  └ valueCount
+///     last change       partition begins      heals
+///          ├─────────────────────┼──────────────┼──────────▶ values, in order
+///          ├─ periods.baseline ──┼─ periods.changed ───────▶
+///                   ├─ caught ───┤
+///          the first `valueCount` values ───────┤
 ///
 /// A value is *caught* if it may still have been spreading when the partition began, and *complete*
 /// once every live node holds it. A *delivery* is the arrival of a value at one node; `DeliveryLog`
 /// decides which deliveries a fault has made *late*.
 package struct PartitionRecovery: Hashable, Sendable {
-    /// The two sides of the comparison. The baseline has the values from the last change of
+    /// The two periods that are compared. The baseline has the values from the last change of
     /// settings up to the partition.
     ///
-    /// The changed side has the values since the partition began, including those after its end. It
-    /// also has the late deliveries of the `caughtValues`, which are a cost of the partition too.
+    /// The changed period has the values since the partition began, including those after its end.
+    /// It also has the late deliveries of the `caughtValues`, which are a cost of the partition.
     package internal(set) var periods: Pair<RunPeriod>
     /// The earlier values that may still have been spreading when the partition began.
     package let caughtValues: Range<Int>
@@ -52,7 +54,7 @@ package struct PartitionRecovery: Hashable, Sendable {
         if periods.changed.values.contains(value.index) { update(&periods.changed) }
     }
 
-    /// Adds a late delivery to the changed side, if its value is one of the `caughtValues`.
+    /// Adds a late delivery to the changed period, if its value is one of the `caughtValues`.
     mutating func recordLateDelivery(of value: ValueID, after latency: TimeSpan) {
         guard caughtValues.contains(value.index) else { return }
         periods.changed.recordDeliveries(1, after: latency)
@@ -71,7 +73,7 @@ package struct PartitionRecovery: Hashable, Sendable {
             periods.changed.record(completion, stableLatency: stableLatency, timelyLatencies: nil)
         }
 
-        // The rest tracks the repair: values from before the healing that complete after it.
+        // The recovery is about values from before the healing that complete after it.
         guard let valueCount, completion.value.index < valueCount else { return }
         latestCompletion = instant
         if replacesSlowest(completion) { slowest = completion }

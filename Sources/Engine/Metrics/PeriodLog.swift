@@ -16,9 +16,9 @@ struct PeriodLog: Sendable {
     struct Ended: Sendable {
         var period: RunPeriod
         let end: Instant
-        /// The number of messages that the whole run had sent by `end`. Messages are numbered in
-        /// sending order, so this is also the number of the first message after the period.
-        let sendCount: Int
+        /// The number of the first message after the period. Messages are numbered in sending
+        /// order.
+        let nextMessageNumber: Int
         /// The change that ended it.
         let change: LiveChange
         /// The messages of the period, and later messages that only disseminate its values.
@@ -30,22 +30,21 @@ struct PeriodLog: Sendable {
     /// The earlier periods, oldest first.
     private(set) var ended: [Ended] = []
     private(set) var current: RunPeriod
-    /// The latest partition; nil if there was none, or if the run is not watched.
+    /// The latest partition; nil if there was none, or without `keepsDetail`.
     @Indirect private(set) var recovery: PartitionRecovery?
 
     /// The number of the first value under the present settings. It equals `firstValue`, except
     /// that a change of the load does not move it.
     private(set) var firstValueOfSettings = 0
 
-    /// True if the run is observed in detail, as by the dashboard. Only then are partitions
-    /// recorded, and only then do the periods get exact histograms; see `RunPeriod.init`.
-    private let isWatched: Bool
+    /// True if partitions are recorded, and if the periods get exact histograms of latencies.
+    private let keepsDetail: Bool
     /// The traffic of all earlier periods together.
     private(set) var endedTraffic = TrafficCounts()
 
-    init(isWatched: Bool) {
-        self.isWatched = isWatched
-        current = RunPeriod(of: Scenario(), start: .zero, firstValue: 0, isExact: isWatched)
+    init(keepsDetail: Bool) {
+        self.keepsDetail = keepsDetail
+        current = RunPeriod(of: Scenario(), start: .zero, firstValue: 0, isExact: keepsDetail)
     }
 
     /// Sets the scenario with which the run begins.
@@ -81,7 +80,8 @@ struct PeriodLog: Sendable {
             current.end(valueCount: totals.valueCount)
             ended.append(
                 Ended(
-                    period: current, end: instant, sendCount: totals.traffic.serverSendCount,
+                    period: current, end: instant,
+                    nextMessageNumber: totals.traffic.serverSendCount,
                     change: change,
                     traffic: totals.traffic.since(endedTraffic),
                     sentPerQuarterSecond: totals.rate.wholeQuarters(at: instant)))
@@ -90,7 +90,7 @@ struct PeriodLog: Sendable {
             if !change.changesLoad { firstValueOfSettings = totals.valueCount }
             current = RunPeriod(
                 of: current.scenario, start: instant, firstValue: totals.valueCount,
-                isExact: isWatched)
+                isExact: keepsDetail)
         }
 
         // Even a change that begins no period applies to the periods that are still running.
@@ -102,7 +102,7 @@ struct PeriodLog: Sendable {
     /// Records that exactly `links` are blocked now, which may begin or end a partition.
     /// `openValues` may still be spreading; their upper bound is the run's value count.
     mutating func recordCut(of links: BlockedLinks, at instant: Instant, openValues: Range<Int>) {
-        guard isWatched else { return }
+        guard keepsDetail else { return }
         let wasPartitioned = recovery?.isStillPartitioned ?? false
         let isPartitioned = !links.isEmpty
         if wasPartitioned && !isPartitioned {
@@ -135,8 +135,8 @@ struct PeriodLog: Sendable {
         timelyLatencies: [TimeSpan]?, at instant: Instant
     ) {
         // A value that began before a change of settings and ends after it is typical of neither
-        // setting, so its ended period does not count it as timely. The period since a partition
-        // does count it, since that period runs on across changes.
+        // setting, so a period that has ended does not count it as timely. The `recovery`'s period
+        // since the partition has not ended, because it runs on across changes, and does count it.
         let spansChange = completion.value.index < firstValueOfSettings
         updatePeriods(of: completion.value) { period in
             let isAtypical = spansChange && period.hasEnded
@@ -167,9 +167,9 @@ struct PeriodLog: Sendable {
             }
         if let newest { return indexOfEndedPeriod(of: newest) }
 
-        let wasSentInEndedPeriod = number < ended[lastIndex].sendCount
+        let wasSentInEndedPeriod = number < ended[lastIndex].nextMessageNumber
         guard wasSentInEndedPeriod else { return nil }
-        return ended.firstIndex { number < $0.sendCount }
+        return ended.firstIndex { number < $0.nextMessageNumber }
     }
 
     /// Returns the index of the ended period of `value`; nil for the current period.
@@ -204,7 +204,7 @@ struct PeriodLog: Sendable {
     /// Changes `recovery` in place, which is faster than going through its property wrapper.
     @inline(__always)
     private mutating func updateRecovery(_ update: (inout PartitionRecovery?) -> Void) {
-        if isWatched { _recovery.update(update) }
+        if keepsDetail { _recovery.update(update) }
     }
 }
 
@@ -219,15 +219,17 @@ extension LiveChange {
         switch self {
         case .nemesis: return false
         case .overlay, .network, .rate, .pace: return true
-        case .broadcastProtocol(let spreading):
+        case .broadcastProtocol(let newProtocol):
+            // Without dissemination, anti-entropy is the protocol itself, and not a repair.
+            if newProtocol.rule.sendsNothing { return true }
+
             var changed = scenario
             apply(to: &changed)
             let difference = ScenarioDifference(from: scenario, to: changed)
 
-            // `isEmpty` disregards anti-entropy that was added as a repair.
+            // An added repair is not counted as a difference, so `isEmpty` means "nothing else".
             let isOnlyRepair = difference.addsRepair && difference.isEmpty
-            // Without dissemination, anti-entropy is the protocol itself, and not a repair.
-            return !isOnlyRepair || spreading.rule.sendsNothing
+            return !isOnlyRepair
         }
     }
 }

@@ -1,5 +1,5 @@
 /// The redundant copies of the newest values at each node: messages that brought the node a value
-/// that it already had. `WatchLog` keeps them for the dashboard.
+/// that it already had. They are counted for the dashboard.
 ///
 /// When a message arrives, it is not known yet whether the node needs its values. So
 /// `countDelivery` counts each copy as redundant, and `countUseful` takes a copy back when the node

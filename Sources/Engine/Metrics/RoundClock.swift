@@ -5,9 +5,9 @@
 /// each node has its own timer, so the clock counts intervals from the start of the value. With an
 /// interval of 100 ms, a value that starts at 250 ms has these rounds:
 ///
-///                    round 0       round 1         round 2
-///     synchronous    250..<300     300..<400       400..<500
-///     otherwise      at 250        up to 350       up to 450
+///                    round 0            round 1            round 2
+///     synchronous    250 <= t < 300     300 <= t < 400     400 <= t < 500
+///     otherwise      t = 250            250 < t <= 350     350 < t <= 450
 struct RoundClock: Hashable, Sendable {
     private let interval: TimeSpan
     private let isSynchronous: Bool

@@ -1,5 +1,5 @@
 /// The paths that values take while nothing goes wrong, as far as they are known. They consist of
-/// the links that the protocol's `ProtocolMonitor` reports, or else of the topology's links.
+/// the links that the protocol reports that it uses, or else of the topology's links.
 ///
 /// `DeliveryLog` compares them with the active faults, its `Obstacles`, to find the nodes that a
 /// fault keeps waiting. It does so through a `RouteMap` for the origin of each value.
@@ -11,7 +11,7 @@ struct Routes: Equatable, Sendable {
     /// value then arrives by a path with the fewest hops.
     var areShortest = false
     /// The longest time that one hop usually takes, including the wait at the sender.
-    var hop = TimeSpan.zero
+    var hopTime = TimeSpan.zero
     /// True if a value that arrives by anti-entropy or another exchange counts as repaired. It is
     /// false if such exchanges are the normal way in which the protocol works.
     var hasRepairs = true
@@ -29,21 +29,22 @@ struct Routes: Equatable, Sendable {
 extension Routes {
     /// Creates the routes over `links` under the settings of `scenario`.
     init(_ links: [[NodeID]]?, in scenario: Scenario) {
-        let spreading = scenario.broadcastProtocol
+        let broadcast = scenario.broadcastProtocol
         let network = scenario.network
 
         // A node with random peers, or with a mesh of chosen neighbours, uses only some links.
-        let usesAllLinks = spreading.traits.routing != .random && !spreading.traits.sending.hasMesh
+        let usesAllLinks = broadcast.traits.routing != .random && !broadcast.traits.sending.hasMesh
 
         let slowestLink = network.meanLatencies.upperBound
-        let waitAtSender = (spreading.batching.interval ?? .zero) + spreading.validationTime
-        let hop = slowestLink + waitAtSender + network.tolerance(onLinkOf: slowestLink)
+        let waitAtSender = (broadcast.batching.interval ?? .zero) + broadcast.validationTime
+        let hopTime = slowestLink + waitAtSender + network.tolerance(onLinkOf: slowestLink)
 
-        let spreadsByAntiEntropyAlone = spreading.rule.sendsNothing
-        let hasOtherGoalThanSpreading = spreading.traits.goal != nil
+        // Exchanges are no repairs if the protocol has no other way to spread values, or if it
+        // works towards a goal of its own, such as push-sum's average.
+        let areExchangesNormal = broadcast.rule.sendsNothing || broadcast.traits.goal != nil
         self.init(
-            links: links, areShortest: usesAllLinks && network.hasEqualLinks, hop: hop,
-            hasRepairs: !spreadsByAntiEntropyAlone && !hasOtherGoalThanSpreading,
+            links: links, areShortest: usesAllLinks && network.hasEqualLinks, hopTime: hopTime,
+            hasRepairs: !areExchangesNormal,
             outlastFaults: scenario.detectsFailures)
     }
 }
@@ -92,7 +93,7 @@ struct RouteMap: Sendable {
         guard routes.hasKnownLinks else {
             return obstacles.reach(from: sources, nodeCount: nodeCount)
         }
-        return reach(from: sources) { !obstacles.block(from: $0, to: $1) }
+        return reach(from: sources) { !obstacles.hinder(from: $0, to: $1) }
     }
 
     /// Returns `sources` and the nodes to which a route of open links leads from them. If the links

@@ -7,7 +7,8 @@
 ///
 /// * `deliveries`: from the start of a value until one node has it;
 /// * `propagation`: from the start of a value until it is complete;
-/// * `stable`: Maelstrom's measure, which ends with the last client read that lacked the value.
+/// * `stable`: the measure of the test harness Maelstrom, which ends with the last client read that
+///   lacked the value.
 package struct RunPeriod: Hashable, Sendable {
     /// A value that has reached every live node, and the time that it took.
     package struct Completion: Hashable, Sendable {
@@ -53,7 +54,7 @@ package struct RunPeriod: Hashable, Sendable {
     package private(set) var lateCount = 0
 
     /// Creates a period without values. If `isExact`, the histograms `propagation` and `stable`
-    /// give exact quantiles, up to the size that `LatencyHistogram.init(isExact:)` states.
+    /// give exact quantiles for the first few thousand values.
     init(of scenario: Scenario, start: Instant, firstValue: Int, isExact: Bool) {
         self.scenario = scenario
         self.start = start

@@ -1,5 +1,6 @@
-/// Maelstrom's checker of the broadcast workload, with the names and rules of Jepsen's set-full.
-/// It judges each value by the clients' reads alone: as stable, lost or never read.
+/// The checker with which the test harness Maelstrom judges a broadcast run, known as "set-full".
+/// It uses the clients' reads alone. A value is *stable* if all reads from some point on show it,
+/// *lost* if it was known but the latest read lacks it, and otherwise *never read*.
 ///
 /// The *history* is the sequence of the clients' invocations and completions, and a history index
 /// is a position in it. A value is *known* as soon as its broadcast, or a read that shows it,
@@ -44,13 +45,15 @@ struct SetFullChecker: Sendable {
 
     /// The number of invocations and completions so far.
     private var historyCount: Int32 = 0
-    /// The decisive reads of each value, before the latest read of each node is added.
+    /// For each value, when it became known and its last absent and last present reads. The latest
+    /// read of each node has not been added yet.
     private var values = ValueTable<ValueReads>()
     /// The client of each node.
     private var clients: [Client]
     /// The history index at which the latest read of each node completed; `noRead` if there has
-    /// been no read since the node last started.
+    /// been no read since the node last started. It repeats a field of `clients` compactly.
     private var latestReadIndices: [Int32]
+    /// Greater than any real history index.
     private static var noRead: Int32 { .max }
     /// True if a client has ever got the reply to a read.
     private var hasReads = false
@@ -72,6 +75,8 @@ struct SetFullChecker: Sendable {
         clients = Array(repeating: Client(), count: nodeCount)
         latestReadIndices = Array(repeating: Self.noRead, count: nodeCount)
     }
+
+    // MARK: Requests and replies
 
     /// Records that a client sent a request. Values are numbered in the order of their broadcasts.
     mutating func invoke(_ operation: ClientOperation, at instant: Instant) {
@@ -114,14 +119,27 @@ struct SetFullChecker: Sendable {
     /// Advances the history by an event that has no other effect, such as a client's time-out.
     mutating func skip() { historyCount += 1 }
 
-    /// An estimate of the bytes that each copy of the checker needs for itself. It leaves out the
-    /// reads of the values, which copies share.
-    var ownBytes: Int { learnings.capacity * MemoryLayout<Learning>.stride }
+    private mutating func nextHistoryIndex() -> Int32 {
+        defer { historyCount += 1 }
+        return historyCount
+    }
+
+    /// Records that clients know of `value`, unless they did before. `reader` is the node whose
+    /// read has shown the value; nil if its broadcast has completed.
+    private mutating func markKnown(
+        _ value: ValueID, at instant: Instant, _ historyIndex: Int32, reader: NodeID?
+    ) {
+        if !values[value.index].isKnown { unknownValueCount -= 1 }
+        values.update(value.index) { $0.markKnown(at: instant, historyIndex, reader: reader) }
+    }
+
+    // MARK: Learning and crashes
 
     /// Records that `node` got a value that it did not hold.
     @inline(__always)
     mutating func learn(_ value: ValueID, at node: NodeID) {
-        // There is nothing to record while no read has completed and all values are known.
+        // A learning matters if an earlier read has lacked the value, or if a later read may make
+        // it known.
         if hasReads || unknownValueCount > 0 { recordLearning(of: value, at: node) }
     }
 
@@ -132,7 +150,7 @@ struct SetFullChecker: Sendable {
             if learnings.count == learningLimit { removeObsoleteLearnings() }
             learnings.append(Learning(node: node, value: value, historyIndex: historyCount))
 
-            // That read counts as absent only if it completed after the broadcast had begun.
+            // A read that completed before the broadcast began says nothing about the value.
             if values[value.index].wasBroadcast(before: readIndex),
                 let latest = clients[node.index].latest
             {
@@ -144,15 +162,6 @@ struct SetFullChecker: Sendable {
         if unknownValueCount > 0, !values[value.index].isKnown {
             unknownHoldings.append(Holding(node: node, value: value))
         }
-    }
-
-    /// Records that clients know of `value`, unless they did before. `reader` is the node whose
-    /// read has shown the value; nil if its broadcast has completed.
-    private mutating func markKnown(
-        _ value: ValueID, at instant: Instant, _ historyIndex: Int32, reader: NodeID?
-    ) {
-        if !values[value.index].isKnown { unknownValueCount -= 1 }
-        values.update(value.index) { $0.markKnown(at: instant, historyIndex, reader: reader) }
     }
 
     /// Records that `nodes` crashed and lost all values. `holders` must give the holders as they
@@ -174,6 +183,8 @@ struct SetFullChecker: Sendable {
         unknownHoldings.removeAll { nodes.contains($0.node) }
     }
 
+    // MARK: Unread values
+
     /// The unread values of each node: the values that it has learned since its latest read.
     private var unreadValues: [ValueSet] {
         var valuesByNode = Array(repeating: ValueSet(), count: clients.count)
@@ -185,7 +196,8 @@ struct SetFullChecker: Sendable {
 
     /// True if the node has neither answered a read nor crashed since it learned the value.
     private func isUnread(_ learning: Learning) -> Bool {
-        // After a crash, the index is `noRead`, which is greater than any history index.
+        // A learning has the index of the next event, so an equal index means a later read. After
+        // a crash, the read's index is `noRead`, so the result is false too.
         latestReadIndices[learning.node.index] < learning.historyIndex
     }
 
@@ -202,7 +214,9 @@ struct SetFullChecker: Sendable {
         learningLimit = max(Self.smallestLearningLimit, 2 * keptCount)
     }
 
-    /// Returns the decisive reads of each value so far. O(nodes × values).
+    // MARK: Results
+
+    /// Returns the `ValueReads` of each value as of now. O(nodes × values).
     func reads(holders: Holders) -> [ValueReads] {
         let latestReads = ValueReads.LatestReads(of: clients.compactMap(\.latest), unreadValues)
         return values.indices.map { index in
@@ -233,8 +247,7 @@ struct SetFullChecker: Sendable {
         return results
     }
 
-    private mutating func nextHistoryIndex() -> Int32 {
-        defer { historyCount += 1 }
-        return historyCount
-    }
+    /// An estimate of the bytes that each copy of the checker needs for itself. It leaves out the
+    /// reads of the values, which copies share.
+    var ownBytes: Int { learnings.capacity * MemoryLayout<Learning>.stride }
 }
