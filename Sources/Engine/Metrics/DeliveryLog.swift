@@ -20,7 +20,7 @@
 /// anti-entropy, or because it is slower than all values that met no fault.
 /// The `delay` command for a single message is not counted as a fault.
 ///
-/// A run keeps this log if it is observed, as on the dashboard. This file judges deliveries, and
+/// Only a `WatchedRun`, such as the dashboard's, keeps this log. This file judges deliveries, and
 /// `DeliveryLog+Faults.swift` records the faults. A value's `ValueSpread` tells its origin and its
 /// holders, and the `SpreadLedger` has the spreads of all values. A value is *complete* once every
 /// live node holds it.
