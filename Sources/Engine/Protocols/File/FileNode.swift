@@ -8,12 +8,13 @@ import Text
 ///
 ///     start, value, message, timer, stop ──▶ NodeEvent ──▶ runner ──▶ NodeEffects ──▶ host
 ///
-/// An error in the file, or effects beyond the `RunawayLimits`, stop the host.
+/// The host is the node's environment: the simulation, or a real process. An error in the file, or
+/// effects beyond the `RunawayLimits`, stop the host. `FileNode+Sending` sends the messages.
 struct FileNode: DisseminationStrategy {
     private let path: String
     private let runner: any ProtocolRunner
     /// The file's handlers, and the properties of its verbs (the names of its messages).
-    private let declarations: ProtocolFile.Declarations
+    let declarations: ProtocolFile.Declarations
     /// Everything that the runner gets with an event, including the node's stored fields.
     private var context: NodeContext
     private var random: RandomStream
@@ -73,19 +74,22 @@ struct FileNode: DisseminationStrategy {
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
         var fields = runner.fields(of: context)
 
-        // The runner gives each field as Python text. Show `links` as a list of nodes instead,
-        // unless it is a dictionary (its text has a colon): a list would show only the dictionary's
-        // keys.
-        if let links, let place = fields.firstIndex(where: { $0.name == "links" }),
-            case .text(let text) = fields[place].value, !text.contains(":")
-        {
-            fields[place] = ProtocolField("links", .nodes(links))
-        }
-
+        if let links { Self.showAsNodes(links, in: &fields) }
         fields += records.map {
             ProtocolField("recorded \($0.name)", .text($0.number.significant()))
         }
         return NodeReport(fields: fields, links: links)
+    }
+
+    /// Replaces the Python text of the field `links` with a list of nodes.
+    private static func showAsNodes(_ links: [NodeID], in fields: inout [ProtocolField]) {
+        guard let place = fields.firstIndex(where: { $0.name == "links" }),
+            case .text(let pythonText) = fields[place].value
+        else { return }
+
+        // A dictionary stays text, because a list would show only its keys.
+        let isDictionary = pythonText.contains(":")
+        if !isDictionary { fields[place] = ProtocolField("links", .nodes(links)) }
     }
 
     // MARK: Events
@@ -143,8 +147,47 @@ struct FileNode: DisseminationStrategy {
         setHostTimer(on: &host)
     }
 
-    private func hasHandler(_ verb: String) -> Bool {
+    func hasHandler(_ verb: String) -> Bool {
         declarations.handlers.contains(verb)
+    }
+
+    /// Sets the host's timer to the earliest pending timer, or cancels it if there is none.
+    private func setHostTimer(on host: inout some NodeHost) {
+        host.set(firstStrategyTimer, at: timers.min.map { Instant(microseconds: $0.time) })
+    }
+
+    // MARK: Handling an event
+
+    /// Has the runner handle `event`, and performs the effects. A failure stops the host.
+    private mutating func handle(_ event: NodeEvent, on host: inout some NodeHost) {
+        if host.hasFailed { return }
+
+        updateContext(on: &host)
+        defer {
+            // Let go of the host's arrays, or the host would have to copy them to change them.
+            context.neighbors = []
+            context.heldWords = []
+        }
+
+        if host.isLookingAhead {
+            // This host is a copy of the run that only collects the coming events, so that the
+            // runner can compute them in advance. Note the held values, as the runner would.
+            host.expect(ExpectedEvent(event: event, node: context))
+            context.state.heldWords = context.heldWords
+        } else {
+            runHandler(for: event, on: &host)
+        }
+    }
+
+    /// Fills in the context for the next event. `heldWords` is the node's set of values, as bits.
+    @inline(__always)
+    private mutating func updateContext(on host: inout some NodeHost) {
+        context.now = host.now
+        context.seed = random.next()
+        context.neighbors = host.neighbors
+        context.heldWords = host.values.words
+        context.hasNewConnections = connectionVersion != host.connectionVersion
+        if context.hasNewConnections { updateConnections(on: &host) }
     }
 
     /// Updates the list of peers to which the node has no connection. The file's code reads that
@@ -153,6 +196,8 @@ struct FileNode: DisseminationStrategy {
     private mutating func updateConnections(on host: inout some NodeHost) {
         connectionVersion = host.connectionVersion
         var disconnected = NodeSet()
+
+        // A former neighbour or link stays on the list until its connection is open again.
         let knownPeers = context.disconnected + (links ?? []) + host.neighbors
         for peer in knownPeers where !host.isConnected(to: peer) {
             disconnected.insert(peer)
@@ -160,38 +205,9 @@ struct FileNode: DisseminationStrategy {
         context.disconnected = Array(disconnected)
     }
 
-    /// Sets the host's timer to the earliest pending timer, or cancels it if there is none.
-    private func setHostTimer(on host: inout some NodeHost) {
-        host.set(firstStrategyTimer, at: timers.min.map { Instant(microseconds: $0.time) })
-    }
-
-    /// Has the runner handle `event`, and performs the effects. A failure stops the host.
-    private mutating func handle(_ event: NodeEvent, on host: inout some NodeHost) {
-        if host.hasFailed { return }
-
-        // 1. Bring the context up to date. It borrows two arrays of the host for this event: the
-        // neighbours, and the set of values that the node holds, as words of bits.
-        context.now = host.now
-        context.seed = random.next()
-        context.neighbors = host.neighbors
-        context.heldWords = host.values.words
-        context.hasNewConnections = connectionVersion != host.connectionVersion
-        if context.hasNewConnections { updateConnections(on: &host) }
-        defer {
-            context.neighbors = []
-            context.heldWords = []
-        }
-
-        // 2. A host that looks ahead is a copy of the run, which only collects the coming events,
-        // so that the runner can compute them in advance. No handler runs there. The node only
-        // notes which values it held at this event, as the runner would do.
-        if host.isLookingAhead {
-            host.expect(ExpectedEvent(event: event, node: context))
-            context.state.heldWords = context.heldWords
-            return
-        }
-
-        // 3. Run the file's handler. Its effects are performed only if they stay within the limits.
+    /// Runs the file's code. Its messages and timers take effect only within the limits.
+    @inline(__always)
+    private mutating func runHandler(for event: NodeEvent, on host: inout some NodeHost) {
         do throws(ProtocolFailure) {
             let effects = try runner.handle(event, at: &context)
             storeAppearanceAndRecords(of: effects)
@@ -212,38 +228,6 @@ struct FileNode: DisseminationStrategy {
             log(failure.printed, on: &host)
             host.stop(after: failure)
         }
-    }
-
-    // MARK: Forecasts
-
-    /// Tells the runner of this node's next event, so that it can compute the result in advance.
-    ///
-    /// This builds the event and the context that `handle` would, but from copies, so the node does
-    /// not change. A wrong forecast only costs time.
-    func expect(_ forecast: NodeForecast) {
-        // If connections have changed, the stored context is out of date, so make no forecast.
-        guard forecast.connectionVersion == connectionVersion else { return }
-
-        var held = forecast.held
-        var next = context
-        let expected: NodeEvent?
-        if let message = forecast.message {
-            let values = message.content.values
-            let control = message.content.controlMessage
-            let new = values.filter { held.insert($0) }
-            next.raiseValueLimit(for: values, control)
-            expected = event(control, carrying: values, new: new, from: message.source)
-        } else {
-            expected = timers.min.map { .timer($0.entry) }
-        }
-        guard let expected else { return }
-
-        var random = random
-        next.seed = random.next()
-        next.now = forecast.instant
-        next.heldWords = held.words
-        next.hasNewConnections = false
-        runner.expect(ExpectedEvent(event: expected, node: next))
     }
 
     // MARK: Effects
@@ -272,21 +256,7 @@ struct FileNode: DisseminationStrategy {
         log(effects.printed, on: &host)
         if case .stop = event { return }
 
-        // If the handler merely floods a value, let the host relay it. That is faster than single
-        // sends, and gives the run the same digest (the hash of its events) as the built-in flood.
-        if case .values(let new, let source) = event,
-            isFlood(effects.sends, of: new, from: source, on: &host)
-        {
-            host.relay(new[0], excluding: source)
-        } else {
-            for send in effects.sends {
-                if isReliable(send) {
-                    host.stream(content(of: send), to: send.destination)
-                } else {
-                    host.send(content(of: send), to: send.destination)
-                }
-            }
-        }
+        send(effects.sends, of: event, on: &host)
 
         // Queue the timers. The host's timer needs to move only if the earliest deadline changes.
         let earliestBefore = timers.min?.time
@@ -298,51 +268,42 @@ struct FileNode: DisseminationStrategy {
         if timers.min?.time != earliestBefore { setHostTimer(on: &host) }
     }
 
-    /// Returns true if `sends` do exactly what a flood does: they carry the one `new` value, as
-    /// plain messages, to all neighbours but `source`, in order.
-    @inline(__always)
-    private func isFlood(
-        _ sends: [NodeEffects.Send], of new: [ValueID], from source: NodeID?,
-        on host: inout some NodeHost
-    ) -> Bool {
-        guard new.count == 1,
-            sends.allSatisfy({ $0.values == new && !isDeclared($0.controlMessage.verb) })
-        else { return false }
-
-        let floodReceivers = host.neighbors.lazy.filter { $0 != source }
-        return sends.lazy.map { $0.destination }.elementsEqual(floodReceivers)
-    }
-
-    /// Returns true if the file gives `verb` a meaning: a handler, reliable delivery, or repair.
-    private func isDeclared(_ verb: String) -> Bool {
-        hasHandler(verb) || declarations.reliableVerbs.contains(verb)
-            || declarations.repairVerbs.contains(verb)
-    }
-
-    private func isReliable(_ send: NodeEffects.Send) -> Bool {
-        declarations.reliableVerbs.contains(send.controlMessage.verb)
-    }
-
-    /// Returns the message for `send`. A verb that neither has a handler nor marks a repair is left
-    /// out, so that the message equals that of a built-in flood.
-    private func content(of send: NodeEffects.Send) -> Message.Content {
-        var control = send.controlMessage
-        let isRepair = declarations.repairVerbs.contains(control.verb)
-        guard isRepair || hasHandler(control.verb) else {
-            let isSingle = send.values.count == 1
-            return Message.Content(
-                kind: .dissemination, payload: isSingle ? .one(send.values[0]) : .batch(send.values)
-            )
-        }
-
-        // Only a message that carries values, and is not declared as a repair, is dissemination.
-        control.isFromFile = true
-        let kind: Message.Kind = isRepair || send.values.isEmpty ? .repair : .dissemination
-        return Message.Content(kind, carrying: send.values, control)
-    }
-
     private func log(_ lines: [String], on host: inout some NodeHost) {
         for text in lines { host.log(NodeLogLine(node: context.id, instant: host.now, text: text)) }
+    }
+
+    // MARK: Forecasts
+
+    /// Tells the runner of the event that the simulation foresees for this node, so that the runner
+    /// can compute the result in advance.
+    ///
+    /// This builds the event and the context that `handle` would, but from copies, so the node does
+    /// not change. A wrong forecast only costs time.
+    func expect(_ forecast: NodeForecast) {
+        // If connections have changed, the stored context is out of date, so make no forecast.
+        guard forecast.connectionVersion == connectionVersion else { return }
+
+        var held = forecast.held
+        var next = context
+        let expected: NodeEvent?
+        if let message = forecast.message {
+            let values = message.content.values
+            let control = message.content.controlMessage
+            let new = values.filter { held.insert($0) }
+            next.raiseValueLimit(for: values, control)
+            expected = event(control, carrying: values, new: new, from: message.source)
+        } else {
+            // Without a message, the forecast is of the node's earliest timer.
+            expected = timers.min.map { .timer($0.entry) }
+        }
+        guard let expected else { return }
+
+        var random = random
+        next.seed = random.next()
+        next.now = forecast.instant
+        next.heldWords = held.words
+        next.hasNewConnections = false
+        runner.expect(ExpectedEvent(event: expected, node: next))
     }
 }
 

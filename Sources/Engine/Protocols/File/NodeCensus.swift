@@ -49,10 +49,10 @@ struct NodeCensus: Sendable {
     private(set) var summaries: [Summary]
     /// The number of nodes with each mark, sorted by the mark's character.
     private(set) var marks: [ProtocolChart.Part] = []
-    /// The number of messages in flight.
+    /// The number of messages in flight, which the dashboard also shows.
     let inFlightCount: Int
     /// True if the file has `on_stop`, a handler for the end of the run, but there is no time
-    /// limit.
+    /// limit. The monitor points that out to the user.
     let stopHandlerLacksTimeLimit: Bool
 
     init(_ cluster: MonitoredCluster) {
@@ -69,7 +69,7 @@ struct NodeCensus: Sendable {
             if cluster.lateRestarts.contains(id) { continue }
 
             for (name, number) in node.records { add(number, named: name) }
-            if let symbol = node.mark { count(mark: symbol) }
+            if let symbol = node.mark { addNode(marked: symbol) }
         }
     }
 
@@ -83,7 +83,7 @@ struct NodeCensus: Sendable {
     }
 
     /// Counts a node for its mark, which is inserted in order if it is new.
-    private mutating func count(mark symbol: Unicode.Scalar) {
+    private mutating func addNode(marked symbol: Unicode.Scalar) {
         let place = marks.firstIndex { $0.symbol >= symbol } ?? marks.count
         if place == marks.count || marks[place].symbol != symbol {
             marks.insert(ProtocolChart.Part(symbol: symbol), at: place)

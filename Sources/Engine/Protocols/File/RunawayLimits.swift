@@ -11,13 +11,13 @@ struct RunawayLimits: Sendable {
     /// The most names under which a node may record numbers.
     private static let maxRecords = 100
     /// The size of a node's stored fields, and the allowance on top for each node of the cluster.
-    private static let maxStateBytes = 32_000_000
+    private static let baseStateBytes = 32_000_000
     private static let extraStateBytesPerNode = 100
     /// The timers that may fire in a second, and the allowance on top for each value.
-    private static let maxFiredTimers = 2_500
+    private static let baseFiredTimers = 2_500
     private static let extraFiredTimersPerValue = 10
     /// The messages that a node may send in a second, before the allowances in `sendLimit`.
-    private static let maxSends = 5_000
+    private static let baseSends = 5_000
 
     /// The end of the simulated second in which the node's effects are counted.
     private var windowEnd = Instant.zero
@@ -39,9 +39,11 @@ struct RunawayLimits: Sendable {
 
         // Values are numbered from 0, and `valueLimit` is one more than the highest number that the
         // node has heard of. It therefore stands for the number of values so far.
+        let valueCount = node.valueLimit
+
         if case .timer(let timer) = event {
             firedCount += 1
-            let limit = Self.maxFiredTimers + Self.extraFiredTimersPerValue * node.valueLimit
+            let limit = Self.baseFiredTimers + Self.extraFiredTimersPerValue * valueCount
             if firedCount > limit {
                 return "timers without end: more than \(limit.grouped) fired within a second; "
                     + "give '\(timer.name)' a longer delay, and set it only once in its handler"
@@ -54,7 +56,7 @@ struct RunawayLimits: Sendable {
         }
 
         let sendLimit = Self.sendLimit(
-            valueCount: node.valueLimit, peerCount: max(node.neighbors.count, linkCount),
+            valueCount: valueCount, peerCount: max(node.neighbors.count, linkCount),
             nodeCount: node.nodeCount)
         if sendCount > sendLimit {
             return
@@ -67,21 +69,21 @@ struct RunawayLimits: Sendable {
                 "record(): a node has at most \(Self.maxRecords) names: record a sum or a maximum under one name"
         }
 
-        let stateLimit = Self.maxStateBytes + Self.extraStateBytesPerNode * node.nodeCount
+        let stateLimit = Self.baseStateBytes + Self.extraStateBytesPerNode * node.nodeCount
         if node.state.checkpoint.count > stateLimit {
             return
-                "the node's fields have grown beyond \(Self.maxStateBytes / 1_000_000) MB: remove old entries"
+                "the node's fields have grown beyond \(Self.baseStateBytes / 1_000_000) MB: remove old entries"
         }
         return nil
     }
 
-    /// Returns the most messages that a node may send in a second. On top of `maxSends`, it may
+    /// Returns the most messages that a node may send in a second. On top of `baseSends`, it may
     /// write once to every node and, for each value, once to every node and several times to each
     /// of its peers (its neighbours, or the links that it has chosen).
     private static func sendLimit(valueCount: Int, peerCount: Int, nodeCount: Int) -> Int {
         let minPeerCount = 4
         let sendsPerPeer = 10
         let sendsPerValue = sendsPerPeer * max(minPeerCount, peerCount) + nodeCount
-        return maxSends + valueCount * sendsPerValue + nodeCount
+        return baseSends + valueCount * sendsPerValue + nodeCount
     }
 }

@@ -41,11 +41,13 @@ extension DisseminationRule {
             guard let degree = newValue, degree != meshDegree else { return }
             self[GossipSubKeys.d] = degree
 
-            // Both fractions of D are rounded up.
+            // Both fractions of D are rounded up: D = 9 gives 7 and 14.
             let threeQuarters = (3 * degree + 3) / 4
             let threeHalves = (3 * degree + 1) / 2
-            let libraryHighDegree = 12
             self[GossipSubKeys.dLow] = threeQuarters
+
+            // With D = 0 there is to be no mesh, and D_high = 0 makes it count as full.
+            let libraryHighDegree = 12
             self[GossipSubKeys.dHigh] = degree == 0 ? 0 : max(libraryHighDegree, threeHalves)
         }
     }

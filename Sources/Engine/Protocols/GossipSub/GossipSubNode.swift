@@ -83,7 +83,8 @@ struct GossipSubNode: DisseminationStrategy {
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
         var gossip = PlannedSend(gossipedValues, awaiting: AwaitedEvent(noun: "the next heartbeat"))
 
-        // Gossip always skips the mesh. If the settings give it no receivers, it skips all peers.
+        // Name the peers that this gossip would skip: the mesh or, if the settings give the gossip
+        // no receivers, all peers.
         let hasReceivers =
             parameters.lazyDegree > 0 || gossipDegree(among: mesh.outsiders().count) > 0
         gossip.skippedPeers = hasReceivers ? mesh.peers : mesh.peers + mesh.outsiders()
@@ -124,7 +125,7 @@ struct GossipSubNode: DisseminationStrategy {
     ) -> Bool {
         guard broadcastProtocol.strategyType is Self.Type else { return false }
         parameters = GossipSubParameters(broadcastProtocol.rule)
-        mesh.isSettled = false
+        mesh.boundsHaveChanged()
         if ticker?.interval != parameters.heartbeatInterval { scheduleHeartbeats(on: &host) }
         return true
     }
@@ -135,10 +136,10 @@ struct GossipSubNode: DisseminationStrategy {
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         guard let source else { return forward(value, from: nil, on: &host) }
 
-        // Refuse further copies of a large value at once, without waiting for its validation.
+        // Ask the mesh for no further copies of a large value, without waiting for its validation.
         if let threshold = parameters.idontwantThreshold, host.valueSize >= threshold {
-            let refusal = Message.Content(Verb.idontwant, naming: [value])
-            for peer in mesh.peers { host.send(refusal, to: peer) }
+            let idontwant = Message.Content(Verb.idontwant, naming: [value])
+            for peer in mesh.peers { host.send(idontwant, to: peer) }
         }
 
         if parameters.validationTime == .zero { return forward(value, from: source, on: &host) }
@@ -220,6 +221,7 @@ struct GossipSubNode: DisseminationStrategy {
             mesh.handleGraft(from: source, parameters, on: &host)
 
         case Verb.prune.name:
+            // Clamp the peer's number, so that the conversion to a time cannot overflow.
             let milliseconds = Int32(clamping: controlMessage.numbers.first ?? 0)
             mesh.handlePrune(
                 from: source, backoffEnd: host.now + .milliseconds(Int64(milliseconds)))
@@ -231,7 +233,7 @@ struct GossipSubNode: DisseminationStrategy {
     // MARK: Timers
 
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
-        if timer == Self.heartbeatTimer { return heartbeat(on: &host) }
+        if timer == Self.heartbeatTimer { return runHeartbeat(on: &host) }
         if timer == Self.validationTimer { forwardValidatedValues(on: &host) }
     }
 
@@ -251,7 +253,7 @@ struct GossipSubNode: DisseminationStrategy {
     }
 
     /// Repairs the mesh, gossips about recent values, and drops old values and refusals.
-    private mutating func heartbeat(on host: inout some NodeHost) {
+    private mutating func runHeartbeat(on host: inout some NodeHost) {
         maintainMesh(on: &host)
 
         if hasGossip {
@@ -268,14 +270,14 @@ struct GossipSubNode: DisseminationStrategy {
         host.set(Self.heartbeatTimer, at: ticker?.deadline)
     }
 
-    /// Removes the entries of `heartbeat` and before. The remaining entries go into a new array, so
+    /// Removes the entries whose stamp is `lastExpired` or less. The rest go into a new array, so
     /// an emptied list has no storage that each idle heartbeat would have to fetch from memory.
     @inline(__always)
     private static func expire<Entry>(
-        _ entries: inout [Entry], upTo heartbeat: Int, by time: (Entry) -> Int
+        _ entries: inout [Entry], upTo lastExpired: Int, by stamp: (Entry) -> Int
     ) {
-        guard let oldest = entries.first, time(oldest) <= heartbeat else { return }
-        entries = entries.filter { time($0) > heartbeat }
+        guard let oldest = entries.first, stamp(oldest) <= lastExpired else { return }
+        entries = entries.filter { stamp($0) > lastExpired }
     }
 
     /// Adapts the mesh to changed connections, and brings its size within the bounds.

@@ -11,8 +11,9 @@ struct Mesh: Sendable {
     private(set) var peers: [NodeID] = []
     /// True if the mesh is known to be within its bounds, so that `maintain` need not check its
     /// size. Adding or removing a peer resets this.
-    var isSettled = false
-    /// The host's `connectionVersion` at the latest check; nil before the first.
+    private var isSettled = false
+    /// The host's `connectionVersion`, a number that changes with the node's connections, at the
+    /// latest check (`updateConnections`); nil before the first.
     private var connectionVersion: Int?
     /// A time before which no back-off ends, so that `backoffs` need not be searched until then.
     private var nextExpiry = Instant.distantFuture
@@ -68,6 +69,7 @@ struct Mesh: Sendable {
     /// of a partition would keep their separate meshes after it has healed, because neither side is
     /// short of peers.
     mutating func updateConnections(on host: inout some NodeHost) -> [NodeID] {
+        // The first check has no earlier neighbours to compare with, so step 1 does nothing.
         let isFirstCheck = connectionVersion == nil
         if isFirstCheck { neighbors = host.neighbors }
         let previousVersion = connectionVersion ?? 0
@@ -93,7 +95,8 @@ struct Mesh: Sendable {
         let known = Array(neighbors) + (peers + lostPeers).filter { !neighbors.contains($0) }
         disconnected = known.filter { !host.isConnected(to: $0) }
 
-        // 4. Take the disconnected peers out of the mesh, and graft the lost peers that are back.
+        // 4. Graft the lost peers that are back. The others stay lost, and are joined by the mesh
+        // peers that are disconnected now.
         let returned = lostPeers.filter { !disconnected.contains($0) }
         lostPeers = (lostPeers + peers).filter(disconnected.contains)
         for peer in lostPeers { remove(peer) }
@@ -102,6 +105,9 @@ struct Mesh: Sendable {
     }
 
     // MARK: Maintenance
+
+    /// Makes the next `maintain` check the size of the mesh, after a change of the parameters.
+    mutating func boundsHaveChanged() { isSettled = false }
 
     /// Grafts and prunes peers until the mesh is within its bounds.
     mutating func maintain(
@@ -112,8 +118,10 @@ struct Mesh: Sendable {
         if isSettled { return }
 
         if peers.count < parameters.lowDegree {
-            graft(parameters.degree - peers.count, outboundOnly: false, &random, on: &host)
+            graftRandomPeers(
+                parameters.degree - peers.count, outboundOnly: false, &random, on: &host)
         }
+        // If D_high equals D, a full mesh need not have a surplus.
         if peers.count >= parameters.highDegree, peers.count > parameters.degree {
             pruneSurplus(parameters, &random, on: &host)
         }
@@ -121,13 +129,13 @@ struct Mesh: Sendable {
         // A mesh that is large enough may still have too few outbound peers.
         let outboundShortage = parameters.outboundDegree - peers.count(where: isOutbound)
         if outboundShortage > 0, peers.count >= parameters.lowDegree {
-            graft(outboundShortage, outboundOnly: true, &random, on: &host)
+            graftRandomPeers(outboundShortage, outboundOnly: true, &random, on: &host)
         }
 
-        // `outboundShortage` is from before the last grafts, so the next call checks their result.
-        isSettled =
-            outboundShortage <= 0 && peers.count >= parameters.lowDegree
-            && peers.count < parameters.highDegree
+        // After a shortage, the mesh stays unsettled: the next call counts the outbound peers anew.
+        let isWithinBounds =
+            peers.count >= parameters.lowDegree && peers.count < parameters.highDegree
+        isSettled = isWithinBounds && outboundShortage <= 0
     }
 
     /// Prunes random peers until D remain, but spares up to `outboundDegree` outbound peers.
@@ -146,7 +154,7 @@ struct Mesh: Sendable {
     }
 
     /// Grafts up to `count` random neighbours that are connected, and not in a back-off.
-    private mutating func graft(
+    private mutating func graftRandomPeers(
         _ count: Int, outboundOnly: Bool, _ random: inout RandomStream, on host: inout some NodeHost
     ) {
         var candidates = outsiders()
@@ -183,14 +191,15 @@ struct Mesh: Sendable {
 
     // MARK: Requests of peers
 
-    /// Accepts a GRAFT. It is refused with a PRUNE during the peer's back-off, and if the mesh is
-    /// full and the peer is not outbound. A GRAFT from a lost or disconnected peer is ignored.
+    /// Accepts a GRAFT, or refuses it with a PRUNE: during the peer's back-off, or if the mesh is
+    /// full. A full mesh still takes an outbound peer, so that peers which connect to this node
+    /// cannot crowd out those that it has chosen.
     mutating func handleGraft(
         from peer: NodeID, _ parameters: GossipSubParameters, on host: inout some NodeHost
     ) {
-        guard peer != id, !peers.contains(peer), !lostPeers.contains(peer),
-            host.isConnected(to: peer)
-        else { return }
+        guard peer != id, !peers.contains(peer) else { return }
+        // A lost peer returns through `updateConnections`, and the mesh needs an open connection.
+        guard !lostPeers.contains(peer), host.isConnected(to: peer) else { return }
 
         if nextExpiry <= host.now { expireBackoffs(at: host.now) }
         let isFull = peers.count >= parameters.highDegree

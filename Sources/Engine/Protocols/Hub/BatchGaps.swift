@@ -22,6 +22,7 @@ struct BatchGaps: Hashable, Sendable {
 
     /// Records the arrival of a batch. A duplicate of the latest batch changes nothing.
     mutating func recordArrival(ofBatch number: Int) {
+        let latest = expected - 1
         if number >= expected {
             if number - expected <= Self.largestGap {
                 missed += expected..<number
@@ -32,7 +33,7 @@ struct BatchGaps: Hashable, Sendable {
         } else if let index = missed.firstIndex(of: number) {
             // The batch was only late.
             missed.remove(at: index)
-        } else if number + 1 < expected {
+        } else if number < latest {
             // The number is older than the latest, and was not missing. This is taken to mean that
             // the hub has restarted, and numbers its batches from 0 again.
             isUncertain = true

@@ -101,9 +101,10 @@ extension HubMessage {
         let header: [Int] = [leadership.term, leadership.hub.index] + entries.numbers
 
         // For the statistics, only reports and batches with values count as dissemination.
-        let hasNewValues = !entries.isEmpty && verb != .answer
+        // An answer repairs a loss.
+        let disseminates = !entries.isEmpty && verb != .answer
         return Message.Content(
-            hasNewValues ? .dissemination : .repair, carrying: entries.map(\.value),
+            disseminates ? .dissemination : .repair, carrying: entries.map(\.value),
             ControlMessage(verb.rawValue, numbers: header + fields))
     }
 }

@@ -99,7 +99,7 @@ extension HubNode {
 
         // The entries that the previous hub has not acknowledged go to the new hub.
         requeueUnacknowledged()
-        sendingTime = nil
+        discardSendingPlan()
         isComparing = false
         stopWaiting(on: &host)
     }
@@ -122,7 +122,7 @@ extension HubNode {
         // Answer with the entries that the sender lacks; a `VectorExchange` may withhold them (see
         // `RepairBudget`). If this node lacks entries itself, the answer also requests those.
         let missing =
-            vectorExchange?.entries(missingFrom: vector, of: source, log: log, on: &host)
+            vectorExchange?.serveRequest(vector, of: source, log: log, on: &host)
             ?? log.entries(missingFrom: vector)
         let answer = HubMessage.Report(number: report.number, request: log.request(for: vector))
         host.send(message(.answer(answer), carrying: missing), to: source)
@@ -136,6 +136,7 @@ extension HubNode {
         // answers to reports from before a change of hub or a restart.
         guard answer.number >= Self.number(ofReportAt: followingSince) else { return }
 
+        // An answer counts as acknowledging all reported entries.
         unacknowledged = []
         isComparing = false
 
@@ -148,6 +149,8 @@ extension HubNode {
 
         // Report all entries that the sender lacks. No `RepairBudget` limits them: the budget is
         // for peers that may not be receiving, and this peer has just received a report.
+        // They replace `pending`: the log has the pending entries too, and the sender needs only
+        // those that its vector lacks.
         if let vector = answer.request { pending = log.entries(missingFrom: vector) }
     }
 
@@ -161,23 +164,11 @@ extension HubNode {
         let oldestUnacknowledgedBefore = unacknowledged.first
         acknowledge(entries)
 
-        let hasReceipt = updateRoundTrip(from: batch.receipts, on: &host)
-        if !hasReceipt, let latestReportTime {
-            // If the latest report had time to get into this batch, then it was either acknowledged
-            // by an earlier batch, or lost. Whatever is still unacknowledged is sent again.
-            let hadTimeToArrive = host.now > latestReportTime + roundTrip + Self.margin * 2
-            if hadTimeToArrive { requeueUnacknowledged() }
-        }
+        let hasReceipt = readReceipts(batch.receipts, on: &host)
+        if !hasReceipt { requeueIfReportIsOverdue(at: host.now) }
 
         let isHeartbeat = entries.isEmpty
-        if isHeartbeat {
-            // A heartbeat means that the hub has relayed every report that it received. Equal
-            // fingerprints (hashes of the vectors) show that the hub and this node have the same
-            // entries.
-            let agreesWithHub = batch.fingerprint == log.vector.fingerprint
-            if agreesWithHub { unacknowledged = [] }
-            gaps.isUncertain = !agreesWithHub
-        }
+        if isHeartbeat { checkAgreement(withHubFingerprint: batch.fingerprint) }
 
         // The hub is alive, so this node does not take over.
         latestBatchArrival = host.now
@@ -193,7 +184,7 @@ extension HubNode {
         }
 
         // The times of the hub's batches may have shifted, so the next report is scheduled anew.
-        sendingTime = nil
+        discardSendingPlan()
     }
 
     /// Stops reporting the `entries` of a batch.
@@ -211,8 +202,8 @@ extension HubNode {
     /// Updates `roundTrip` from the receipt for this node's latest report. Returns false if
     /// `receipts` does not contain that receipt.
     @inline(__always)
-    private mutating func updateRoundTrip(
-        from receipts: [HubMessage.Receipt], on host: inout some NodeHost
+    private mutating func readReceipts(
+        _ receipts: [HubMessage.Receipt], on host: inout some NodeHost
     ) -> Bool {
         var hasReceipt = false
         for receipt in receipts where receipt.source == id {
@@ -230,5 +221,23 @@ extension HubNode {
             roundTrip = sample > roundTrip ? sample : (roundTrip * 3 + sample) / 4
         }
         return hasReceipt
+    }
+
+    /// Handles a batch without a receipt for the latest report. If the report had time to get into
+    /// this batch, then an earlier batch has acknowledged it, or it was lost. Whatever is still
+    /// unacknowledged is therefore sent again.
+    private mutating func requeueIfReportIsOverdue(at now: Instant) {
+        guard let latestReportTime else { return }
+        let hadTimeToArrive = now > latestReportTime + roundTrip + Self.margin * 2
+        if hadTimeToArrive { requeueUnacknowledged() }
+    }
+
+    /// Handles a heartbeat, a batch without entries, which means that the hub has relayed every
+    /// report that it received. Equal fingerprints (hashes of the vectors) show that the hub and
+    /// this node have the same entries. Otherwise the node has to compare vectors with the hub.
+    private mutating func checkAgreement(withHubFingerprint fingerprint: Int) {
+        let agreesWithHub = fingerprint == log.vector.fingerprint
+        if agreesWithHub { unacknowledged = [] }
+        gaps.isUncertain = !agreesWithHub
     }
 }

@@ -46,9 +46,11 @@ extension HubNode {
 
         guard isHubSilent(at: host.now) else { return retryReport(on: &host) }
 
-        // The node after the hub has rank 1, and need not wait. If this node was already awaiting
-        // its turn, this time-out means that the turn has come.
+        // The rank is the distance from the hub's ID to this node's, wrapping around: with five
+        // nodes and the hub n3, n4 has rank 1 and n0 has rank 2.
         let rank = (id.index - leadership.hub.index + nodeCount) % nodeCount
+
+        // Rank 1 need not wait. For a node that was awaiting its turn, this time-out is that turn.
         if isAwaitingTurn || rank == 1 {
             takeOver(on: &host)
         } else {

@@ -24,7 +24,7 @@
 /// lost the hub. Lasting faults therefore need anti-entropy, such as a `VectorExchange`. A value is
 /// lost if its origin crashes before passing it on, unless nodes store their values durably.
 ///
-/// This file has the state and the sending; see also `HubNode+Receiving` and `HubNode+Recovery`.
+/// This file has the state. The rest is in `HubNode+Sending`, `+Receiving` and `+Recovery`.
 struct HubNode: DisseminationStrategy {
     let id: NodeID
     let nodeCount: Int
@@ -38,13 +38,14 @@ struct HubNode: DisseminationStrategy {
     var followingSince = Instant.zero
     /// The entries for the next batch or report.
     var pending: [SequencedValue] = []
-    /// The planned time of the next batch or report; nil if there is no plan. `schedule` only moves
-    /// a plan to an earlier time, so code that may need a later time sets this to nil first.
+    /// The planned time of the next batch or report; nil if there is no plan.
     var sendingTime: Instant?
     /// The nodes that have yet to acknowledge this node's restart.
     var announcement = RestartAnnouncement()
     /// Nil unless anti-entropy compares version vectors.
     var vectorExchange: VectorExchange?
+    /// True if the latest batch, sent or received, was an empty heartbeat.
+    var isHubIdle = false
 
     // MARK: State of the hub
 
@@ -67,8 +68,6 @@ struct HubNode: DisseminationStrategy {
     var roundTrip = initialRoundTrip
     /// The arrival of the hub's latest batch, with or without values; nil before the first.
     var latestBatchArrival: Instant?
-    /// True if the latest batch, sent or received, was an empty heartbeat.
-    var isHubIdle = false
     /// The batches of the hub that the node has missed.
     var gaps = BatchGaps()
     /// True if the node has asked the hub to compare vectors, and awaits the reply.
@@ -86,7 +85,7 @@ struct HubNode: DisseminationStrategy {
     /// The guess for `roundTrip` at the start, and after a change of hub.
     static let initialRoundTrip = TimeSpan.milliseconds(250)
     /// The number of pending entries that triggers an early send.
-    private static let largestBatch = 4_096
+    static let largestBatch = 4_096
     /// The time between two heartbeats: batches without values.
     var heartbeatInterval: TimeSpan { max(.seconds(3), interval * 2) }
 
@@ -147,7 +146,7 @@ struct HubNode: DisseminationStrategy {
         adoptSettings(of: broadcastProtocol)
 
         // The interval may have changed, so plan the next message afresh.
-        sendingTime = nil
+        discardSendingPlan()
         schedule(on: &host)
         return true
     }
@@ -169,137 +168,16 @@ struct HubNode: DisseminationStrategy {
         schedule(on: &host)
     }
 
-    // MARK: Sending
-
-    /// Schedules the next message, unless an earlier send is already scheduled.
-    mutating func schedule(on host: inout some NodeHost) {
-        let next =
-            isHub ? batchTime(host.now) : reportTime(host.now, headStart: host.headStart)
-        guard let time = next else { return }
-        if let sendingTime, sendingTime <= time { return }
-        sendingTime = time
-        host.set(Timer.sending, at: time)
-    }
-
-    /// Returns when the hub should send its next batch or, if nothing is pending, a heartbeat.
-    private func batchTime(_ now: Instant) -> Instant {
-        let previous = latestBatchTime ?? now
-        if pending.isEmpty { return previous + heartbeatInterval }
-        if pending.count >= Self.largestBatch { return now }
-
-        // Wait a moment for further reports. If the previous batch had values, also wait until a
-        // whole interval has passed since that batch.
-        let earliest = now + min(Self.margin, interval)
-        let wasIdle = latestBatchTime == nil || isHubIdle
-        return wasIdle ? earliest : max(earliest, previous + interval)
-    }
-
-    /// Returns when to send a report so that it arrives just before a batch; nil if none is needed.
-    ///
-    /// The batches of a busy hub arrive here at `latestBatchArrival` plus whole intervals. The
-    /// report must travel to the hub, and the batch must travel back. To be in a batch, a report
-    /// must therefore leave a `lead` of a round trip and a margin before that batch arrives here:
-    ///
-    ///     ────┬────────────────────┬───────────┬─────── lead ───────┬────▶ time at this node
-    ///     latestBatchArrival    earliest     result          a batch arrives
-    ///
-    /// `headStart` is the host's additional margin for real nodes that run late.
-    private func reportTime(_ now: Instant, headStart: TimeSpan) -> Instant? {
-        guard !pending.isEmpty || wantsToCompare else { return nil }
-        if pending.count >= Self.largestBatch { return now }
-
-        // Keep a distance from the previous report.
-        let minSpacing = isHubIdle ? Self.margin : max(interval / 2, Self.margin)
-        let earliest = latestReportTime.map { max(now, $0 + minSpacing) } ?? now
-
-        // The next batch cannot be predicted before the first batch, at an idle hub, or without an
-        // interval. In those cases, and if the next batch is overdue, report as early as possible.
-        guard let latestBatchArrival, !isHubIdle, interval > .zero else { return earliest }
-        let isBatchOverdue = now >= latestBatchArrival + interval + roundTrip
-        if isBatchOverdue { return earliest }
-
-        // A report at `earliest` would be too late for a batch by `missedBy` microseconds. Delay
-        // the report by the rest of that interval, so that it is just in time for the following
-        // batch.
-        let lead = roundTrip + Self.margin + headStart
-        let missedBy = (earliest + lead - latestBatchArrival).microseconds % interval.microseconds
-        return earliest + (missedBy > 0 ? interval - .microseconds(missedBy) : .zero)
-    }
-
-    /// True if the next report should include the node's version vector, because the node may have
-    /// missed a batch or a report has timed out.
-    private var wantsToCompare: Bool {
-        if isComparing { return false }
-
-        // After a time-out, a node with a `VectorExchange` retries only if it has entries to send.
-        let leavesRetryToAntiEntropy = exchangesVectors && pending.isEmpty
-        let isRetrying = failedReportCount > 0 && !leavesRetryToAntiEntropy
-        return !gaps.areClosed || isRetrying
-    }
-
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
-        if timer == Timer.timeout { return handleTimeout(on: &host) }
-        if timer == Timer.announcement, announcement.hasBegun { return sendHellos(on: &host) }
-
-        // This is `Timer.sending`, or a timer that is left over from before a switch of protocols.
-        // Both are handled alike.
-        sendingTime = nil
-        if isHub { sendBatch(on: &host) } else { sendReport(on: &host) }
-        schedule(on: &host)
-    }
-
-    /// Sends the pending entries and the receipts to all other nodes.
-    mutating func sendBatch(on host: inout some NodeHost) {
-        let now = host.now
-        isHubIdle = pending.isEmpty
-        let batch = HubMessage.Batch(
-            number: batchCount, fingerprint: isHubIdle ? log.vector.fingerprint : 0,
-            receipts: reportsAwaitingReceipt.map { source, number, arrival in
-                HubMessage.Receipt(source: source, reportNumber: number, wait: now - arrival)
-            })
-
-        let content = message(.batch(batch), carrying: pending)
-        for node in (0..<nodeCount).lazy.map(NodeID.init) where node != id {
-            host.send(content, to: node)
+        // After a switch of protocols, a timer of the previous protocol may still fire. If it has
+        // the number of `Timer.announcement`, there is no announcement to continue.
+        if timer == Timer.timeout {
+            handleTimeout(on: &host)
+        } else if timer == Timer.announcement, announcement.hasBegun {
+            sendHellos(on: &host)
+        } else {
+            sendBatchOrReport(on: &host)
         }
-
-        pending = []
-        reportsAwaitingReceipt = []
-        batchCount += 1
-        latestBatchTime = now
-    }
-
-    /// Sends the pending entries towards the hub, and starts the time-out unless it is running.
-    private mutating func sendReport(on host: inout some NodeHost) {
-        let compares = wantsToCompare
-        guard !pending.isEmpty || compares else { return }
-
-        // The hub's batches may arrive although reports do not reach the hub. From the second
-        // failed report on, take a detour: send the report to another spoke, which passes its
-        // entries on. Each further failure tries the node with the next ID.
-        let detour = NodeID((id.index + failedReportCount) % nodeCount)
-        let takesDetour = failedReportCount > 1 && detour != id
-        let receiver = takesDetour ? detour : leadership.hub
-        let report = HubMessage.Report(
-            number: Self.number(ofReportAt: host.now), request: compares ? log.vector : nil)
-        host.send(message(.report(report), carrying: pending), to: receiver)
-
-        unacknowledged += pending
-        pending = []
-        latestReportTime = host.now
-        isComparing = isComparing || compares
-        if !isTimeoutRunning { startTimeout(on: &host) }
-    }
-
-    /// Returns the number of a report: the time of its sending. Unlike a counter, the time does not
-    /// start again when the node restarts.
-    static func number(ofReportAt time: Instant) -> Int { Int(time.microseconds) }
-
-    /// Returns an encoded message, which also names the hub that this node follows.
-    func message(_ body: HubMessage.Body, carrying entries: [SequencedValue] = [])
-        -> Message.Content
-    {
-        HubMessage.content(body, carrying: entries, under: leadership)
     }
 
     /// Begins a round of anti-entropy. Returns false if the node does not compare version vectors,

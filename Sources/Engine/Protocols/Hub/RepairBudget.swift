@@ -4,30 +4,9 @@
 /// vector, to which the peer should reply. Values go to the peer in an answer to its own vector, or
 /// unasked in a push. An entry is a value with its origin and sequence number.
 ///
-/// Behind a one-way cut, a peer can ask for the same values for ever without receiving them. A
-/// request is therefore no proof that its answer will arrive. QUIC's anti-amplification limit
-/// follows the same reasoning.
-///
-/// A peer that replies gets all missing values in one answer, for example after a restart. A peer
-/// that asks but never replies may not be receiving. After 16 kB of values, or one larger answer,
-/// it gets no further answer until it has confirmed them, with a reply or with a vector that
-/// contains them. Under loss, that can cost a round trip.
-///
-/// A peer that misses a comparison gets a push. Nothing confirms a push, so pushes are kept small.
-/// They work through the `arrivals`, the node's entries in the order in which it learned them:
-///
-///     arrivals:  [ offered before                 | never offered            ]
-///                  a push repeats about 1 kB      ▲ a push takes about 16 kB
-///                  of these, in rotation     offeredCount
-///
-/// The 1 kB is a mean: after repeating a larger value, the next pushes repeat nothing.
-///
-/// A value that is larger than a whole push cannot be sliced. A single lost message should not cost
-/// a megabyte, so such a value goes only to a peer that has missed eight comparisons in a row,
-/// which loss alone rarely causes. While a new value waits for that, `VectorExchange` asks the peer
-/// again after each miss.
-///
-/// The `ReplyTimeout` decides when a comparison counts as missed.
+/// Behind a one-way cut, a peer can ask for the same values for ever without receiving them, and a
+/// silent peer may be dead. Answers and pushes therefore each have a limit, which `nextAnswer` and
+/// `nextPush` describe. The `ReplyTimeout` decides when a comparison counts as missed.
 struct RepairBudget: Sendable {
     /// The bytes of values that a peer must confirm before it gets another answer.
     private static let unconfirmedBytesLimit = 16_000
@@ -40,7 +19,8 @@ struct RepairBudget: Sendable {
     private static let missesBeforeLargeValue = 8
 
     private(set) var timeout = ReplyTimeout()
-    /// The number of `arrivals` that count as offered to the peer, by a push or in an exchange.
+    /// The number of `arrivals`, the node's entries in the order in which it learned them, that
+    /// count as offered to the peer, by a push or in an exchange.
     var offeredCount = 0
     /// The bytes of the values in answers that the peer has not confirmed.
     private var unconfirmedBytes = 0
@@ -48,7 +28,8 @@ struct RepairBudget: Sendable {
     private var exhaustingAnswer: VersionVector?
     /// The number of comparisons that the peer has missed since it last replied or asked.
     private var missedCount = 0
-    /// The index in `arrivals` of the entry to repeat next; nil before the first repetition.
+    /// The index in `arrivals` of the entry to repeat next, modulo `offeredCount`; nil before the
+    /// first repetition.
     private var nextRepeatIndex: Int?
     /// The bytes that pushes may still repeat; negative after a large value.
     private var repeatCredit = 0
@@ -57,9 +38,15 @@ struct RepairBudget: Sendable {
 
     /// Returns the entries of `log` that the peer's `vector` lacks, and spends their bytes; nil if
     /// the budget is exhausted.
+    ///
+    /// An answer has all missing values, however many. But a request is no proof that its answer
+    /// will arrive (QUIC's anti-amplification limit follows the same reasoning). After 16 kB of
+    /// values, the peer gets no further answer until it has confirmed them, with a reply or with a
+    /// vector that contains the last answer. Under loss, that can cost a round trip.
     mutating func nextAnswer(
         to vector: VersionVector, from log: OriginLog, on host: inout some NodeHost
     ) -> [SequencedValue]? {
+        // A peer that asks is not silent.
         missedCount = 0
 
         if let exhaustingAnswer {
@@ -103,43 +90,55 @@ struct RepairBudget: Sendable {
 
     // MARK: Pushes
 
-    /// Returns true if the next value that was never offered is too large to be pushed until the
-    /// peer has missed more comparisons.
-    func withholdsValue(of arrivals: [SequencedValue], on host: inout some NodeHost) -> Bool {
-        offeredCount < arrivals.count && !mayPush(host.size(of: arrivals[offeredCount].value))
-    }
-
-    private func mayPush(_ bytes: Int) -> Bool {
-        bytes <= Self.newBytesPerPush || missedCount >= Self.missesBeforeLargeValue
-    }
-
-    /// Returns the `arrivals` for the next push. The repeated entries rotate, beginning at
-    /// `firstIndex`.
+    /// Returns the entries to push to a peer that has missed a comparison. Nothing confirms a push,
+    /// so pushes are kept small:
+    ///
+    ///     arrivals:  [ offered before                 | never offered            ]
+    ///                  a push repeats about 1 kB      ▲ a push takes about 16 kB
+    ///                  of these, in rotation     offeredCount
+    ///
+    /// `firstIndex` is where the rotation begins, if no push has repeated an entry yet.
     mutating func nextPush(
         of arrivals: [SequencedValue], firstIndex: Int, on host: inout some NodeHost
     ) -> [SequencedValue] {
-        var entries: [SequencedValue] = []
+        var entries = takeRepeats(of: arrivals, firstIndex: firstIndex, on: &host)
+        appendNeverOffered(of: arrivals, to: &entries, on: &host)
 
-        // 1. Repeat values that were offered before. The peer may have missed earlier pushes, or
-        // lost its values in a crash.
-        //
+        // Consecutive numbers of one origin are encoded as one run, so sorting shortens the
+        // message.
+        return entries.sorted { ($0.origin, $0.number) < ($1.origin, $1.number) }
+    }
+
+    /// Returns the next entries that were offered before, each at most once. The peer may have
+    /// missed earlier pushes, or lost its values in a crash.
+    private mutating func takeRepeats(
+        of arrivals: [SequencedValue], firstIndex: Int, on host: inout some NodeHost
+    ) -> [SequencedValue] {
         // A healthy peer whose latency varies can miss a shortened time-out now and then. Such a
         // single miss earns no credit, or an idle cluster would keep repeating values.
         let mayBeJitter = timeout.wasShortened && missedCount == 1
         let newCredit = mayBeJitter ? 0 : Self.repeatedBytesPerPush
         // A debt from earlier pushes carries over, but unused credit does not.
         repeatCredit = min(0, repeatCredit) + newCredit
-        while repeatCredit > 0, entries.count < offeredCount {
+
+        var repeats: [SequencedValue] = []
+        while repeatCredit > 0, repeats.count < offeredCount {
             let index = (nextRepeatIndex ?? firstIndex) % offeredCount
             let bytes = host.size(of: arrivals[index].value)
             guard mayPush(bytes) else { break }
 
-            entries.append(arrivals[index])
+            repeats.append(arrivals[index])
             repeatCredit -= bytes
             nextRepeatIndex = index + 1
         }
+        return repeats
+    }
 
-        // 2. Add values that the peer was never offered.
+    /// Adds the next entries that were never offered, and counts them as offered.
+    private mutating func appendNeverOffered(
+        of arrivals: [SequencedValue], to entries: inout [SequencedValue],
+        on host: inout some NodeHost
+    ) {
         var newBytes = 0
         while newBytes < Self.newBytesPerPush, offeredCount < arrivals.count {
             let bytes = host.size(of: arrivals[offeredCount].value)
@@ -149,9 +148,19 @@ struct RepairBudget: Sendable {
             newBytes += bytes
             offeredCount += 1
         }
+    }
 
-        // Consecutive numbers of one origin are encoded as one run, so sorting shortens the
-        // message.
-        return entries.sorted { ($0.origin, $0.number) < ($1.origin, $1.number) }
+    /// Returns true if the next value that was never offered is too large to be pushed until the
+    /// peer has missed more comparisons.
+    func withholdsValue(of arrivals: [SequencedValue], on host: inout some NodeHost) -> Bool {
+        offeredCount < arrivals.count && !mayPush(host.size(of: arrivals[offeredCount].value))
+    }
+
+    /// Returns true if a value of this size may be pushed now.
+    ///
+    /// A value that is larger than a whole push cannot be sliced. A single lost message should not
+    /// cost a megabyte, so such a value waits for a series of misses that loss alone rarely causes.
+    private func mayPush(_ bytes: Int) -> Bool {
+        bytes <= Self.newBytesPerPush || missedCount >= Self.missesBeforeLargeValue
     }
 }

@@ -81,6 +81,8 @@ struct ReplyTimeout: Sendable {
 
         let hasLasted = round - extended.firstRound >= max(Self.minPromptRounds, 2 * rounds)
         guard hasLasted, extended.replyCount >= Self.minPromptReplies else { return }
+
+        // A comparison times out at the start of a round, so the slowest reply needs one more.
         rounds = extended.longestWait + 1
         wasShortened = true
         series = nil

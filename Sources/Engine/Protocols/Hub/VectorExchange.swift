@@ -98,36 +98,40 @@ struct VectorExchange: Sendable {
             // All entries now count as offered, so pushes need not carry them as new. The peer is
             // asking for what it lacks, and if answers cannot reach it, then pushes cannot either.
             self[budgetOf: peer].offeredCount = arrivals.count
-            let missing = entries(missingFrom: vector, of: peer, log: log, on: &host)
+            let missing = serveRequest(vector, of: peer, log: log, on: &host)
             host.send(repair: .tell(missing, request: log.request(for: vector)), to: peer)
 
         case .tell(let received, let request):
-            // A reply does not say which comparison it answers. Assume the oldest, whose vector had
-            // the fewest entries. The peer can request those entries, so they count as offered.
-            if let oldest = outstanding.first(where: { $0.peer == peer }) {
-                self[budgetOf: peer].offeredCount = oldest.entryCount
-                outstanding.removeAll { $0.peer == peer }
-            }
+            endComparisons(with: peer)
 
-            // A reply proves that the peer can receive, but a push from the peer does not. A
-            // message with values and without a request could be either, so it does not count as a
-            // reply.
+            // The budget needs proof that the peer can receive, which a reply gives, but a push
+            // from the peer does not. A message with values and without a request could be either.
             let mayBePush = request == nil && !received.isEmpty
             if !mayBePush { self[budgetOf: peer].recordReply(in: round) }
 
             guard let request else { return }
-            let missing = entries(missingFrom: request, of: peer, log: log, on: &host)
+            let missing = serveRequest(request, of: peer, log: log, on: &host)
             if !missing.isEmpty { host.send(repair: .tell(missing), to: peer) }
         }
+    }
+
+    /// Ends all outstanding comparisons with `peer`, which has sent a `tell`.
+    private mutating func endComparisons(with peer: NodeID) {
+        // A `tell` does not say which comparison it answers. Assume the oldest, whose vector had
+        // the fewest entries. The peer can request those, so exactly they now count as offered.
+        guard let oldest = outstanding.first(where: { $0.peer == peer }) else { return }
+        self[budgetOf: peer].offeredCount = oldest.entryCount
+        outstanding.removeAll { $0.peer == peer }
     }
 
     /// Returns the entries with which to answer a request of `peer`: all that its vector lacks, or
     /// none if its budget is exhausted.
     ///
     /// If the budget is exhausted, this also sends the peer a comparison, at most once per round. A
-    /// peer that can receive replies to it, which renews the budget and repeats the request.
-    mutating func entries(
-        missingFrom vector: VersionVector, of peer: NodeID, log: OriginLog,
+    /// peer that can receive replies to it, which renews the budget and repeats the request. This
+    /// comparison is not listed as `outstanding`, so it has no deadline and causes no push.
+    mutating func serveRequest(
+        _ vector: VersionVector, of peer: NodeID, log: OriginLog,
         on host: inout some NodeHost
     ) -> [SequencedValue] {
         if let missing = self[budgetOf: peer].nextAnswer(to: vector, from: log, on: &host) {

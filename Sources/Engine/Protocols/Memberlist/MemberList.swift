@@ -46,8 +46,8 @@ struct MemberList: Sendable {
     enum Effect: Hashable, Sendable {
         /// The update was stale.
         case none
-        /// The update should be gossiped further. `isNew` is true if it changed the node's status.
-        case accepted(isNew: Bool)
+        /// The update should be gossiped further.
+        case accepted(hasStatusChanged: Bool)
     }
 
     private let settings: MembershipSettings
@@ -149,7 +149,7 @@ struct MemberList: Sendable {
     // MARK: Updates
 
     /// Applies an update about a node other than the owner of the list.
-    mutating func take(_ update: MembershipUpdate, at now: Instant) -> Effect {
+    mutating func apply(_ update: MembershipUpdate, at now: Instant) -> Effect {
         switch update.status {
         case .alive: applyAlive(update, at: now)
         case .suspect: applySuspect(update, at: now)
@@ -178,7 +178,7 @@ struct MemberList: Sendable {
         let index = indexOfSuspicion(of: update.node)
         if entry.status == .suspect {
             let isConfirmed = confirmSuspicion(at: index, by: update.source, now: now)
-            return isConfirmed ? .accepted(isNew: false) : .none
+            return isConfirmed ? .accepted(hasStatusChanged: false) : .none
         }
 
         let suspicion = makeSuspicion(from: update, at: now)
@@ -226,29 +226,33 @@ struct MemberList: Sendable {
         let timeout = max(old.minTimeout, .milliseconds(Int64(milliseconds.rounded(.down))))
         suspicions[index].deadline = max(now, old.start + timeout)
 
-        // Update `nextDeadline`. The deadline usually moves to an earlier time, but one that has
-        // already passed moves up to `now`. If it was the earliest, another may be the earliest
-        // now.
-        nextDeadline = min(nextDeadline, suspicions[index].deadline)
-        if old.deadline == nextDeadline { findNextDeadline() }
+        if suspicions[index].deadline < nextDeadline {
+            nextDeadline = suspicions[index].deadline
+        } else if old.deadline == nextDeadline {
+            // This was the earliest deadline. If it had already passed, it has now moved up to
+            // `now`, and another may be the earliest.
+            findNextDeadline()
+        }
         return true
     }
 
     private mutating func applyDead(_ update: MembershipUpdate, at now: Instant) -> Effect {
         let entry = self[update.node]
         guard entry.isKnown, update.incarnation >= entry.incarnation else { return .none }
+        if entry.status == .dead { return .none }
+
         endSuspicion(of: update.node)
-        return entry.status == .dead ? .none : accept(update, at: now)
+        return accept(update, at: now)
     }
 
     /// Stores the status and the incarnation of an update that has been accepted.
     private mutating func accept(_ update: MembershipUpdate, at now: Instant) -> Effect {
         var entry = self[update.node]
-        let isNew = entry.status != update.status
+        let hasStatusChanged = entry.status != update.status
         entry.status = update.status
         entry.incarnation = update.incarnation
-        if isNew { entry.since = now }
+        if hasStatusChanged { entry.since = now }
         self[update.node] = entry
-        return .accepted(isNew: isNew)
+        return .accepted(hasStatusChanged: hasStatusChanged)
     }
 }

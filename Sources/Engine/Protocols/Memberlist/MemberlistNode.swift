@@ -80,7 +80,8 @@ struct MemberlistNode: DisseminationStrategy {
         return true
     }
 
-    /// Sends a packet to each of a few random peers, until the queue has nothing more to send.
+    /// Runs the gossip of one interval: sends a packet to each of a few random peers, until the
+    /// queue has nothing more to send.
     mutating func flush(on host: inout some NodeHost) {
         if queue.isEmpty { return }
 
@@ -105,7 +106,7 @@ struct MemberlistNode: DisseminationStrategy {
 }
 
 extension NodeHost {
-    /// The maximum size of a packet in bytes.
+    /// The maximum size of a packet in bytes, which is larger if each has its own TCP connection.
     var packetSize: Int {
         mutating get {
             opensConnections ? MemberlistNode.streamedPacketSize : MemberlistNode.datagramSize

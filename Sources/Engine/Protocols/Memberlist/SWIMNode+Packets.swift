@@ -12,7 +12,7 @@ extension SWIMNode {
     // MARK: Receiving
 
     /// Handles a packet from another node.
-    mutating func receive(
+    mutating func receivePacket(
         _ controlMessage: ControlMessage, from source: NodeID, on host: inout some NodeHost
     ) {
         guard let (message, updates) = SWIMMessage.decode(controlMessage, nodeCount: nodeCount)
@@ -59,10 +59,10 @@ extension SWIMNode {
             return
         }
 
-        guard let current = probe, current.sequenceNumber == number, host.now < current.deadline
-        else {
-            return
-        }
+        // Ignore an `ack` to an earlier probe, and an `ack` that comes too late.
+        guard let current = probe, current.sequenceNumber == number else { return }
+        guard host.now < current.deadline else { return }
+
         switch current.step {
         case .awaitingAck, .awaitingIndirectAck:
             finishSuccessfulProbe(on: &host)
@@ -91,7 +91,8 @@ extension SWIMNode {
             to: destination)
     }
 
-    /// Sends a packet of gossip. Without updates, it is a plain batch of values.
+    /// Sends a packet of gossip. Without updates, it is a plain batch of values, which does not
+    /// count as `traffic` of the failure detector.
     mutating func sendGossipPacket(
         _ piggyback: Piggyback, to destination: NodeID, on host: inout some NodeHost
     ) {
@@ -119,8 +120,7 @@ extension SWIMNode {
 
     // MARK: Gossip
 
-    /// Returns true if a node that was declared dead may still get gossip. It searches the
-    /// entries of the member list that have had an update.
+    /// Returns true if some node was declared dead so recently that `sendGossip` may choose it.
     func gossipsToDead(at now: Instant) -> Bool {
         list.changed.contains {
             $0.entry.status == .dead && now - $0.entry.since <= gossipToDeadTime
@@ -142,12 +142,12 @@ extension SWIMNode {
             // A stalled node cannot send. It keeps the peers and the first packet for `resume`.
             stalledGossip = (peers, nextPiggyback(on: &host))
         } else {
-            sendGossip(peers[...], on: &host)
+            sendGossipPackets(to: peers[...], on: &host)
         }
     }
 
     /// Sends a packet to each of `peers`, until the queues have nothing more to send.
-    mutating func sendGossip(_ peers: ArraySlice<NodeID>, on host: inout some NodeHost) {
+    mutating func sendGossipPackets(to peers: ArraySlice<NodeID>, on host: inout some NodeHost) {
         for peer in peers {
             let piggyback = nextPiggyback(on: &host)
             if piggyback.isEmpty { return }

@@ -13,7 +13,7 @@
 /// the step that is due until the node resumes. `gossip.isLegacy` selects an older model of the
 /// protocol, for replaying old runs.
 extension SWIMNode {
-    /// The time for which dead nodes still receive gossip.
+    /// The time for which dead nodes still receive gossip. After that, they can be forgotten.
     var gossipToDeadTime: TimeSpan {
         gossip.isLegacy ? gossip.exchangeInterval : settings.gossipToDeadTime
     }
@@ -75,6 +75,8 @@ extension SWIMNode {
             return
         }
         probe?.step = .awaitingIndirectAck
+
+        // The `ack` may have arrived while a stall held this step up.
         if current.isAcknowledged { return finishSuccessfulProbe(on: &host) }
 
         let helpers = randomMembers(count: settings.indirectProbeCount) { node, entry in
@@ -85,7 +87,8 @@ extension SWIMNode {
             sequenceNumber: current.sequenceNumber, target: current.target)
         for helper in helpers { send(request, to: helper, on: &host) }
 
-        // Also ping over TCP. That adds nothing, and is skipped, if every packet already uses TCP.
+        // Also ping over TCP. That adds nothing if every packet already uses TCP, so only the
+        // legacy model does it then.
         let triesTCPPing = gossip.isLegacy || !host.opensConnections
         if triesTCPPing { probe?.connection.start(at: host.now) }
         attemptDueConnections(on: &host)

@@ -32,7 +32,8 @@ extension SWIMNode {
         let peers = randomMembers(count: 1) { _, entry in entry.status == .alive }
         guard let peer = peers.first else { return }
 
-        pendingExchange = Exchange(peer: peer, connection: ConnectionAttempts(next: host.now))
+        pendingExchange = PendingPushPull(
+            peer: peer, connection: ConnectionAttempts(next: host.now))
         attemptDueConnections(on: &host)
     }
 
@@ -45,11 +46,12 @@ extension SWIMNode {
         let dead = list.changed.filter { $0.entry.status == .dead }
         guard !isStalled, !gossip.isLegacy, !dead.isEmpty else { return }
 
+        // Suspects count as alive here.
         let aliveCount = nodeCount - dead.count
         guard random.integer(below: aliveCount) < dead.count else { return }
 
         let peer = dead[random.integer(below: dead.count)].node
-        pendingRejoin = Exchange(peer: peer, connection: ConnectionAttempts(next: host.now))
+        pendingRejoin = PendingPushPull(peer: peer, connection: ConnectionAttempts(next: host.now))
         attemptDueConnections(on: &host)
     }
 
@@ -69,11 +71,13 @@ extension SWIMNode {
         pendingRejoin = attemptIfDue(pendingRejoin, on: &host)
     }
 
-    /// Tries to open an exchange that is due, and sends the first half of its push/pull. Returns
-    /// what remains to be done: nil if the exchange has opened or there was none, and otherwise the
-    /// exchange, with a failed attempt counted.
-    private func attemptIfDue(_ exchange: Exchange?, on host: inout some NodeHost) -> Exchange? {
-        guard var due = exchange, due.connection.next <= host.now else { return exchange }
+    /// Tries to connect for a push/pull that is due, and sends its first half. Returns what is
+    /// still pending: nil once the connection has opened. After its last failed attempt, a
+    /// push/pull is never due again.
+    private func attemptIfDue(
+        _ pending: PendingPushPull?, on host: inout some NodeHost
+    ) -> PendingPushPull? {
+        guard var due = pending, due.connection.next <= host.now else { return pending }
         guard connect(to: due.peer, on: &host) else {
             due.connection.fail()
             return due
@@ -99,6 +103,9 @@ extension SWIMNode {
 
     /// The member list as a push/pull carries it: this node, and the nodes about which it has
     /// accepted an update (`list.changed`). The omitted nodes have been alive from the start.
+    ///
+    /// A forgotten node must not be omitted, or the peer would take it for alive (see `merge`). It
+    /// gets a placeholder with `forgottenIncarnation`, which the peer skips.
     private var memberStates: [MembershipUpdate] {
         let others = list.changed.map { node, entry in
             let isForgotten = !entry.isKnown
@@ -112,7 +119,7 @@ extension SWIMNode {
     }
 
     /// Merges the member list of a peer. A node that the peer has declared dead is only suspected
-    /// here.
+    /// here, which leaves it time to refute the claim.
     mutating func merge(_ memberStates: [MembershipUpdate], on host: inout some NodeHost) {
         for update in memberStates where update.incarnation > Self.forgottenIncarnation {
             let isAlive = update.status == .alive

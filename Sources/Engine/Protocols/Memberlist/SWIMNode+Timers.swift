@@ -12,6 +12,7 @@ extension SWIMNode {
     /// Sets the host's timer to the earliest deadline. Call this after changing any deadline.
     ///
     /// A stalled node neither connects nor ends its probe, so those deadlines wait for `resume`.
+    /// Its other deadlines still fire.
     mutating func setTimer(on host: inout some NodeHost) {
         var next = min(
             nextProbeTime, nextGossipTime, nextExchangeTime, nextRejoinTime, list.nextDeadline)
@@ -83,9 +84,13 @@ extension SWIMNode {
 
     mutating func stall() { isStalled = true }
 
-    /// Resumes after a pause. After a stall, it sends everything that the node has held back.
+    /// Resumes after either kind of pause.
     mutating func resume(on host: inout some NodeHost) {
-        guard isStalled else { return postponeDeadlines(past: host.now, on: &host) }
+        if isStalled { endStall(on: &host) } else { postponeDeadlines(past: host.now, on: &host) }
+    }
+
+    /// Sends everything that the node has held back during a stall.
+    private mutating func endStall(on host: inout some NodeHost) {
         isStalled = false
 
         for request in stalledNacks { sendNack(request, on: &host) }
@@ -96,7 +101,7 @@ extension SWIMNode {
             if let firstPeer = saved.peers.first {
                 sendGossipPacket(saved.firstPacket, to: firstPeer, on: &host)
             }
-            sendGossip(saved.peers.dropFirst(), on: &host)
+            sendGossipPackets(to: saved.peers.dropFirst(), on: &host)
         }
 
         // The probe's deadline has not moved, so its target may be suspected at once.

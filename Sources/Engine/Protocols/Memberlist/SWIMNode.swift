@@ -26,6 +26,7 @@ struct SWIMNode: DisseminationStrategy {
     let nodeCount: Int
     /// The settings of the failure detector, which `start` takes from the host.
     var settings = MembershipSettings()
+    /// The settings of the gossip and of the push/pull.
     var gossip: GossipSettings
     /// This node's view of the other nodes.
     var list: MemberList
@@ -55,9 +56,9 @@ struct SWIMNode: DisseminationStrategy {
     /// The indirect probes that this node is making for other nodes.
     var pingRequests: [PingRequest] = []
     /// The push/pull with a live node, until its connection has opened.
-    var pendingExchange: Exchange?
+    var pendingExchange: PendingPushPull?
     /// The push/pull with a dead node, until its connection has opened.
-    var pendingRejoin: Exchange?
+    var pendingRejoin: PendingPushPull?
 
     // MARK: Deadlines
 
@@ -157,7 +158,7 @@ struct SWIMNode: DisseminationStrategy {
     }
 
     /// A push/pull whose connection has not opened yet.
-    struct Exchange: Sendable {
+    struct PendingPushPull: Sendable {
         let peer: NodeID
         var connection = ConnectionAttempts()
     }
@@ -239,8 +240,8 @@ struct SWIMNode: DisseminationStrategy {
     /// The values that the node has yet to gossip, or to gossip again.
     var unsent: [ValueID] { valueQueue.values }
 
-    /// The length of the lists that the node searches for each message, from which `MeteredRun`
-    /// estimates the work of a run.
+    /// The length of the lists that the node searches for each message, by which a run estimates
+    /// its work.
     var backlog: Int { unsent.count + list.changed.count }
 
     var estimatedBytes: Int {
@@ -254,7 +255,7 @@ struct SWIMNode: DisseminationStrategy {
         on host: inout some NodeHost
     ) {
         learnAndTake(values, from: source, on: &host)
-        receive(controlMessage, from: source, on: &host)
+        receivePacket(controlMessage, from: source, on: &host)
     }
 
     // MARK: Updates
@@ -269,13 +270,16 @@ struct SWIMNode: DisseminationStrategy {
     mutating func apply(_ update: MembershipUpdate, on host: inout some NodeHost) {
         if update.node == id { return refuteIfNeeded(update) }
 
-        guard case .accepted(let hasStatusChanged) = list.take(update, at: host.now) else { return }
+        guard case .accepted(let hasStatusChanged) = list.apply(update, at: host.now) else {
+            return
+        }
         updateQueue.insert(update)
         if hasStatusChanged { host.note(update.status, of: update.node) }
     }
 
     /// Answers a claim about this node with an `alive` update that has a higher incarnation. Stale
-    /// claims need no answer, and neither does the echo of this node's own `alive`.
+    /// claims need no answer, and neither does the echo of this node's own `alive`. An `alive` with
+    /// a higher incarnation is from before a restart, and the node must overtake that number.
     private mutating func refuteIfNeeded(_ update: MembershipUpdate) {
         let isStale = update.incarnation < incarnation
         let isOwnEcho = update.status == .alive && update.incarnation == incarnation

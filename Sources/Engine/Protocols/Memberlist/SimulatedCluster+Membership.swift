@@ -27,7 +27,8 @@ extension SimulatedCluster {
         }
 
         let active = log.alarms.filter { rumor in
-            simulation.now - rumor.latest <= memory || rumor.count(.suspect, states) > 0
+            let hasChangedLately = simulation.now - rumor.latest <= memory
+            return hasChangedLately || rumor.count(.suspect, states) > 0
         }
         return active.last { $0.node == favorite } ?? active.first
     }
@@ -83,22 +84,23 @@ extension SimulatedCluster {
                 rows.append(nil)
                 continue
             }
-            guard let member = node.member else {
+            guard let detector = node.member else {
+                // A live node without a failure detector suspects no node.
                 rows.append(MembershipMatrix.Row())
                 continue
             }
 
             var row = MembershipMatrix.Row()
-            for (other, entry) in member.list.changed {
+            for (other, entry) in detector.list.changed {
                 if entry.status == .suspect { row.suspects.insert(other) }
                 if entry.status == .dead { row.dead.insert(other) }
             }
             rows.append(row)
 
-            if state == .running, let probe = member.probe, probe.step == .awaitingIndirectAck {
+            if state == .running, let probe = detector.probe, probe.step == .awaitingIndirectAck {
                 probes.append(
                     MembershipMatrix.IndirectProbe(
-                        source: member.id, target: probe.target, helpers: probe.helpers,
+                        source: detector.id, target: probe.target, helpers: probe.helpers,
                         deadline: probe.deadline))
             }
         }
