@@ -7,6 +7,7 @@ extension SimulatedCluster: WatchedCluster {
     var measurements: Measurements { simulation.measurements }
     var watchLog: WatchLog { simulation.watchLog }
     var neighbors: [[NodeID]] { simulation.neighborLists }
+    /// With `inFlight: nil`, the method collects the messages in flight itself.
     var valueStates: ValueStates { valueStates(inFlight: nil) }
 
     func spread(of value: ValueID) -> ValueSpread {
@@ -62,21 +63,26 @@ extension SimulatedCluster: WatchedCluster {
         let monitored = monitoredCluster(for: snapshot)
         snapshot.protocolState = monitor.state(of: monitored)
 
-        // The nodes of a protocol file (a protocol written in Python) may form a topology of their
-        // own. If it is recognized, the map draws it in place of the scenario's topology.
-        let spreading = current.broadcastProtocol
-        let isProtocolFile = spreading.traits.file != nil
+        // The map draws `snapshot.neighbors`, which so far are the scenario's topology. Each of the
+        // next two steps may replace them, and the second takes priority.
+        let broadcastProtocol = current.broadcastProtocol
+
+        // 1. The topology that the nodes of a protocol file (a protocol written in Python) are
+        //    observed to form.
+        let isProtocolFile = broadcastProtocol.traits.file != nil
         if isProtocolFile {
-            snapshot.ignoresTopology = spreading.fileIgnoresTopology
+            snapshot.ignoresTopology = broadcastProtocol.fileIgnoresTopology
             snapshot.observedOverlay = overlayOfFile(chosen: monitor.links(in: monitored))
             if let observed = snapshot.observedOverlay {
                 snapshot.neighbors = observed.neighbors(nodeCount: current.nodeCount)
             }
         }
 
-        // If the protocol reports the exact links that its nodes have chosen, those take priority.
+        // 2. The exact links that the protocol reports. A built-in protocol may come with a
+        //    topology of its own, such as a hub's star. Its links are drawn only if the scenario
+        //    has that same topology.
         guard let chosenLinks = snapshot.protocolState.links else { return }
-        let runsOnOwnTopology = spreading.routing == .own(current.overlay)
+        let runsOnOwnTopology = broadcastProtocol.routing == .own(current.overlay)
         if runsOnOwnTopology || isProtocolFile { snapshot.neighbors = chosenLinks }
     }
 

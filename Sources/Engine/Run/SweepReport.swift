@@ -30,11 +30,12 @@ public struct SweepReport: Sendable {
             !outcomes.isEmpty && !outcomes.contains(where: \.hasFailed)
         }
 
-        /// The number of runs that measured both messages per operation and stable latencies.
+        /// The number of runs that measured both messages per operation and stable latencies, as a
+        /// challenge requires. For any other pair of quantities, use `measuredCount(by:)`.
         public var measuredCount: Int { outcomes.count(where: \.isMeasured) }
 
         /// True if no run has failed, and all have measured messages per operation and stable
-        /// latencies.
+        /// latencies. For any other pair of quantities, use `isComparable(by:)`.
         public var isComparable: Bool { isFreeOfFailures && measuredCount == outcomes.count }
 
         /// Returns the mean of `quantity` over the runs in which it is known and finite.
@@ -105,6 +106,8 @@ public struct SweepReport: Sendable {
         self.combinations = combinations
     }
 
+    // MARK: Challenges
+
     /// True if the sweep has the default axes, and every scenario has the cluster and load of 3d
     /// and 3e. Their limits and the `ReferenceCurve` then apply.
     public var isChallenge: Bool {
@@ -116,7 +119,7 @@ public struct SweepReport: Sendable {
     /// the load of 3d and 3e, and no other challenge was chosen, it is judged in both.
     package var challenges: [BroadcastChallenge] {
         let chosen = BroadcastChallenge.all.filter(chosenChallenges.values.contains)
-        let isNoOtherChosen = chosen.allSatisfy { $0.limits != nil }
+        let isNoOtherChosen = chosen.allSatisfy(\.is3dOr3e)
         return isNoOtherChosen && isChallenge ? BroadcastChallenge.withLimits : chosen
     }
 
@@ -124,9 +127,10 @@ public struct SweepReport: Sendable {
     /// challenge takes part in no other, except that 3d and 3e accept each other's combinations.
     package func enters(_ combination: Combination, in challenge: BroadcastChallenge) -> Bool {
         guard let own = chosenChallenges[combination.scenario.seeded(0)] else { return true }
-        let areBoth3dOr3e = own.limits != nil && challenge.limits != nil
-        return own == challenge || areBoth3dOr3e
+        return own == challenge || (own.is3dOr3e && challenge.is3dOr3e)
     }
+
+    // MARK: Trade-offs
 
     /// The latency by which combinations are compared: the maximum propagation latency or, for the
     /// challenges, Maelstrom's estimate of it.
@@ -195,6 +199,10 @@ public struct SweepReport: Sendable {
         }
         return candidates.min { $0.cost < $1.cost }?.combination
     }
+}
+
+extension BroadcastChallenge {
+    fileprivate var is3dOr3e: Bool { limits != nil }
 }
 
 /// The means of the combination at `index` on both axes.

@@ -1,3 +1,13 @@
+/// The part that a value plays in the mean cost per value since some start time.
+private enum CostStatus {
+    /// No node has accepted the value since the start, so it is not part of the mean.
+    case outOfScope
+    /// It has caused only some of its messages. It is left out, or it would lower the mean.
+    case spreading
+    /// Its messages count.
+    case counted
+}
+
 /// The statistics that the dashboard shows, computed in the same way for simulated and real nodes:
 /// the cost per value, and which nodes hold which values.
 extension WatchedCluster {
@@ -17,6 +27,7 @@ extension WatchedCluster {
         -> ValueCost?
     {
         let ledger = measurements.ledger
+        // A cut is a fault that blocks links. Its end is `distantFuture` while it lasts.
         let hasActiveCut = measurements.faults.cuts.last?.period.end == .distantFuture
 
         // The last nodes to learn a value still forward it with their next batch. So a value has
@@ -24,32 +35,40 @@ extension WatchedCluster {
         let batchInterval = current.broadcastProtocol.batching.interval ?? .zero
         let arrivalDeadline = now - batchInterval
 
-        /// Returns true if the cost of `value` counts, and false if the value is still spreading.
-        /// Returns nil if the value is not part of `traffic`, because it was not accepted since
-        /// `start`.
-        func hasSpread(_ value: ValueID) -> Bool? {
-            // A value that a fault holds up keeps costing messages, which must not be left out.
+        func status(of value: ValueID) -> CostStatus {
+            guard let hasArrived = ledger.hasArrived(value, from: start, by: arrivalDeadline) else {
+                return .outOfScope
+            }
+            if hasArrived { return .counted }
+
+            // A value that is held up keeps costing messages, which must not be left out. Where a
+            // value's state cannot be known, as with real nodes, a cut is taken to hold it up.
             let state = states.state(of: value)
             let isHeldUp = state.isStranded || (state == .unknown && hasActiveCut)
-            guard let hasArrived = ledger.hasArrived(value, from: start, by: arrivalDeadline) else {
-                return nil
-            }
-            return hasArrived || isHeldUp
+            return isHeldUp ? .counted : .spreading
         }
 
         var cost = watchLog.costs.mean(
             of: traffic, isSinceChange: start > .zero, isOver: phase == .finished,
-            hasSpread: hasSpread)
-        // While clients send requests at a rate, the redundant copies of all values are counted.
+            hasSpread: { value in
+                switch status(of: value) {
+                case .outOfScope: nil
+                case .spreading: false
+                case .counted: true
+                }
+            })
+
+        // Redundant copies get the same correction while clients work, unless they send requests
+        // at a rate (`isConcurrent`). Without it, the metrics count the copies of all values.
         if phase == .operating, !current.workload.isConcurrent {
-            cost?.redundantCount = settledRedundantCount(of: traffic, hasSpread: hasSpread)
+            cost?.redundantCount = settledRedundantCount(of: traffic, status: status)
         }
         return cost
     }
 
     /// Returns the redundant copies per value of `traffic`, without the values that are still
     /// spreading and their copies; nil if no value remains.
-    private func settledRedundantCount(of traffic: TrafficCounts, hasSpread: (ValueID) -> Bool?)
+    private func settledRedundantCount(of traffic: TrafficCounts, status: (ValueID) -> CostStatus)
         -> Double?
     {
         let log = watchLog.redundancy
@@ -60,8 +79,11 @@ extension WatchedCluster {
         let doClientsBroadcast = current.workload.rate > 0
         let newestOfClients = doClientsBroadcast ? log.newestValues.last : nil
         let unsettled = log.newestValues.map(ValueID.init).filter { value in
-            guard let isSpread = hasSpread(value) else { return false }
-            return !isSpread || value.index == newestOfClients
+            switch status(value) {
+            case .outOfScope: false
+            case .spreading: true
+            case .counted: value.index == newestOfClients
+            }
         }
 
         let valueCount = traffic.broadcastCount - unsettled.count
@@ -75,8 +97,9 @@ extension WatchedCluster {
     func heldRanges(limit: Int) -> [HeldRange] {
         let ledger = measurements.ledger
 
-        // All live nodes hold the values before `firstOpen`, so these form a single range. That
-        // does not apply to real nodes, whose reads may not have shown even old values.
+        // `firstOpen` is the first value that a live node may lack, so the earlier values form a
+        // single range. That does not apply to real nodes, whose reads may not have shown even old
+        // values.
         let isSimulated = self is SimulatedCluster
         let settledCount = isSimulated ? min(ledger.firstOpen, ledger.valueCount) : 0
         var ranges: [HeldRange] = []

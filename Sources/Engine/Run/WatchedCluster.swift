@@ -60,6 +60,7 @@ extension ClusterSnapshot {
             figures: cluster.statistics(states),
             nodeStates: nodeStates)
 
+        // This stores the states, and marks the nodes that lack an overdue value.
         use(states)
         disturbances = cluster.measurements.disturbances
 

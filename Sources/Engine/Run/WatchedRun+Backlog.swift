@@ -15,16 +15,19 @@ extension WatchedRun {
     /// Returns the missing deliveries of the values with the numbers `values`. `snapshot` must be
     /// that of this moment. O(incomplete values).
     ///
-    /// Of the `earlier` values, only the deliveries that a fault delays are added. A comparison of
-    /// the times before and since a cut counts those as "since", although their values are older.
+    /// The `earlier` values add only those deliveries that a fault delays. When the dashboard
+    /// compares the times before and since a cut, it charges them to the time since the cut, even
+    /// though their values began before it.
     package func backlog(
         of values: Range<Int>, andDelaysOf earlier: Range<Int> = 0..<0, in snapshot: ClusterSnapshot
     ) -> Backlog {
         let hasObstacles = snapshot.blocksDeliveries
         var backlog = Backlog()
 
+        // Adds `lackingCount` missing deliveries of `value`, which include all its delayed ones.
         func add(_ value: IncompleteValue, lackingCount: Int) {
-            // A delayed node is on a *detour* if the value can reach it while the fault lasts.
+            // A delayed node is on a *detour* if the value can get around the fault to reach it.
+            // Once nothing is in the way, there are no detours.
             let reachable =
                 hasObstacles ? snapshot.valueStates.reachableNodes(of: value.entry) : NodeSet()
             let detourCount = value.delayedNodes.intersection(reachable).count
@@ -49,27 +52,30 @@ extension WatchedRun {
     package func undisturbedValues(of period: RunPeriod, in snapshot: ClusterSnapshot)
         -> UndisturbedValues
     {
-        // Start with the complete values. `period.timely` has added up those that no fault delayed.
-        var values = UndisturbedValues(
+        // Start with the complete values that no fault delayed, which the period calls `timely`.
+        // Each has one entry in `propagation`.
+        var undisturbed = UndisturbedValues(
             count: period.timely.propagation.count,
             deliveries: period.timely.deliveriesOfWholeValues)
 
-        // Add the incomplete values since the latest change of settings that no fault delays.
+        // Add the incomplete values that began after the latest change of settings.
         let latenciesByValue = cluster.measurements.undisturbedLatencies
         let firstSinceChange = cluster.measurements.periods.firstValueOfSettings
         let sinceChange = period.values.clamped(to: firstSinceChange..<Int.max)
 
         for value in incompleteValues(among: sinceChange, in: snapshot) {
-            guard value.delayedNodes.isEmpty else { continue }
-            // A value that has already had a late delivery has no entry.
-            guard let latencies = latenciesByValue[value.entry.value] else { continue }
-            values.count += 1
-            for latency in latencies { values.deliveries.record(latency, count: 1) }
-            values.backlog.add(
+            // Skip a value if a fault delays one of its missing deliveries, or has delayed one that
+            // has since happened. In the second case, `latenciesByValue` has no entry for it.
+            guard value.delayedNodes.isEmpty, let latencies = latenciesByValue[value.entry.value]
+            else { continue }
+
+            undisturbed.count += 1
+            for latency in latencies { undisturbed.deliveries.record(latency, count: 1) }
+            undisturbed.backlog.add(
                 lackingCount: value.lackingCount, delayedCount: 0, detourCount: 0,
                 hasStopped: value.hasStopped)
         }
-        return values
+        return undisturbed
     }
 
     /// A value that some live node lacks.

@@ -23,6 +23,7 @@ extension WatchedRun {
     /// later.
     package func messages(_ count: Int, from start: Int, _ filter: MessageFilter) -> [MessageRecord]
     {
+        // Start at the latest of three lower bounds: the caller's, the filter's and the log's.
         let (since, isMatch) = criteria(for: filter)
         let first = max(start, log.firstEvent(since: since), firstShownEvent(for: filter))
         return withBodies(log.records(count, from: first, where: isMatch))
@@ -31,6 +32,8 @@ extension WatchedRun {
     /// Returns the last `count` messages that pass `filter` and were sent before the event `end`.
     package func messages(_ count: Int, before end: Int, _ filter: MessageFilter) -> [MessageRecord]
     {
+        // The same lower bounds apply as above. The backward search takes only the filter's, so the
+        // log's is applied afterwards.
         let (since, isMatch) = criteria(for: filter)
         let first = firstShownEvent(for: filter)
         let found = log.records(count, before: end, since: since, where: isMatch)
@@ -118,16 +121,16 @@ extension WatchedRun {
         let history = arrivals(of: value)
         let arrivalCount = history?.arrivals.count ?? 0
 
-        // Anti-entropy may repeat a value for ever. Its messages are therefore selected only until
-        // all nodes have the value.
+        // Messages outside the value's first dissemination, such as those of anti-entropy, may
+        // repeat it for ever. They are therefore selected only until all nodes have the value.
         let isComplete = arrivalCount >= currentScenario.nodeCount
         let spreadingEnd = isComplete ? (history?.arrivals.last?.at ?? now) : now
 
         let isMatch = { (record: MessageRecord) -> Bool in
             let content = record.content
             if let control = content.controlMessage, control.named.contains(value) { return true }
-            let isRelevant = content.kind == .dissemination || record.sentAt <= spreadingEnd
-            return isRelevant && content.carries(value)
+            let isLateRepetition = content.kind != .dissemination && record.sentAt > spreadingEnd
+            return !isLateRepetition && content.carries(value)
         }
 
         // The first message with the value is the client's request, which was sent before a node

@@ -120,6 +120,7 @@ extension WatchedRun {
 
             var result = record.wasUseful ? MessageTrail.Result.useful : .redundant
             if case .dropped(let reason) = record.fate {
+                // A dropped message ends early even on a slow link, where it should leave no trail.
                 guard isFast(from: record.source, to: record.destination, times) else { return }
                 result = reason == .cut ? .stopped : .lost
             }
@@ -132,28 +133,35 @@ extension WatchedRun {
         return trails
     }
 
-    /// Returns the trails of the repairs that brought late values or met a cut, newest first.
+    /// Returns the trails of the repairs that met a cut, and then of those that brought late
+    /// values. Each group is newest first.
     private func repairTrails(_ times: TrailTimes) -> [MessageTrail] {
         let log = cluster.watchLog.repairs
-        let repaired = log.useful.filter { entry in
-            let isRecent = now - entry.endedAt < times.repairLife
-            let wasTooQuick = entry.endedAt - entry.sentAt < times.frame
-            guard isRecent, wasTooQuick, let value = entry.oldestNewValue,
-                let lateNodes = cluster.measurements.deliveryLog?.lateNodes(of: value)
-            else { return false }
-            // `lateNodes` are the nodes to which a fault has delayed the value.
-            return lateNodes.contains(entry.destination)
+        let stopped = log.stopped.filter { repair in
+            let isRecent = now - repair.endedAt < times.stopLife
+            return isRecent && isFast(from: repair.source, to: repair.destination, times)
         }
-        let stopped = log.stopped.filter {
-            now - $0.endedAt < times.stopLife && isFast(from: $0.source, to: $0.destination, times)
+        let repaired = log.useful.filter { repair in
+            let isRecent = now - repair.endedAt < times.repairLife
+            let wasTooQuick = repair.endedAt - repair.sentAt < times.frame
+            return isRecent && wasTooQuick && broughtLateValue(repair)
         }
 
-        return (repaired + stopped).reversed().map { entry in
+        func trail(of repair: RepairLog.Entry, _ result: MessageTrail.Result) -> MessageTrail {
             MessageTrail(
-                source: entry.source, destination: entry.destination, kind: .repair,
-                result: entry.newValueCount > 0 ? .repaired : .stopped,
-                repairedCount: entry.newValueCount)
+                source: repair.source, destination: repair.destination, kind: .repair,
+                result: result, repairedCount: repair.newValueCount)
         }
+        return stopped.reversed().map { trail(of: $0, .stopped) }
+            + repaired.reversed().map { trail(of: $0, .repaired) }
+    }
+
+    /// Returns true if a fault had delayed the oldest of the values that `repair` brought.
+    private func broughtLateValue(_ repair: RepairLog.Entry) -> Bool {
+        guard let value = repair.oldestNewValue,
+            let lateNodes = cluster.measurements.deliveryLog?.lateNodes(of: value)
+        else { return false }
+        return lateNodes.contains(repair.destination)
     }
 
     /// Returns true if a link is too fast for its messages to be seen.

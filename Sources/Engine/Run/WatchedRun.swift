@@ -1,9 +1,9 @@
 /// A running cluster as the dashboard shows it: a simulation, or the replay of a recording of real
 /// nodes. Only a simulation accepts commands.
 ///
-/// This type runs the cluster and answers questions about its present moment. The queries on
-/// messages, trails, periods and backlogs are in extensions. A run only goes forward, but it is a
-/// value type, so `RunHistory` can keep copies as checkpoints for rewinding.
+/// This type runs the cluster and answers questions about its present moment. Further queries,
+/// such as those on values, nodes and messages, are in extensions. A run only goes forward, but it
+/// is a value type, so `RunHistory` can keep copies as checkpoints for rewinding.
 ///
 /// A *protocol file* is a protocol that the user has written in Python, and that simulated nodes
 /// run.
@@ -44,7 +44,7 @@ public struct WatchedRun: Sendable {
     public struct Stretch: Hashable, Sendable {
         /// The scenario at the end of the stretch.
         public let scenario: Scenario
-        /// The end of the stretch. Its start is `figures.since`.
+        /// The end of the stretch. Its start is `statistics.since`.
         public let end: Instant
         /// The statistics of its values, including what arrived or was sent after its end.
         package let statistics: RunFigures
@@ -135,40 +135,11 @@ public struct WatchedRun: Sendable {
         }
     }
 
-    /// Carries out a command at once; does nothing if the run is over.
+    /// Carries out a command at once; does nothing if the run is over. The attribute ranks this
+    /// method below its public overload, which takes a `ClusterCommand`.
     @_disfavoredOverload
     package mutating func apply(_ command: LiveCommand) {
         cluster.apply(command)
-    }
-
-    // MARK: Memory
-
-    /// Returns the approximate memory per value in a cluster of `nodeCount` nodes, in bytes,
-    /// measured as the growth of a long run.
-    public static func bytesPerValue(nodeCount: Int) -> Int { 300 + nodeCount / 2 }
-
-    /// Returns the approximate number of bytes that the run does not share with `previous`, an
-    /// earlier state of it. O(values + nodes + messages in flight).
-    ///
-    /// The constants are measured sizes. The protocol's state counts in full, since most of it
-    /// changes between two checkpoints.
-    func estimatedBytes(notSharedWith previous: WatchedRun) -> Int {
-        let nodeCount = scenario.nodeCount
-        let copiedCount = measurements.copiedValueCount(since: previous.measurements)
-
-        let latestEventBytes = 400_000 + journal.contentBytes
-        let nodeBytes = nodeCount * 250
-        // Value records and holdings both have one bit for each pair of a node and a value.
-        let valueRecordBytes = copiedCount * (250 + nodeCount / 8)
-        let holdingBytes = nodeCount * measurements.ledger.valueCount / 8
-        let arrivalBytes = cluster.watchLog.arrivals.bytes(
-            notSharedWith: previous.cluster.watchLog.arrivals)
-        let messageBytes = cluster.watchLog.messages.bytes(
-            notSharedWith: previous.cluster.watchLog.messages)
-        let protocolBytes = (cluster as? SimulatedCluster)?.protocolBytes ?? 0
-
-        return latestEventBytes + nodeBytes + valueRecordBytes + holdingBytes
-            + measurements.checkerBytes + arrivalBytes + messageBytes + protocolBytes
     }
 
     // MARK: Queries
@@ -201,50 +172,10 @@ public struct WatchedRun: Sendable {
         cluster.snapshot(newest: newest)
     }
 
-    /// The number of times that a node has learned a value, from a client or another node.
-    package var learnedCount: Int {
-        measurements.traffic.usefulCopies + measurements.ledger.valueCount
-    }
+    /// The latest events.
+    public var journal: Journal { cluster.watchLog.journal }
 
-    /// Returns the spread of the values with these numbers, without those that no node has
-    /// accepted.
-    public func spreads(of values: Range<Int>) -> [ValueSpread] {
-        let ledger = measurements.ledger
-        return values.clamped(to: 0..<ledger.valueCount).map(ValueID.init)
-            .filter(ledger.isAccepted).map(cluster.spread)
-    }
-
-    /// Returns the accepted values in ascending ranges, where the same nodes hold all values of a
-    /// range. Apart from a first range of old values that all live nodes hold, only the newest
-    /// `limit` values are included.
-    package func heldRanges(limit: Int) -> [HeldRange] { cluster.heldRanges(limit: limit) }
-
-    /// Returns the fields and chosen links of a node; nil if it is down or real.
-    package func report(of node: NodeID) -> NodeReport? {
-        (cluster as? SimulatedCluster)?.report(of: node)
-    }
-
-    /// The membership lists of all nodes; nil if they run no failure detector.
-    package var membership: MembershipMatrix? { (cluster as? SimulatedCluster)?.membership }
-
-    /// Returns a node's membership view; nil if it runs no failure detector.
-    package func memberView(of node: NodeID) -> MemberView? {
-        (cluster as? SimulatedCluster)?.memberView(of: node)
-    }
-
-    /// Returns the failure detector's rumour that some node may be dead, preferring a rumour about
-    /// `favorite`. Returns nil if there is none, or if all nodes have agreed on it for the time
-    /// `memory`.
-    package func failureRumor(about favorite: NodeID?, memory: TimeSpan) -> FailureRumor? {
-        (cluster as? SimulatedCluster)?.failureRumor(about: favorite, memory: memory)
-    }
-
-    /// The time of the next value if clients send values at a fixed interval that is long enough to
-    /// watch each value; nil if they do not, or have sent the last one.
-    package var nextValueTime: Instant? {
-        guard currentScenario.workload.hasSeparateValues, phase == .operating else { return nil }
-        return (cluster as? SimulatedCluster)?.simulation.nextOperation
-    }
+    // MARK: Protocol files
 
     /// The mistake in a protocol file that has ended the run.
     package var failure: ProtocolFailure? { (cluster as? SimulatedCluster)?.simulation.failure }
@@ -262,21 +193,5 @@ public struct WatchedRun: Sendable {
     package var printedLines: [(number: Int, line: NodeLogLine)] {
         let printed = cluster.watchLog.printed
         return (0..<printed.count).reversed().map { printed[age: $0] }
-    }
-
-    /// The latest events.
-    public var journal: Journal { cluster.watchLog.journal }
-
-    /// The messages of each node since topology, protocol, network or rate last changed.
-    public var loads: [NodeLoad] { cluster.watchLog.loads }
-
-    /// Returns the arrivals of `value` at the nodes; nil if no node has learned it, or if it is so
-    /// old that its arrivals are no longer kept.
-    public func arrivals(of value: ValueID) -> ValueArrivals? {
-        var arrivals = cluster.watchLog.arrivals[value]
-        arrivals?.messageCount = cluster.watchLog.costs.carrierCount(of: value)
-        arrivals?.redundantCounts = cluster.watchLog.redundancy[value]
-        arrivals?.lateNodes = measurements.deliveryLog?.lateNodes(of: value) ?? NodeSet()
-        return arrivals
     }
 }

@@ -9,7 +9,7 @@ package struct ChallengeEvidence {
     /// The changes and faults that have occurred.
     let disturbances: Disturbances
     /// Returns the value of a metric; nil if it was not measured.
-    private(set) var measure: (Metric) -> Double?
+    let measure: (Metric) -> Double?
     /// The delays of the machine that ran real nodes; nil in a simulation, or if they are unknown.
     package var lateness: Lateness?
     /// The time that a value spends on links between the two most distant nodes; nil if it is
@@ -57,11 +57,10 @@ package struct ChallengeEvidence {
     /// Creates the evidence of the run that the dashboard shows, which may still be going on. Until
     /// the run ends, the evidence has the metrics since the last change of settings.
     package init(_ snapshot: ClusterSnapshot) {
-        // Begin with a run that has no metrics and no failures. The steps below may add them.
         let isFinished = snapshot.phase == .finished && !snapshot.endsEarly
-        self.init(
-            snapshot.scenario, snapshot.disturbances, isValid: isFinished ? true : nil,
-            measuring: { _ in nil })
+        scenario = snapshot.scenario
+        disturbances = snapshot.disturbances
+        if !isFinished { gaps = [.unfinished] }
 
         // The snapshot's statistics begin at the last change, so they cannot judge a whole run that
         // had changes.
@@ -71,6 +70,8 @@ package struct ChallengeEvidence {
         if hasStableLatencies, !isFinishedWithChanges {
             // A metric without a value counts as 0, which exceeds no limit.
             measure = { $0.value(in: statistics) ?? 0 }
+        } else {
+            measure = { _ in nil }
         }
 
         // Before the end, a missing value is a failure only once it has stopped spreading.
@@ -84,8 +85,12 @@ package struct ChallengeEvidence {
     func proves(_ excess: ChallengeLimits.Excess) -> Bool {
         guard let lateness, let duration = scenario.workload.timeLimit else { return true }
 
-        let isMaxLatency = excess.metric == .maxStableLatency
-        let isPathTooLong = isMaxLatency && (longestPathTime?.inMilliseconds ?? 0) > excess.limit
-        return isPathTooLong || !lateness.canExplain(excess, in: duration)
+        // If the links alone take longer than the limit, an idle machine would not have helped.
+        if excess.metric == .maxStableLatency, let longestPathTime,
+            longestPathTime.inMilliseconds > excess.limit
+        {
+            return true
+        }
+        return !lateness.canExplain(excess, in: duration)
     }
 }

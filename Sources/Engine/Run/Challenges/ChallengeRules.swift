@@ -14,9 +14,9 @@ package struct ChallengeRules: Sendable {
     package static let minSeparation = TimeSpan.seconds(1)
 
     /// The run that the challenge's command describes.
-    private let required: Scenario
+    let required: Scenario
     private let limits: ChallengeLimits?
-    private var hasLimits: Bool { limits != nil }
+    var hasLimits: Bool { limits != nil }
 
     package init(_ scenario: Scenario, limits: ChallengeLimits?) {
         required = scenario
@@ -26,18 +26,17 @@ package struct ChallengeRules: Sendable {
     /// Returns the verdict: not passed if there is any failure, or else not judged if there is any
     /// gap, or else passed.
     package func verdict(on run: ChallengeEvidence) -> ChallengeVerdict {
+        let setupGaps: [Gap] = gapsInLoad(of: run.scenario) + gapsInFaults(of: run)
+        let changeGaps: [Gap] = run.disturbances.hasChanges ? [.changed] : []
+        let timeGaps = gapsInTime(of: run.scenario)
+
         var failures = run.failures
-        var gaps: [Gap] = gapsInLoad(of: run.scenario) + gapsInFaults(of: run)
+        var gaps = setupGaps + changeGaps + timeGaps
 
         // The limits mean nothing under another load, with faults, or with other options. They are
-        // still checked in a run that is unfinished, or that has changes or other times. Such a run
-        // can fail by missing a limit, but its gap keeps it from passing.
-        let doLimitsApply = gaps.isEmpty && run.gaps.allSatisfy { $0 == .unfinished }
-
-        if run.disturbances.hasChanges { gaps.append(.changed) }
-        let timeGaps = gapsInTime(of: run.scenario)
-        gaps += timeGaps
-
+        // still checked if the run is unfinished, has changes, or has another duration or recovery
+        // period. Such a run can fail by missing a limit, but its gap keeps it from passing.
+        let doLimitsApply = setupGaps.isEmpty && run.gaps.allSatisfy { $0 == .unfinished }
         if let limits, doLimitsApply {
             let findings = check(limits, in: run, hasRequiredTimes: timeGaps.isEmpty)
             failures += findings.failures
@@ -58,7 +57,7 @@ package struct ChallengeRules: Sendable {
     {
         // Periodic messages go on in the recovery period, when there are no operations. They raise
         // the messages per operation of a short run more than those of a long run. So if a finished
-        // run has other times than required, only its latencies are compared.
+        // run has another duration or recovery period, only its latencies are compared.
         let isCostComparable = hasRequiredTimes || run.gaps.contains(.unfinished)
         func comparableValue(of metric: Metric) -> Double? {
             isCostComparable || metric.isTime ? run.measure(metric) : nil
@@ -68,21 +67,13 @@ package struct ChallengeRules: Sendable {
 
         var gaps: [Gap] = []
         if let lateness = run.lateness {
-            // A busy machine may have caused these misses.
             let unproven = excesses.filter { !proven.contains($0) }
-
-            // It may also have lowered the metrics. A limit that was kept is doubtful if it would
-            // be missed with the hidden amount added back.
-            let worstCase = limits.excesses(measuring: { metric in
-                comparableValue(of: metric).map { $0 + lateness.hidden.amount(of: metric) }
-            })
-            let missedMetrics = excesses.map(\.metric)
-            let doubtfulMetrics = worstCase.map(\.metric).filter { !missedMetrics.contains($0) }
-
+            let doubtful = doubtfulMetrics(
+                under: limits, lateness: lateness, measuring: comparableValue)
             if !unproven.isEmpty {
                 gaps.append(.busyMachine(lateness, unproven))
-            } else if !doubtfulMetrics.isEmpty {
-                gaps.append(.doubtfulPass(lateness, doubtfulMetrics))
+            } else if !doubtful.isEmpty {
+                gaps.append(.doubtfulPass(lateness, doubtful))
             }
         }
 
@@ -91,77 +82,16 @@ package struct ChallengeRules: Sendable {
         return (proven.map { .excess($0) }, gaps)
     }
 
-    /// Returns true if `value` is at least `required` or, in a challenge with limits, equal to it.
-    private func suffices<Value: Comparable>(_ value: Value, for required: Value) -> Bool {
-        hasLimits ? value == required : value >= required
-    }
-
-    /// Returns the differences in the cluster's size, the clients and the links.
-    func gapsInLoad(of scenario: Scenario) -> [Gap] {
-        var gaps: [Gap] = []
-        let workload = scenario.workload
-        if !suffices(scenario.nodeCount, for: required.nodeCount) {
-            gaps.append(.nodeCount(scenario.nodeCount, required: required.nodeCount))
-        }
-
-        if scenario.endsAtConvergence {
-            gaps.append(.option("until-converged"))
-        } else if workload.isPaced {
-            // One of two options makes clients follow a schedule instead of the rate.
-            gaps.append(.option(workload.rest == nil ? "value-interval" : "rest"))
-        } else if !suffices(workload.rate, for: required.workload.rate) {
-            gaps.append(.rate(workload.rate, required: required.workload.rate))
-        }
-
-        // Without a `clientCount`, there is one client per node.
-        let requiredClientsPerNode =
-            (required.workload.clientCount ?? required.nodeCount) / required.nodeCount
-        let clientCount = workload.clientCount ?? scenario.nodeCount
-        if !suffices(clientCount, for: requiredClientsPerNode * scenario.nodeCount) {
-            gaps.append(.option("concurrency"))
-        }
-
-        // Only a challenge with limits prescribes the latency of the links.
-        let network = scenario.network
-        if hasLimits, network.latency != required.network.latency || !network.hasEqualLinks {
-            let hasOtherDistribution =
-                network.latency.distribution != required.network.latency.distribution
-            gaps.append(.option(hasOtherDistribution ? "latency-dist" : "latency"))
-        }
-        return gaps
-    }
-
-    /// Returns the differences in the clients' working time, and in the quiet time before the final
-    /// reads.
-    private func gapsInTime(of scenario: Scenario) -> [Gap] {
-        var gaps: [Gap] = []
-        let duration = scenario.workload.timeLimit.map { $0 - scenario.workload.warmUp }
-        if let limit = required.workload.timeLimit, !suffices(duration ?? .zero, for: limit) {
-            gaps.append(.duration(duration, required: limit))
-        }
-
-        // The arguments are swapped, because a shorter recovery period is the harder test.
-        if !suffices(required.recovery, for: scenario.recovery) {
-            gaps.append(.recovery(scenario.recovery, required: required.recovery))
-        }
-        return gaps
-    }
-
-    /// Returns a gap if a challenge with limits has met faults, or if a challenge with partitions
-    /// has not been tested by one.
-    private func gapsInFaults(of run: ChallengeEvidence) -> [Gap] {
-        let scenario = run.scenario
-        if hasLimits {
-            let hasFaults =
-                scenario.hasFaults || scenario.network.loss > 0 || run.disturbances.hasFaults
-            return hasFaults ? [.faults] : []
-        }
-
-        let isRequired = required.nemesis.families.contains(.partition)
-        let isTested =
-            scenario.nemesis.families.contains(.partition)
-            && run.disturbances.longestSeparation >= Self.minSeparation
-        return isRequired && !isTested ? [.noPartitions] : []
+    /// Returns the metrics that have kept their limits, but perhaps only because a busy machine has
+    /// lowered them. They miss their limits once the amount that `lateness` may hide is added back.
+    private func doubtfulMetrics(
+        under limits: ChallengeLimits, lateness: Lateness, measuring value: (Metric) -> Double?
+    ) -> [Metric] {
+        let missed = limits.excesses(measuring: value).map(\.metric)
+        let worstCase = limits.excesses(measuring: { metric in
+            value(metric).map { $0 + lateness.hidden.amount(of: metric) }
+        })
+        return worstCase.map(\.metric).filter { !missed.contains($0) }
     }
 }
 

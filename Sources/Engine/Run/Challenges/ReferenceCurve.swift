@@ -52,6 +52,8 @@ public enum ReferenceCurve {
         // hops take the same number of messages per cycle, so the sum of their costs is lowest if
         // the two cycles are as nearly equal as possible.
         let slack = seconds - twoHops
+        // The cycles are equal if idleTimeAtNode + wait = idleTimeAtHub + (slack - wait). With
+        // little slack, that wait would be negative, and the hub gets all of the slack.
         let waitForEqualCycles = (slack + idleTimeAtHub - idleTimeAtNode) / 2
         let waitAtNodes = min(slack, max(0, waitForEqualCycles))
         let waitAtHub = slack - waitAtNodes

@@ -42,8 +42,11 @@ package struct ControlledExperiment: Sendable {
     /// Returns true if the values of `run` can be repeated without the `change`.
     package static func isPossible(for change: SettingChange, in run: WatchedRun) -> Bool {
         let scenario = run.scenario
-        return !run.hasRealNodes && scenario.script == nil && scenario.nodeCount <= maxNodeCount
-            && scenario.nodeCount == change.previous.nodeCount
+        guard !run.hasRealNodes, scenario.script == nil else { return false }
+
+        // Each request goes to the same node on both sides, so they need the same nodes.
+        let hasSameNodes = scenario.nodeCount == change.previous.nodeCount
+        return hasSameNodes && scenario.nodeCount <= maxNodeCount
     }
 
     /// Prepares the experiment for the latest `change` in `history`. `isPossible` must be true.
@@ -57,11 +60,10 @@ package struct ControlledExperiment: Sendable {
     /// Simulates in small steps while `shouldContinue` returns true, and returns the result for the
     /// moment that `history` shows. If the steps were too few, it has fewer values.
     ///
-    /// If `countsMessages`, the result also has the costs of the *forecast*: up to a few hundred
-    /// values after the change, even if the clock has not reached them yet. Counting only the
-    /// values so far would not do. In slow motion with long batches, the user would wait ten
-    /// seconds for the first value, and the share of anti-entropy settles only after a whole gossip
-    /// interval.
+    /// If `countsMessages`, the result also has the costs in messages. They are counted over the
+    /// *forecast*: up to a few hundred values after the change, even if the clock has not reached
+    /// them yet. The values so far would be too few, above all in slow motion: the share of
+    /// anti-entropy, for example, settles only after a whole gossip interval.
     package mutating func result(
         for history: RunHistory, countsMessages: Bool, while shouldContinue: () -> Bool
     ) -> ControlledResult {
@@ -81,7 +83,8 @@ package struct ControlledExperiment: Sendable {
         if finished.sampleCount == 0, let first = runs.samples.first { result.add(first, at: now) }
 
         result.isBehind = isBehind(now, countsMessages: countsMessages)
-        result.isFull = runs.isCutShort && finished.sampleCount == runs.samples.count
+        let hasAllSamples = finished.sampleCount == runs.samples.count
+        result.isFull = runs.isCutShort && hasAllSamples
         result.hasOmissions = runs.firstOmission.map { $0 <= now } ?? false
         if countsMessages {
             // The first sample may be shown before it has finished.
@@ -95,9 +98,12 @@ package struct ControlledExperiment: Sendable {
     /// `now`, or to complete the forecast.
     private func isBehind(_ now: Instant, countsMessages: Bool) -> Bool {
         guard !runs.isCutShort else { return false }
-        return runs.commandCount < commands.count || runs.settledUntil <= now
-            || (countsMessages && !runs.isForecastComplete)
+        if runs.commandCount < commands.count { return true }
+        if runs.settledUntil <= now { return true }
+        return countsMessages && !runs.isForecastComplete
     }
+
+    // MARK: Adding up samples
 
     /// Returns the sum of the samples that the live `run` has finished.
     ///
@@ -108,9 +114,13 @@ package struct ControlledExperiment: Sendable {
     private mutating func finishedSamples(in run: WatchedRun) -> Tally {
         let now = run.now
 
-        // Start again after a rewind, when the tally contains values that have not finished yet.
-        // Also replace an empty tally, which may have been made before `firstValue` was known.
-        if let old = tally, old.sampleCount == 0 || old.end > now { tally = nil }
+        if let old = tally {
+            // After a rewind, the tally may contain values that have not finished yet.
+            let isFromFuture = old.end > now
+            // An empty tally may date from before the first value, whose number a result needs.
+            let isEmpty = old.sampleCount == 0
+            if isFromFuture || isEmpty { tally = nil }
+        }
         var sum = tally.take() ?? Tally(result: emptyResult(in: run))
 
         for sample in runs.samples[sum.sampleCount...] {
@@ -138,7 +148,8 @@ package struct ControlledExperiment: Sendable {
         let count = max(sampleCount, runs.forecastCount)
         guard count > 0 else { return nil }
 
-        // The costs do not depend on the clock, so the runs need only have passed the change.
+        // Wait for the forecast, but not for the values up to the moment shown. Hence the question
+        // is asked for the time of the change, and not for now.
         guard !isBehind(change.start, countsMessages: true) else { return nil }
 
         // Each sample has the totals up to itself. They leave out the first values of a steady

@@ -94,6 +94,7 @@ extension ControlledResult.Figures {
         if isOver, !record.reachedByGossip.isEmpty { hasShortcut = true }
 
         if isOver, record.outcome == .complete {
+            // A list of `timelyLatencies`, even an empty one, marks a value that met no fault.
             period.record(
                 RunPeriod.Completion(value: record.value, latency: latencies.last ?? .zero),
                 stableLatency: record.stableLatency, timelyLatencies: [])
@@ -101,11 +102,13 @@ extension ControlledResult.Figures {
             if isSlowestSoFar { isSlowestByGossip = record.isLastByGossip }
         } else {
             // Until the value's last delivery, the lacking deliveries are merely pending. After it,
-            // they are missing if the value has stopped, and otherwise held up.
+            // they are delayed or, if the value has stopped, missing for good.
             let lackingCount = record.receiverCount - latencies.count
+            let delayedCount = isOver ? lackingCount : 0
+            let hasStopped = isOver && record.outcome == .stopped
             backlog.add(
-                lackingCount: lackingCount, delayedCount: isOver ? lackingCount : 0, detourCount: 0,
-                hasStopped: isOver && record.outcome == .stopped)
+                lackingCount: lackingCount, delayedCount: delayedCount, detourCount: 0,
+                hasStopped: hasStopped)
         }
     }
 }

@@ -47,19 +47,21 @@ struct ExperimentArm: Sendable {
     /// Handles some of the events up to `instant`. Returns true if none is left, and the clock is
     /// then at `instant`. Returns false if it must be called again.
     mutating func run(until instant: Instant) -> Bool {
-        // This count grows whenever a fault begins or ends. The loop then stops, so that the
+        // `faultCount` grows whenever a fault begins or ends. The loop then stops, so that the
         // recorder's conditions are updated before the next value begins.
-        let faultCount = cluster.simulation.effort.faultCount
+        let faultCountBefore = cluster.simulation.effort.faultCount
         var handledCount = 0
         var mustPause = false
         while !mustPause, cluster.step(until: instant) {
             handledCount += 1
             mustPause =
-                handledCount == stepLength || cluster.simulation.effort.faultCount != faultCount
+                handledCount == stepLength
+                || cluster.simulation.effort.faultCount != faultCountBefore
         }
 
         readTrace()
-        let haveFaultsChanged = cluster.simulation.effort.faultCount != faultCount
+        let haveFaultsChanged = cluster.simulation.effort.faultCount != faultCountBefore
+        // A pending command for a single message also sets `hasFault`, and may be gone by now.
         if haveFaultsChanged || recorder.conditions.hasFault { updateConditions() }
 
         if mustPause { return false }
@@ -82,18 +84,21 @@ struct ExperimentArm: Sendable {
 
     /// Tells the recorder what a new value would meet now.
     private mutating func updateConditions() {
-        let spreading = cluster.simulation.current.broadcastProtocol
+        let broadcastProtocol = cluster.simulation.current.broadcastProtocol
         // Nodes that stay down do not count as a fault: both sides simply have fewer nodes.
         let hasFaultOtherThanKill = cluster.simulation.faults.contains { $0.killed == nil }
+        // A command such as "drop" may still be waiting for its message.
         let hasMessageCommand = !cluster.simulation.pendingCommands.isEmpty
-        let usesOnlyAntiEntropy = spreading.rule.sendsNothing
+        let usesOnlyAntiEntropy = broadcastProtocol.rule.sendsNothing
 
         recorder.conditions = ValueRecorder.Conditions(
             nodeStates: cluster.simulation.outages.states,
             hasFault: hasFaultOtherThanKill || hasMessageCommand,
-            gossip: usesOnlyAntiEntropy ? nil : spreading.antiEntropy,
+            gossip: usesOnlyAntiEntropy ? nil : broadcastProtocol.antiEntropy,
             isStream: cluster.simulation.current.workload.isStream)
     }
+
+    // MARK: Closing records
 
     /// Gives up the values that have made no progress for `idleTime`: as stopped if they cannot get
     /// any further, or as stalled once their `timeout` has passed.
@@ -106,15 +111,7 @@ struct ExperimentArm: Sendable {
         }
         guard !idle.isEmpty else { return }
 
-        // Ask the simulation whether each value is still under way.
-        let spreads = idle.map {
-            ValueSpread(
-                value: $0.value, origin: $0.origin, acceptedAt: $0.requestedAt,
-                holders: cluster.simulation.holdings.holders(of: $0.value))
-        }
-        let states = ValueSurvey.states(
-            of: spreads, among: spreads.count, in: cluster, faults: FaultLog())
-
+        let states = surveyStates(of: idle)
         for record in idle {
             guard let index = recorder.index(of: record.value) else { continue }
             let state = states.state(of: record.value)
@@ -125,6 +122,18 @@ struct ExperimentArm: Sendable {
             recorder.records[index].outcome = hasStopped ? .stopped : .stalled
             recorder.records[index].givenUpAt = now
         }
+    }
+
+    /// Asks the simulation for the state of each value of `records`, such as in flight or blocked.
+    private mutating func surveyStates(of records: [ValueRecord]) -> ValueStates {
+        let spreads = records.map {
+            ValueSpread(
+                value: $0.value, origin: $0.origin, acceptedAt: $0.requestedAt,
+                holders: cluster.simulation.holdings.holders(of: $0.value))
+        }
+        // An arm measures nothing, and so has no log of faults to pass.
+        return ValueSurvey.states(
+            of: spreads, among: spreads.count, in: cluster, faults: FaultLog())
     }
 
     /// Returns the time without a delivery after which a value in `state` counts as stalled. Values

@@ -36,8 +36,8 @@ struct PairedRun: Sendable {
     private static let slice = TimeSpan.milliseconds(100)
     /// The longest time for which a sample waits for the next value (see `takeSample`).
     private static let longestGap = TimeSpan.seconds(60)
-    /// The values and the work, in events and messages, after which the comparison stays as it is.
-    /// They bound its memory, and the time that it takes after a seek.
+    /// The number of values and the `work` (events and messages) at which the runs are cut short.
+    /// They bound the memory, and the time that it takes to catch up after a seek.
     private static let limit = (valueCount: 2_000, work: 4_000_000)
     /// The same limits for the forecast. At 50 values per second, 250 values span 5 seconds.
     private static let forecastLimit = (valueCount: 250, work: 40_000)
@@ -76,6 +76,8 @@ struct PairedRun: Sendable {
         self.change = change
         let scenario = history.run.scenario
         let checkpoint = history.checkpoint(beforeCommand: change.commands.lowerBound)
+        // Some settings cannot change during a run. Changing one starts a new run, without a
+        // command, and the two sides then differ from their start.
         let isNewRun = change.commands.isEmpty
 
         // Both sides continue from the checkpoint if they can, and otherwise run from the start. A
@@ -91,15 +93,17 @@ struct PairedRun: Sendable {
             commandCount = checkpoint.commandCount
             start = watched.now
         } else {
-            let undone = change.difference(in: scenario).scenarios.baseline
-            baseline = ExperimentArm(isNewRun ? undone : scenario)
+            // Unless the run is new, `scenario` predates the change, which comes as a command.
+            let withoutChange = change.difference(in: scenario).scenarios.baseline
+            baseline = ExperimentArm(isNewRun ? withoutChange : scenario)
             changed = ExperimentArm(scenario)
             commandCount = 0
         }
 
         // Round `start` up to a whole number of slices, at least one. The slices then end at the
         // same times, whichever checkpoint the runs have started from.
-        let sliceCount = max(0, start.microseconds - 1) / Self.slice.microseconds + 1
+        let sliceLength = Self.slice.microseconds
+        let sliceCount = max(1, (start.microseconds + sliceLength - 1) / sliceLength)
         horizon = .zero + Self.slice * sliceCount
         if isNewRun { beginRecording() }
     }
@@ -230,59 +234,20 @@ struct PairedRun: Sendable {
         baseline.giveUpIdleValues(at: now)
         while !isCutShort, takeSample(at: now) {}
 
-        let oldestOpenValue = changed.recorder.records.first?.requestedAt
-        settledUntil = oldestOpenValue ?? now
-        let hasOpenValues = oldestOpenValue != nil
-        isForecastComplete = !hasRoomInForecast || (!hasOpenValues && !expectsRequests)
-    }
-
-    /// True if the forecast has room for more values and more work.
-    private var hasRoomInForecast: Bool {
-        mutating get {
-            let countedValues = samples.last?.totals.changed.valueCount ?? 0
-            return countedValues < Self.forecastLimit.valueCount
-                && work - workAtForecastStart < Self.forecastLimit.work
-        }
-    }
-
-    /// True if clients will send more. If they send requests at a rate, that includes their final
-    /// reads.
-    private var expectsRequests: Bool {
-        mutating get {
-            let phase = changed.cluster.simulation.phase
-            if changed.cluster.simulation.current.workload.isConcurrent {
-                return phase != .finished || baseline.cluster.simulation.phase != .finished
-            }
-            return phase == .operating && changed.cluster.simulation.nextOperation != nil
-        }
-    }
-
-    /// The time within which values must begin to be in the next sample: usually the length of a
-    /// burst.
-    ///
-    /// Under a heavy load, the first sample is longer. A comparison of only a few values would name
-    /// a different winner from frame to frame.
-    private var sampleSpan: TimeSpan {
-        mutating get {
-            let workload = changed.cluster.simulation.current.workload
-            let heavyValuesPerSecond = 10.0
-            let isHeavyLoad = workload.isUnderLoad && workload.valueRate >= heavyValuesPerSecond
-            guard samples.isEmpty, isHeavyLoad else {
-                return ValuePacer.burst.gap * Int64(Workload.burstSize)
-            }
-
-            // Clients that send at a rate take turns, so it takes longer until values have begun at
-            // all nodes.
-            let spanAtRate = TimeSpan.milliseconds(500)
-            let spanOfStream = TimeSpan.milliseconds(200)
-            return workload.isConcurrent ? spanAtRate : spanOfStream
+        // The forecast is complete if it is full, or if no value is open and none is to come.
+        if let oldestOpenRecord = changed.recorder.records.first {
+            settledUntil = oldestOpenRecord.requestedAt
+            isForecastComplete = !hasRoomInForecast
+        } else {
+            settledUntil = now
+            isForecastComplete = !hasRoomInForecast || !expectsRequests
         }
     }
 
     /// Turns the oldest records into a sample, or omits them. Returns false if they may yet change.
     private mutating func takeSample(at now: Instant) -> Bool {
         guard let start = changed.recorder.records.first?.requestedAt else { return false }
-        let end = start + sampleSpan
+        let end = start + changed.sampleSpan(isFirstSample: samples.isEmpty)
         let count = changed.recorder.records.prefix { $0.requestedAt < end }.count
 
         // Periodic messages, such as those of anti-entropy, are charged to the newest value. So the
@@ -300,7 +265,12 @@ struct PairedRun: Sendable {
             firstOmission = firstOmission ?? start
             return true
         }
+        addSample(of: records, beginningAt: start)
+        return true
+    }
 
+    /// Appends a sample, and counts it towards the costs, the forecast and the `limit`.
+    private mutating func addSample(of records: Pair<[ValueRecord]>, beginningAt start: Instant) {
         // The messages of the warm-up do not count, and do not use up the forecast.
         var totals = samples.last?.totals ?? Pair { _ in SpreadingCost() }
         if isInWarmUp(start) {
@@ -312,9 +282,8 @@ struct PairedRun: Sendable {
 
         if hasRoomInForecast { forecastCount = samples.count + 1 }
         samples.append(Sample(records: records, totals: totals))
-        valueCount += count
+        valueCount += records.changed.count
         isCutShort = valueCount >= Self.limit.valueCount
-        return true
     }
 
     /// Returns true if the messages of a sample that begins at `start` are not typical yet. A
@@ -323,12 +292,28 @@ struct PairedRun: Sendable {
     private mutating func isInWarmUp(_ start: Instant) -> Bool {
         guard changed.recorder.conditions.isStream else { return false }
         guard let first = samples.first else { return true }
-        return first.records.both.joined().contains { start < $0.progressAt }
+        let firstRecords = first.records.both.joined()
+        return firstRecords.contains { record in record.progressAt > start }
     }
-}
 
-extension ExperimentArm {
-    fileprivate var work: Int {
-        mutating get { cluster.simulation.eventCount + cluster.simulation.messageCount }
+    /// True if the forecast has room for more values and more work.
+    private var hasRoomInForecast: Bool {
+        mutating get {
+            let countedValues = samples.last?.totals.changed.valueCount ?? 0
+            return countedValues < Self.forecastLimit.valueCount
+                && work - workAtForecastStart < Self.forecastLimit.work
+        }
+    }
+
+    /// True if clients will send more. If they send requests at a rate (`isConcurrent`), that
+    /// includes their final reads.
+    private var expectsRequests: Bool {
+        mutating get {
+            let phase = changed.cluster.simulation.phase
+            if changed.cluster.simulation.current.workload.isConcurrent {
+                return phase != .finished || baseline.cluster.simulation.phase != .finished
+            }
+            return phase == .operating && changed.cluster.simulation.nextOperation != nil
+        }
     }
 }

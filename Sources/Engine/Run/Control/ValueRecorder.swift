@@ -50,7 +50,7 @@ struct ValueRecorder: Sendable {
             checker.invoke(operation, at: instant)
             if isRecording { invoke(operation, at: instant) }
         case .completed(let operation): checker.complete(operation, at: instant)
-        case .timedOut, .failed: checker.skip()
+        case .timedOut, .failed: checker.skip()  // the checker only counts such an event
         case .cut, .impaired, .nodes: disturbSpreadingValues()
         case .entered(let phase): haveClientsStopped = phase != .operating
         case .dropped, .duplicated, .believed, .changed: break
@@ -101,8 +101,8 @@ struct ValueRecorder: Sendable {
         if let start = records[index].acceptedAt {
             records[index].latencies.append(instant - start)
             // A node counts as reached by gossip if any hop on the value's path to it was gossip.
-            let isByGossip =
-                isCarrierGossip || records[index].reachedByGossip.contains(source ?? node)
+            let sender = source ?? node
+            let isByGossip = isCarrierGossip || records[index].reachedByGossip.contains(sender)
             if isByGossip { records[index].reachedByGossip.insert(node) }
             records[index].isLastByGossip = isByGossip
         } else {
@@ -123,6 +123,7 @@ struct ValueRecorder: Sendable {
             records[newest].cost.messageCount += 1
             return
         }
+        // A value from before the recording, or one whose record has been taken, is not charged.
         guard let index = index(of: value) else { return }
 
         // A batch is charged to its first value. In a stream, a few values happen to be first in

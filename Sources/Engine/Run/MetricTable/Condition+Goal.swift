@@ -34,7 +34,7 @@ extension Condition {
         let left = estimate(quantity)
         let right =
             switch bound {
-            case .number(let number): [number].estimate
+            case .number(let number): [number].meanEstimate
             case .quantity(let other): estimate(other)
             }
         guard left.count > 0, right.count > 0 else { return .infinity }
@@ -46,30 +46,35 @@ extension Condition {
         let low = left.interval?.lowerBound ?? mean
         let high = left.interval?.upperBound ?? mean
 
-        let value: Double
-        let ratio: Double
-        switch relation {
-        case .atMost, .below:
-            value = isOptimistic ? low : high
-            ratio = max(0, value) / limit
-        case .atLeast, .above:
-            value = isOptimistic ? high : low
-            ratio = limit / max(0, value)
-        case .equal:
-            // This is 1 at equality, and grows with the relative difference.
-            value = mean
-            ratio = 1 + abs(mean - limit) / max(1, limit)
-        case .near:
-            // This is 1 at the edge of the tolerance, a tenth of the limit.
-            value = mean
-            ratio = abs(mean - limit) / (abs(limit) / 10)
-        }
+        let value: Double =
+            switch relation {
+            case .atMost, .below: isOptimistic ? low : high
+            case .atLeast, .above: isOptimistic ? high : low
+            case .equal, .near: mean
+            }
 
         // The relation decides on which side of 1 the result is. The ratio alone would not do: it
         // is 1 for `500 < 500`, and NaN for `0 <= 0`.
+        let ratio = rawRatio(of: value, to: limit)
         let holds = relation.holds(value, limit)
         guard !ratio.isNaN else { return holds ? 0 : .infinity }
         return holds ? min(ratio, 1) : max(ratio, Double(1).nextUp)
+    }
+
+    /// Returns a ratio that is 1 where the relation just holds, and grows as `value` gets worse.
+    ///
+    ///     relation   value   ratio
+    ///     <= 500      750     1.5
+    ///     >= 500      250     2
+    ///     =  500      550     1.1
+    ///     ~  500      550     1      the edge of the tolerance, a tenth of the limit
+    private func rawRatio(of value: Double, to limit: Double) -> Double {
+        switch relation {
+        case .atMost, .below: max(0, value) / limit
+        case .atLeast, .above: limit / max(0, value)
+        case .equal: 1 + abs(value - limit) / max(1, limit)
+        case .near: abs(value - limit) / (abs(limit) / 10)
+        }
     }
 
     /// Like `limitRatio(isOptimistic:of:)`, for the runs with these outcomes.
@@ -93,7 +98,7 @@ extension Quantity {
         guard values.count == outcomes.count else { return MeanEstimate(of: []) }
 
         if metric == .detection { return MeanEstimate(detectionTimes: values) }
-        return metric.isTime ? MeanEstimate(medianOf: values) : values.estimate
+        return metric.isTime ? MeanEstimate(medianOf: values) : values.meanEstimate
     }
 }
 
@@ -109,7 +114,7 @@ extension MeanEstimate {
 
 extension [Double] {
     /// The estimate of the mean, which has no mean if an element is infinite.
-    fileprivate var estimate: MeanEstimate {
+    fileprivate var meanEstimate: MeanEstimate {
         guard contains(.infinity) else { return MeanEstimate(of: self) }
         // The estimate must keep the count of the elements, but have no mean. The median of as many
         // infinities gives exactly that.

@@ -40,12 +40,17 @@ extension Metric {
         "The redundant copies per node and value. Unless requests come at a rate, it leaves out "
             + "the values that are still spreading, the clients' newest value, and their copies.",
         .statistics { run in
-            // `redundantCount` leaves out the values named above. Where it is not available, use
-            // all values. Without any broadcast, that division gives no finite number.
-            let copiesPerValue =
-                run.valueCost?.redundantCount
-                ?? (Double(run.traffic.redundantCopies) / Double(run.traffic.broadcastCount))
-            guard copiesPerValue.isFinite, run.nodeCount > 0 else { return nil }
+            guard run.nodeCount > 0 else { return nil }
+
+            // `redundantCount` is the number of copies per value, without the values named above.
+            if let copiesPerValue = run.valueCost?.redundantCount {
+                return copiesPerValue / Double(run.nodeCount)
+            }
+
+            // Where it is not available, use all values.
+            let traffic = run.traffic
+            guard traffic.broadcastCount != 0 else { return nil }
+            let copiesPerValue = Double(traffic.redundantCopies) / Double(traffic.broadcastCount)
             return copiesPerValue / Double(run.nodeCount)
         })
 

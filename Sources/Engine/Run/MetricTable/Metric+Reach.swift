@@ -64,6 +64,9 @@ extension RunReport {
 
     /// Returns the quantile `share` of the latencies of all due deliveries, in milliseconds. The
     /// missed deliveries rank last, so it is infinite if the quantile falls among them.
+    ///
+    /// With 80 deliveries made and 20 missed, the median is the 50th of 100. That is the quantile
+    /// 50 / 80 of those that were made.
     fileprivate func deliveryLatencyWithMisses(at share: Double) -> Double? {
         let madeCount = Double(deliveries.count)
         let rank = share * (madeCount + Double(missedDeliveryCount))

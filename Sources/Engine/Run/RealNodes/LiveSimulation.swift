@@ -85,7 +85,10 @@ package struct LiveSimulation: Sendable {
         while let end = holds.first?.end, end <= now {
             moveClock(to: end)
             let hold = holds.removeFirst()
-            for message in hold.messages where phase != .finished { simulation.dispatch(message) }
+            for message in hold.messages {
+                guard phase != .finished else { break }
+                simulation.dispatch(message)
+            }
         }
 
         moveClock(to: now)
@@ -165,6 +168,7 @@ package struct LiveSimulation: Sendable {
         _ operation: ClientOperation, showing values: [ValueID], by node: NodeID
     ) {
         learn(values, at: node)
+        // The request is identified by the node that was asked, whichever node has replied.
         simulation.complete(operation.request, at: operation.node)
     }
 
@@ -172,6 +176,8 @@ package struct LiveSimulation: Sendable {
     package mutating func fail(_ operation: ClientOperation, _ failure: OperationFailure) {
         simulation.fail(operation.request, at: operation.node, failure)
     }
+
+    // MARK: Clients and the end of the run
 
     /// Times out `operation`: its client stops waiting for a reply.
     package mutating func giveUp(_ operation: ClientOperation) { simulation.giveUp(operation) }
@@ -194,6 +200,7 @@ package struct LiveSimulation: Sendable {
     /// client waits for a reply.
     package mutating func readEarly() {
         guard phase == .recovering, simulation.clients.openCount == 0 else { return }
+        // These reads are made in the same way as the final reads, but the phase stays the same.
         for read in simulation.clients.beginFinalReads() { simulation.invoke(read, &nodes) }
     }
 
