@@ -39,6 +39,8 @@ struct SuspicionLog: Sendable {
 
     init(nodeCount: Int) { self.nodeCount = nodeCount }
 
+    // MARK: Beliefs
+
     /// Records that a node has changed its belief about another node.
     mutating func add(_ update: StatusChange) {
         let node = update.node
@@ -51,6 +53,7 @@ struct SuspicionLog: Sendable {
         let isRefutation = update.status == .alive
         records[node, default: record].alarm = isRefutation ? .refuted(at: update.at) : .active
 
+        // Each kept alarm about the node, even an earlier one, gets the observer's new belief.
         for index in alarms.indices where alarms[index].node == node {
             alarms[index].beliefs[update.by.index] = FailureRumor.Belief(
                 status: update.status, at: update.at)
@@ -77,24 +80,29 @@ struct SuspicionLog: Sendable {
         return isCause ? outage.start : nil
     }
 
+    // MARK: Outages
+
     /// Records that nodes have crashed, paused, restarted or resumed.
     mutating func add(_ change: OutageChange) {
         let isStart = change.change == .killed || change.change == .paused
-
-        // If several nodes stop at once, the lowest one stands for them. A `NodeSet` is only a
-        // sequence, so it has `first(where:)`, but no `first`.
-        if isStart, let first = change.nodes.first(where: { _ in true }) {
-            unnoticedOutage = (node: first, start: change.at)
+        if isStart {
+            beginOutage(of: change.nodes, at: change.at)
         } else {
-            unnoticedOutage = nil
+            endOutage(of: change.nodes)
+        }
+    }
+
+    private mutating func beginOutage(of nodes: NodeSet, at start: Instant) {
+        for node in nodes {
+            records[node, default: Record()].outage = (start: start, isOver: false)
         }
 
-        for node in change.nodes {
-            if isStart {
-                records[node, default: Record()].outage = (start: change.at, isOver: false)
-            } else {
-                records[node]?.outage?.isOver = true
-            }
-        }
+        // If several nodes stop at once, the lowest one stands for them.
+        unnoticedOutage = nodes.min().map { (node: $0, start: start) }
+    }
+
+    private mutating func endOutage(of nodes: NodeSet) {
+        for node in nodes { records[node]?.outage?.isOver = true }
+        unnoticedOutage = nil
     }
 }

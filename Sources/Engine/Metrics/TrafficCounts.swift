@@ -134,7 +134,8 @@ public struct TrafficCounts: Hashable, Sendable {
         serverSendCount += relays.sentCount
         sentCopies += relays.sentCount
 
-        // The messages have the same size, except for the node numbers in their addresses.
+        // A message consists of its JSON frame, the payload and the digits of two node numbers.
+        // Only the digits differ from message to message.
         sentBytes += relays.sentCount * (value.frameSize + valueSize) + relays.digitCount
 
         // The arrived messages leave `undelivered`, and the newly sent messages join it.

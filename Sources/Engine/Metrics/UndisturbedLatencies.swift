@@ -2,7 +2,9 @@
 /// so far. A *delivery* is the arrival of a value at one node, and `DeliveryLog` decides whether a
 /// fault has made it *late*.
 ///
-/// The dashboard's histogram of the time before a cut shows only values without any late delivery.
+/// The dashboard has a histogram of the latencies before a cut (a network partition), which shows
+/// only values without any late delivery.
+///
 /// Whether a value qualifies is not settled until it is *complete*: held by every live node. So
 /// `Measurements` collects the value's latencies here in the meantime:
 ///

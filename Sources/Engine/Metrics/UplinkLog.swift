@@ -18,7 +18,7 @@ struct UplinkLog: Sendable {
 
     /// The number of copies at which a period begins to discard its oldest. Only copies that have
     /// left the uplink are discarded, so a period with a long queue holds more copies than this.
-    private static let keptCount = 32
+    private static let discardThreshold = 32
 
     /// Entry i is the period of node i.
     private var periods: [BusyPeriod] = []
@@ -42,6 +42,8 @@ struct UplinkLog: Sendable {
 
     /// Returns the transmission of a message that has not arrived; nil for any other.
     func transmission(of number: Int) -> Transmission? { pending[number]?.transmission }
+
+    // MARK: Sending
 
     /// Adds a message that is sent now. Only a message with values starts or extends a period.
     mutating func add(_ message: Message, _ transmission: Transmission) {
@@ -68,17 +70,21 @@ struct UplinkLog: Sendable {
     /// Makes the period of `node` ready for a further copy.
     private mutating func preparePeriod(of node: Int, at now: Instant) {
         while periods.count <= node { periods.append(BusyPeriod()) }
+
+        // If the last byte of the previous period has left, a new period begins.
         let isIdle = periods[node].end <= now
         if isIdle { periods[node] = BusyPeriod(start: now) }
 
         // In a long period, discard the oldest copies, if they have left.
-        while periods[node].copies.count >= Self.keptCount,
+        while periods[node].copies.count >= Self.discardThreshold,
             let first = periods[node].copies.first, first.end <= now
         {
             periods[node].copies.removeFirst()
             periods[node].discardedCount += 1
         }
     }
+
+    // MARK: Arrivals and losses
 
     /// Records that a message has arrived or is lost. Returns its transmission; nil if the message
     /// is not pending, as in a network without a bandwidth limit.
@@ -120,9 +126,10 @@ struct UplinkLog: Sendable {
         for index in periods[node.index].copies.indices.prefix(Uplink.maxCopyCount) {
             guard periods[node.index].copies[index].message.destination == peer else { continue }
             let copy = periods[node.index].copies[index]
-            guard copy.notice == nil, message.sentAt <= copy.finishedAt,
-                copy.message.content.values.allSatisfy(control.named.contains)
-            else { continue }
+            let wasUnderWay = message.sentAt <= copy.finishedAt
+            guard copy.notice == nil, wasUnderWay else { continue }
+            guard copy.message.content.values.allSatisfy(control.named.contains) else { continue }
+
             periods[node.index].copies[index].notice = Uplink.Notice(
                 verb: control.verb, delay: now - copy.message.sentAt)
         }

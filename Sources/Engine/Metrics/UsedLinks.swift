@@ -49,22 +49,22 @@ struct UsedLinks: Sendable {
     /// `observedOverlay` is the known topology of rule 2; nil under the other rules.
     func shown(at now: Instant) -> (neighbors: [[NodeID]], observedOverlay: Overlay?) {
         if followsSuggestion { return (suggested, nil) }
-        guard let overlay = overlay(at: now) else { return (used.map(Array.init), nil) }
+        guard let overlay = recognizedOverlay(at: now) else { return (used.map(Array.init), nil) }
         return (overlay.neighbors(nodeCount: used.count), overlay)
     }
 
-    /// Returns the topology that the used links form, as `overlay(at:)` does, but nil for the
-    /// complete graph. Nodes that pick their peers at random use every link sooner or later, so a
-    /// complete graph does not show that they follow a topology.
+    /// Returns the `recognizedOverlay`, but nil for the complete graph. Nodes that pick their peers
+    /// at random use every link sooner or later, so a complete graph does not show that they follow
+    /// a topology.
     func sparseOverlay(at now: Instant) -> Overlay? {
         let otherNodeCount = used.count - 1
         let isCompleteGraph = used.allSatisfy { $0.count == otherNodeCount }
-        return isCompleteGraph ? nil : overlay(at: now)
+        return isCompleteGraph ? nil : recognizedOverlay(at: now)
     }
 
     /// Returns the topology that the used links form; nil if they form none, if a link is newer
     /// than `settlingTime`, or if the cluster is too large.
-    private func overlay(at now: Instant) -> Overlay? {
+    private func recognizedOverlay(at now: Instant) -> Overlay? {
         guard used.count <= Self.maxNodes, now - lastNewLinkAt >= Self.settlingTime else {
             return nil
         }

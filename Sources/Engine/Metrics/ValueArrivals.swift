@@ -109,19 +109,8 @@ public struct ValueArrivals: Hashable, Sendable {
     package func path(
         to node: NodeID, validationTime: TimeSpan
     ) -> [(arrival: Arrival, times: HopTimes)] {
-        // Go back from `node` to the origin. After a crash, a sender may have several arrivals; the
-        // right one is its latest before it sent the message.
-        var wanted: NodeID? = node
-        var backwardPath: [Arrival] = []
-        for arrival in arrivals.reversed() {
-            guard arrival.node == wanted else { continue }
-            if let sentAt = backwardPath.last?.sentAt, arrival.at > sentAt { continue }
-            backwardPath.append(arrival)
-            wanted = arrival.source
-        }
-
         // Each hop leads from the arrival at its sender to the arrival at its receiver.
-        let path = backwardPath.reversed()
+        let path = backwardPath(from: node).reversed()
         return zip(path, path.dropFirst()).map { atSender, atReceiver in
             // A node validates only values from other nodes, and not those from its client.
             let isFromOrigin = atSender.source == nil
@@ -133,7 +122,25 @@ public struct ValueArrivals: Hashable, Sendable {
         }
     }
 
+    /// Returns the arrivals on the path from `node` back to the origin. O(arrivals).
+    private func backwardPath(from node: NodeID) -> [Arrival] {
+        var path: [Arrival] = []
+        var nextNode: NodeID? = node
+        for arrival in arrivals.reversed() {
+            guard arrival.node == nextNode else { continue }
+            // After a crash, a sender may have several arrivals. Skip those that came after it had
+            // sent the message.
+            if let sentAt = path.last?.sentAt, arrival.at > sentAt { continue }
+            path.append(arrival)
+            nextNode = arrival.source
+        }
+        return path
+    }
+
     /// The number of hops on the path of the latest arrival. O(arrivals).
+    ///
+    /// If a sender has several arrivals, this takes its latest before the receiver's arrival. So it
+    /// can differ from `path` if the sender learned the value again after it sent the message.
     package var lastHopCount: Int {
         // Go back from sender to sender. The origin has no sender, so the count stops there.
         var sender = arrivals[arrivals.count - 1].source

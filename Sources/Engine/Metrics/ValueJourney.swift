@@ -37,24 +37,29 @@ public struct ValueJourney: Sendable {
     /// value was broadcast.
     public private(set) var outages: OutageLog
 
+    /// The faults of the run, and the messages that were dropped.
     package private(set) var faults = FaultLog()
     /// The informed nodes and the messages over time; nil until a node has accepted the value.
     package private(set) var curve: SpreadCurve?
-    /// The state at the end; unknown unless the run was simulated for the journey.
-    package var state = ValueState.unknown
-    /// The course of the scenario's script; nil unless the run was simulated for the journey.
-    package var scriptResult: ScriptResult?
-    /// A timer that might have sent the value; nil unless the run was simulated for the journey.
-    package var lateTimer: LateTimer?
     /// True if a message has carried this value or another.
     package private(set) var hasSentValues = false
-    /// The digest of the run; nil unless it was simulated for the journey.
-    package internal(set) var digest: UInt64?
-
     /// The scenario with its changes up to the broadcast; nil before, and if it is not known.
     package private(set) var scenarioAtBroadcast: Scenario?
 
-    /// Maelstrom's checker, which sees only this value.
+    // Events do not tell the next four facts. `Experiment.journey(of:while:)` simulates the run,
+    // and fills them in at its end.
+
+    /// The reason why some live node lacks the value at the end, or `complete`.
+    package var state = ValueState.unknown
+    /// The course of the scenario's script.
+    package var scriptResult: ScriptResult?
+    /// A timer that was due too late for the run, and might have sent the value.
+    package var lateTimer: LateTimer?
+    /// The hash that identifies the run.
+    package internal(set) var digest: UInt64?
+
+    /// Maelstrom's checker, which sees the reads and only this value's broadcast. Any other event
+    /// of a client just advances its position in the history, with `skip`.
     private(set) var checker: SetFullChecker
     private(set) var nodes: [NodeRecord]
     private(set) var holderCount = 0
@@ -83,10 +88,9 @@ public struct ValueJourney: Sendable {
         /// The number of messages with the value that are in flight to the node, duplicates
         /// included.
         var underWayCount = 0
-        /// The time at which the node last took a message, with or without the value.
-        var lastReceivedAt: Instant?
-        /// The first message that the node took at that time; meaningless while that is nil.
-        var firstReceived: (number: Int, source: NodeID) = (-1, NodeID(0))
+        /// The latest time at which the node took messages, with or without the value, and the
+        /// first message that it took then; nil before any message.
+        var latestReceipt: (at: Instant, firstNumber: Int, firstSource: NodeID)?
     }
 
     /// Creates the journey of `value` in a cluster of `nodeCount` nodes, at the start of the run.
@@ -127,19 +131,12 @@ public struct ValueJourney: Sendable {
         case .learned(let node, let learned, let source):
             newestValue = max(newestValue, learned)
             if learned == value { learn(at: node, from: source) }
-        case .invoked(let operation): invoke(operation)
-        case .completed(let operation): complete(operation)
-        case .timedOut(let operation): timeOut(operation)
+        case .invoked(let operation): recordRequest(operation)
+        case .completed(let operation): recordReply(to: operation)
+        case .timedOut(let operation): recordTimeOut(of: operation)
         case .failed: checker.skip()
-        case .impaired(let faults): clogs.change(to: faults, fromMessage: sentCount)
-        case .nodes(let killed, .killed): crash(killed)
-        case .nodes(let nodes, .paused):
-            outages.begin(nodes, .paused, at: now, keepsPast: isBroadcast)
-        case .nodes(let nodes, .resumed): outages.end(nodes, at: now, keepsPast: isBroadcast)
-        case .nodes(let nodes, .restarted):
-            liveCount += nodes.count
-            extendCurve()
-            outages.end(nodes, at: now, keepsPast: isBroadcast)
+        case .impaired(let impairments): clogs.change(to: impairments, fromMessage: sentCount)
+        case .nodes(let changed, let change): recordChange(change, of: changed)
         case .entered(let phase): self.phase = phase
         case .changed(let change): apply(change)
         case .believed, .cut: break
@@ -191,18 +188,23 @@ public struct ValueJourney: Sendable {
         departure.ahead = uplinks?.queue(aheadOf: message) ?? QueueAhead()
         departure.transmission = uplinks?.send(message, isCopy: true) ?? Transmission()
         departure.validationTime = spreading.validationTime
-
-        // A protocol may also deliver values in messages of its own, apart from dissemination and
-        // anti-entropy. Name that exchange, so that the explanation can say how the value came.
-        guard message.content.kind != .dissemination, let control = message.content.controlMessage
-        else { return departure }
-        let isProtocolFile = spreading.traits.file != nil
-        if isProtocolFile {
-            departure.ownExchange = "'\(control.verb)' messages"
-        } else if spreading.traits.messages.verbs.contains(where: { $0.name == control.verb }) {
-            departure.ownExchange = spreading.partialRepair?.name
-        }
+        departure.ownExchange = Self.ownExchange(of: message.content, under: spreading)
         return departure
+    }
+
+    /// Returns the name of the protocol's own exchange to which a message belongs; nil for
+    /// dissemination and anti-entropy. The explanation uses it to say how the value came.
+    private static func ownExchange(
+        of content: Message.Content, under spreading: BroadcastProtocol
+    ) -> String? {
+        guard content.kind != .dissemination, let verb = content.controlMessage?.verb else {
+            return nil
+        }
+        let isWrittenByUser = spreading.traits.file != nil
+        if isWrittenByUser { return "'\(verb)' messages" }
+
+        let isVerbOfProtocol = spreading.traits.messages.verbs.contains { $0.name == verb }
+        return isVerbOfProtocol ? spreading.partialRepair?.name : nil
     }
 
     /// Returns a message with the value that has arrived or is lost, and forgets its departure.
@@ -230,9 +232,8 @@ public struct ValueJourney: Sendable {
     private mutating func deliver(_ message: Message) {
         deliveryCount += 1
         let node = message.destination.index
-        if nodes[node].lastReceivedAt != now {
-            nodes[node].lastReceivedAt = now
-            nodes[node].firstReceived = (message.number, message.source)
+        if nodes[node].latestReceipt?.at != now {
+            nodes[node].latestReceipt = (now, message.number, message.source)
         }
 
         guard message.content.carries(value) else { return }
@@ -256,7 +257,7 @@ public struct ValueJourney: Sendable {
     private mutating func learn(at node: NodeID, from source: NodeID?) {
         let isFromClient = source == nil
         let carrier = isFromClient ? nil : latestCarrier
-        let parent = carrier.flatMap { index(ofLearningAt: $0.source, before: $0.sentAt) }
+        let parent = carrier.flatMap { index(ofLearningAt: $0.source, asOf: $0.sentAt) }
         let learning = Learning(
             node: node, at: now, carrier: carrier, parent: parent,
             hop: parent.map { learnings[$0].hop + 1 } ?? 0,
@@ -280,11 +281,25 @@ public struct ValueJourney: Sendable {
     /// Returns the message behind which `carrier` may have waited at `node`: the first that the
     /// node has taken at this instant. It is nil if that is `carrier` itself, or if there is none.
     private func forerunner(of carrier: Carrier?, at node: NodeID) -> Forerunner? {
-        let record = nodes[node.index]
-        let first = record.firstReceived
-        guard record.lastReceivedAt == now, first.number != carrier?.number else { return nil }
-        let delay = clogs.delay(ofMessage: first.number, from: first.source, to: node)
-        return Forerunner(source: first.source, delay: delay)
+        guard let receipt = nodes[node.index].latestReceipt, receipt.at == now,
+            receipt.firstNumber != carrier?.number
+        else { return nil }
+        let delay = clogs.delay(ofMessage: receipt.firstNumber, from: receipt.firstSource, to: node)
+        return Forerunner(source: receipt.firstSource, delay: delay)
+    }
+
+    /// Records the start or end of an outage. Outages that are over are kept only once the value
+    /// has been broadcast.
+    private mutating func recordChange(_ change: NodeChange, of changed: NodeSet) {
+        switch change {
+        case .killed: crash(changed)
+        case .paused: outages.begin(changed, .paused, at: now, keepsPast: isBroadcast)
+        case .resumed: outages.end(changed, at: now, keepsPast: isBroadcast)
+        case .restarted:
+            liveCount += changed.count
+            extendCurve()
+            outages.end(changed, at: now, keepsPast: isBroadcast)
+        }
     }
 
     /// Records that nodes crashed and lost the value.
@@ -317,7 +332,7 @@ public struct ValueJourney: Sendable {
 
     /// Returns the index in `learnings` of the event by which `node` knew the value at `instant`. A
     /// node that has crashed since then may have a later learning too.
-    private func index(ofLearningAt node: NodeID, before instant: Instant) -> Int? {
+    private func index(ofLearningAt node: NodeID, asOf instant: Instant) -> Int? {
         guard let latest = nodes[node.index].learning else { return nil }
         if learnings[latest].at <= instant { return latest }
         return learnings[..<latest].lastIndex { $0.node == node && $0.at <= instant }
@@ -325,10 +340,7 @@ public struct ValueJourney: Sendable {
 
     // MARK: Clients
 
-    // The checker sees the reads and this value's broadcast. For other operations it only advances
-    // its history, with `skip`.
-
-    private mutating func invoke(_ operation: ClientOperation) {
+    private mutating func recordRequest(_ operation: ClientOperation) {
         switch operation.action {
         case .read:
             checker.invoke(operation, at: now)
@@ -343,7 +355,7 @@ public struct ValueJourney: Sendable {
         }
     }
 
-    private mutating func complete(_ operation: ClientOperation) {
+    private mutating func recordReply(to operation: ClientOperation) {
         switch operation.action {
         case .read:
             checker.complete(operation, at: now)
@@ -353,6 +365,11 @@ public struct ValueJourney: Sendable {
         case .call:
             checker.skip()
         }
+    }
+
+    private mutating func recordTimeOut(of operation: ClientOperation) {
+        checker.skip()
+        if operation.action == .broadcast(value) { broadcast?.gaveUpAt = now }
     }
 
     /// Returns the nodes that hold the journey's value. The checker asks for them by its own number
@@ -368,10 +385,5 @@ public struct ValueJourney: Sendable {
     private static func renumberedForChecker(_ operation: ClientOperation) -> ClientOperation {
         ClientOperation(
             number: operation.number, node: operation.node, action: .broadcast(onlyValue))
-    }
-
-    private mutating func timeOut(_ operation: ClientOperation) {
-        checker.skip()
-        if operation.action == .broadcast(value) { broadcast?.gaveUpAt = now }
     }
 }

@@ -62,7 +62,10 @@ public struct ValueReads: Sendable {
 
     /// Maelstrom's verdict at this moment.
     public var verdict: Verdict {
-        if lastAbsentIndex < lastPresentIndex { return .stable(latency) }
+        let isInLastRead = lastAbsentIndex < lastPresentIndex
+        if isInLastRead { return .stable(latency) }
+
+        // A read without the value proves a loss only if it began after the value was known.
         if let known, known.completion < lastAbsentIndex { return .lost }
         return .neverRead
     }
@@ -73,6 +76,8 @@ public struct ValueReads: Sendable {
         guard let known, let lastAbsent else { return .zero }
         return max(.zero, lastAbsent.invokedAt - known.at)
     }
+
+    // MARK: Recording
 
     /// Records that the value is known, unless it was known before.
     mutating func markKnown(at instant: Instant, _ historyIndex: Int32, reader: NodeID?) {
@@ -93,8 +98,8 @@ public struct ValueReads: Sendable {
     /// Records the latest reads of some nodes. A node's read showed `value` if the node is one of
     /// the `holders`, and did not learn the value only after that read.
     mutating func note(_ latest: LatestReads, of value: ValueID, _ holders: NodeSet) {
-        // This is a shortcut for the usual case. If all reads showed the value, then the read that
-        // was invoked last decides alone.
+        // This is a shortcut for the usual case: every node of the cluster holds the value, and has
+        // held it since its latest read. All reads then showed it, and only the newest matters.
         let isInAllReads =
             holders.count == latest.nodeCount && !latest.allUnreadValues.contains(value)
         if isInAllReads {
@@ -103,7 +108,7 @@ public struct ValueReads: Sendable {
         }
 
         for read in latest.reads {
-            if holders.contains(read.node), !latest.unreadValues[read.node.index].contains(value) {
+            if holders.contains(read.node), !latest.wasLearned(value, after: read) {
                 notePresence(read)
             } else {
                 noteAbsence(read)
@@ -128,6 +133,7 @@ extension ValueReads {
         /// The read that was invoked last; nil if there is none.
         let newest: ValueReads.Read?
 
+        /// The number of nodes in the cluster.
         var nodeCount: Int { unreadValues.count }
 
         init(of reads: [ValueReads.Read], _ unreadValues: [ValueSet]) {
@@ -137,6 +143,12 @@ extension ValueReads {
             for value in unreadValues.joined() { _ = union.insert(value) }
             allUnreadValues = union
             newest = reads.max { $0.invocation < $1.invocation }
+        }
+
+        /// True if the node of `read`, one of the `reads`, has learned `value` since that read.
+        @inline(__always)
+        func wasLearned(_ value: ValueID, after read: ValueReads.Read) -> Bool {
+            unreadValues[read.node.index].contains(value)
         }
     }
 }

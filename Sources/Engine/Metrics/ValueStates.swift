@@ -55,13 +55,19 @@ package struct ValueStates: Hashable, Sendable {
         let entry = incomplete[index]
         guard let node else { return entry.state }
         if entry.holders.contains(node) { return .complete }
+        if let obstacle = obstacle(keeping: entry, from: node) { return .blocked(by: obstacle) }
+        return entry.state
+    }
 
-        // A value that is under way elsewhere is blocked for a part that it has not reached.
-        guard entry.state.isUnderWay, !entry.receivers.contains(node),
-            let part = parts.firstIndex(where: { $0.contains(node) })
-        else { return entry.state }
-        let isPartCutOff = parts[part].intersection(entry.reachedNodes).isEmpty
-        return isPartCutOff ? .blocked(by: obstacles[part]) : entry.state
+    /// Returns the kind of fault that keeps a value from `node`, although the value is under way
+    /// elsewhere; nil if there is none.
+    private func obstacle(keeping entry: Entry, from node: NodeID) -> ValueState.Obstacle? {
+        guard entry.state.isUnderWay, !entry.receivers.contains(node) else { return nil }
+        guard let part = parts.firstIndex(where: { $0.contains(node) }) else { return nil }
+
+        // No message enters a part, so the value can reach `node` only from within the part.
+        let isInPart = !parts[part].intersection(entry.reachedNodes).isEmpty
+        return isInPart ? nil : obstacles[part]
     }
 
     /// Returns the number of live nodes that faults keep from a value: the nodes in the parts that

@@ -15,7 +15,7 @@ struct WatchLog: Sendable {
     private(set) var journal = Journal()
     var messages = MessageLog()
     private(set) var repairs = RepairLog()
-    /// The messages of each node since topology, protocol, network or rate last changed.
+    /// The messages of each node in the present period.
     private(set) var loads: [NodeLoad]
     private(set) var arrivals = ArrivalLog()
     private(set) var uplinks = UplinkLog()
@@ -29,7 +29,8 @@ struct WatchLog: Sendable {
     var usedLinks: UsedLinks?
     /// The latest suspicions.
     private(set) var suspicions: SuspicionLog
-    /// The latest message delivered, which brought the values learned next.
+    /// The latest message delivered, which brought the values learned next. Its initial value
+    /// is a placeholder for the time before the first delivery.
     private var carrier = (
         number: -1, kind: Message.Kind.dissemination, sentAt: Instant.zero,
         transmission: Transmission()
@@ -70,7 +71,7 @@ struct WatchLog: Sendable {
         messages.fold(event, number: journal.eventCount, at: instant)
         journal.fold(event, at: instant)
         switch event {
-        case .sent(let message): count(message.content, sentBy: message.source)
+        case .sent(let message): countSending(of: message.content, by: message.source)
         case .delivered(let message): countDelivery(of: message, at: instant)
         case .dropped(let message, let reason):
             if reason == .cut { repairs.recordStop(of: message, at: instant) }
@@ -106,7 +107,7 @@ struct WatchLog: Sendable {
         messages.recordSending(of: sent, event: journal.eventCount)
         journal.recordSending(of: message, content, at: instant)
         usedLinks?.use(sent, at: instant)
-        count(content, sentBy: message.source)
+        countSending(of: content, by: message.source)
     }
 
     @inline(never)
@@ -122,13 +123,16 @@ struct WatchLog: Sendable {
     mutating func recordLearning(
         of value: ValueID, by node: NodeID, from source: NodeID?, at instant: Instant
     ) {
-        if source != nil { messages.recordLearning(of: value, by: node) }
+        let isFromMessage = source != nil
+        if isFromMessage { messages.recordLearning(of: value, by: node) }
         journal.recordLearning(of: value, by: node, from: source, at: instant)
         learn(value, by: node, from: source, at: instant)
     }
 
+    // MARK: Steps that `fold` shares with the frequent events
+
     @inline(__always)
-    private mutating func count(_ content: Message.Content, sentBy source: NodeID) {
+    private mutating func countSending(of content: Message.Content, by source: NodeID) {
         if isNode(source) { loads[source.index].sentCount += 1 }
         if case .batch(let values) = content.payload {
             // A control message without values has an empty batch as its payload, but is no batch.
@@ -147,11 +151,15 @@ struct WatchLog: Sendable {
             redundancy.countDelivery(of: content, to: destination)
         }
 
-        // The message counts as a duplicate until `learn` finds that it was useful.
+        // The uplink lists the message as a duplicate until `learn` finds that it was useful.
+        // Without a bandwidth limit, there are no uplinks, and the transmission is nil.
         let transmission = uplinks.finish(message: message.number, as: .duplicate, at: instant)
-        let hasPassedUplink = transmission != nil
-        if hasPassedUplink { uplinks.recordNotice(message, at: instant) }
+        if transmission != nil {
+            // It may be a control message that names values which its receiver is still uploading.
+            uplinks.recordNotice(message, at: instant)
+        }
 
+        // The learnings that follow belong to this message.
         carrier = (message.number, content.kind, message.sentAt, transmission ?? Transmission())
         creditedValue = nil
         repairs.recordDelivery(of: message, at: instant)
@@ -192,14 +200,15 @@ struct WatchLog: Sendable {
     @inline(__always)
     private mutating func countCost(ofNewValue value: ValueID) {
         if let credited = creditedValue {
-            let isFirstSinceChange =
-                credited < costs.firstSinceChange && value >= costs.firstSinceChange
-            guard isFirstSinceChange else {
+            let boundary = costs.firstSinceChange
+            let crossesChange = credited < boundary && value >= boundary
+            if !crossesChange {
                 costs.countNewValue(inMessageOf: credited)
                 return
             }
         }
 
+        // `value` is the message's first new value, or its first since the change.
         creditedValue = value
         costs.countUseful(value)
         costs.countNewValue(inMessageOf: value)

@@ -34,7 +34,7 @@ public struct BlockedLinks: Hashable, Sendable {
         // key-value store. Services are numbered after the nodes, and are never cut off.
         guard destination.index < sourceSetIndex.count else { return false }
         let index = sourceSetIndex[destination.index]
-        let hasBlockedSources = index >= 0
+        let hasBlockedSources = index >= 0  // The only negative entry is `noSourceSet`.
         return hasBlockedSources && sourceSets[Int(index)].contains(source) && source != destination
     }
 
@@ -74,8 +74,8 @@ extension BlockedLinks {
 
     /// Returns the links to block so that node i receives only from the nodes in `audible[i]`.
     ///
-    /// The sides are not computed, so all nodes count as one side. That is right for the rings of
-    /// `PartitionKind`, in which all nodes still reach each other through other nodes.
+    /// The sides are not computed, so all nodes count as one side. That is right for
+    /// `PartitionKind.majoritiesRing`, in which all nodes still reach each other through others.
     static func allBut(_ audible: [NodeSet]) -> BlockedLinks {
         var links = BlockedLinks()
         links.sourceSets = audible.map { $0.complement(nodeCount: audible.count) }
@@ -88,29 +88,27 @@ extension BlockedLinks {
         let sources = group.sources.nodes(nodeCount: nodeCount)
         let destinations = group.destinations.nodes(nodeCount: nodeCount)
 
+        // A node is cut off from one of three sets, depending on its role in the group.
+        var sets: [NodeSet] = []
+        func share(_ nodes: NodeSet) -> SharedSet {
+            sets.append(nodes)
+            return SharedSet(nodes: nodes, count: nodes.count, index: Int32(sets.count - 1))
+        }
+        let sourceSet = share(sources)
+        let destinationSet = share(destinations)
+        let unitedSet = share(sources.union(destinations))
+
         // A destination no longer receives from the sources. If the cut is mutual, a source no
         // longer receives from the destinations either, and a node that is both loses both sets.
-        let sets = [sources, destinations, sources.union(destinations)]
-        let indexOfSources = 0
-        let indexOfDestinations = 1
-        let indexOfBoth = 2
-        let counts = sets.map(\.count)
-
-        // Choose the set of blocked senders for each node.
         let indices = (0..<nodeCount).map(NodeID.init).map { node -> Int32 in
-            let blocksSources = destinations.contains(node)
-            let blocksDestinations = group.isMutual && sources.contains(node)
-            let index: Int
-            switch (blocksSources, blocksDestinations) {
-            case (true, false): index = indexOfSources
-            case (false, true): index = indexOfDestinations
-            case (true, true): index = indexOfBoth
-            case (false, false): return Self.noSourceSet
+            let isDestination = destinations.contains(node)
+            let isMutualSource = group.isMutual && sources.contains(node)
+            return switch (isDestination, isMutualSource) {
+            case (true, false): sourceSet.entry(for: node)
+            case (false, true): destinationSet.entry(for: node)
+            case (true, true): unitedSet.entry(for: node)
+            case (false, false): Self.noSourceSet
             }
-
-            // A node's link to itself is never blocked, so the set must contain another node.
-            let otherCount = counts[index] - (sets[index].contains(node) ? 1 : 0)
-            return otherCount > 0 ? Int32(index) : Self.noSourceSet
         }
 
         let blocksAnyLink = indices.contains { $0 != Self.noSourceSet }
@@ -119,6 +117,22 @@ extension BlockedLinks {
         sourceSetIndex = indices
         findSides()
     }
+
+    /// One of the `sourceSets`, with its size and its index among them.
+    private struct SharedSet {
+        let nodes: NodeSet
+        let count: Int
+        let index: Int32
+
+        /// Returns the entry of `sourceSetIndex` that cuts `node` off from this set. A node's link
+        /// to itself is never blocked, so a set without any other node blocks nothing.
+        func entry(for node: NodeID) -> Int32 {
+            let otherCount = nodes.contains(node) ? count - 1 : count
+            return otherCount > 0 ? index : BlockedLinks.noSourceSet
+        }
+    }
+
+    // MARK: Unions of cuts
 
     /// Returns the links that any of `cuts` blocks. O(cuts x nodes), plus a `PartitionSideSearch`.
     public static func union(of cuts: [BlockedLinks]) -> BlockedLinks {

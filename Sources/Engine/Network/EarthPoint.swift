@@ -22,6 +22,9 @@ package struct EarthPoint: Hashable, Sendable {
 
         // Archimedes' method: each step halves the arc, and computes the chord of the half. In the
         // end, the piece of the arc is so short that its chord has practically the same length.
+        //
+        // On the unit circle, if an arc has the chord c, its half has c / √(2 + √(4 - c²)). For
+        // example, a semicircle has the chord 2, and a quarter circle has 2 / √2 = √2.
         let halvingCount = 10
         let pieceCount = Double(1 << halvingCount)
         for _ in 0..<halvingCount { chord /= (2 + (4 - chord * chord).squareRoot()).squareRoot() }

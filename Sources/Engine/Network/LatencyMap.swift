@@ -34,10 +34,10 @@ public struct LatencyMap: Hashable, Sendable {
         // Keep the top left corner of the matrix.
         let keptCount = min(groups.count, nodeCount)
         let keptTimes = (0..<keptCount).map { row in
-            let rowStart = row * groups.count
-            return Array(givenTimes[rowStart..<rowStart + keptCount])
+            (0..<keptCount).map { column in givenTime(fromGroup: row, toGroup: column) }
         }
 
+        // The times are passed on as given, and so `isRoundTrip` must be passed on too.
         var map = LatencyMap(
             name: name, groups: Array(groups.prefix(keptCount)),
             groupOfNode: NamedGroups.evenly(keptCount, among: nodeCount), means: keptTimes)
@@ -70,6 +70,10 @@ public struct LatencyMap: Hashable, Sendable {
         oneWay(givenTimes.min() ?? 0)...oneWay(givenTimes.max() ?? 0)
     }
 
+    private func givenTime(fromGroup row: Int, toGroup column: Int) -> Int {
+        givenTimes[row * division.names.count + column]
+    }
+
     /// Returns the one-way latency for one of the `givenTimes`.
     private func oneWay(_ givenTime: Int) -> Int { isRoundTrip ? (givenTime + 1) / 2 : givenTime }
 
@@ -90,7 +94,7 @@ public struct LatencyMap: Hashable, Sendable {
         let caller = min(source, destination)
         let row = division.group(of: involvesService ? caller : source)
         let column = division.group(of: involvesService ? caller : destination)
-        return oneWay(givenTimes[row * division.names.count + column])
+        return oneWay(givenTime(fromGroup: row, toGroup: column))
     }
 }
 
@@ -103,7 +107,7 @@ extension LatencyMap: CustomStringConvertible {
         }
         let latencies = groups.enumerated().flatMap { row, from in
             groups.enumerated().map { column, to in
-                "\(from) \(to) \(givenTimes[row * groups.count + column])"
+                "\(from) \(to) \(givenTime(fromGroup: row, toGroup: column))"
             }
         }
         return (nodes + latencies).joined(separator: "\n")

@@ -31,7 +31,8 @@ package struct LinkLatencies: Hashable, Sendable {
     /// The name of the graph's file.
     package let file: String
     package let basis: Basis
-    /// True if the file gives round-trip times, which are halved.
+    /// True if the file gives round-trip times. The latencies of arcs and the `range` are then
+    /// halved, but not the latencies between places.
     package var isRoundTrip = false
     /// The lowest and highest latency of the links that the file lists, before any halving.
     package let givenRange: ClosedRange<TimeSpan>

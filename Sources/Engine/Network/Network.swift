@@ -23,9 +23,8 @@ struct Network: Sendable {
     }
     /// True if any link is blocked or impaired, or messages are intercepted.
     private(set) var hasFaults = false
-    /// The `constantLatency`, provided that nothing else affects messages now: no fault, no loss
-    /// and no bandwidth limit. Otherwise nil. The name has nothing to do with the uniform
-    /// distribution.
+    /// The latency of all messages while they all fare alike: the `constantLatency`, provided that
+    /// there is no fault, no loss and no bandwidth limit. Otherwise nil.
     private(set) var uniformLatency: TimeSpan?
     /// The random numbers for impairments. They have their own stream, so that impairing some links
     /// does not shift the draws from `random` for messages on other links.
@@ -67,8 +66,11 @@ struct Network: Sendable {
         constantLatency = model.constantLatency
         loss = Probability(model.loss)
         hasFaults = !blockedLinks.isEmpty || !impairments.isEmpty || isIntercepted
-        uniformLatency = (hasFaults || hasLimits || model.loss > 0) ? nil : constantLatency
+        let mayFareDifferently = hasFaults || hasLimits || model.loss > 0
+        uniformLatency = mayFareDifferently ? nil : constantLatency
     }
+
+    // MARK: Bandwidth
 
     /// True if bandwidth is limited, so that messages have a transmission delay.
     var hasLimits: Bool { limiter != nil }
@@ -86,6 +88,8 @@ struct Network: Sendable {
         limiter?.isBusy(from: source, to: destination, at: now) ?? false
     }
 
+    // MARK: Latency, loss and blocked links
+
     /// Returns the time at which the latency of a message sent at `now` is over; nil if the model
     /// loses the message. Faults are not considered here.
     ///
@@ -101,7 +105,8 @@ struct Network: Sendable {
     }
 
     /// Draws whether a packet that is not simulated as a message, such as a TCP handshake, is lost
-    /// to the network model or to an impaired link.
+    /// to the network model or to an impaired link. Both draws use `impairmentRandom`, so that they
+    /// do not shift the model's draws for messages.
     mutating func loses(from source: NodeID, to destination: NodeID) -> Bool {
         loss.happens(using: &impairmentRandom) || impair(from: source, to: destination).isLost
     }

@@ -3,14 +3,16 @@
 public struct NetworkModel: Hashable, Sendable {
     /// The rules for delivering messages.
     public enum Delivery: String, CaseIterable, Hashable, Sendable {
-        /// Delivery as in the test harness Maelstrom, with one queue and one delivering thread per
-        /// receiver. A message is due when its latency is over.
+        /// An imitation of the test harness Maelstrom. A message is *due* when its latency is over.
         ///
-        /// The thread takes the message with the earliest due time and sleeps until that time. A
-        /// later message with an earlier due time waits behind it, as do client requests
-        /// (head-of-line blocking). The thread sleeps for whole milliseconds and wakes up late, so
-        /// a message arrives slightly before or after its due time. A partition stops a message
-        /// when the thread takes it.
+        /// In Maelstrom, each receiver has a queue and a thread, which takes the message with the
+        /// earliest due time and sleeps until then. The simulator reproduces the effects:
+        ///
+        /// * While the thread sleeps, client requests and further messages wait, even if they are
+        ///   due earlier (head-of-line blocking).
+        /// * The thread sleeps for whole milliseconds and wakes up late, so a message arrives
+        ///   slightly before or after its due time.
+        /// * A partition stops a message at the moment when the thread takes it.
         case maelstrom
         /// Independent delivery: a message arrives as soon as its latency is over, and a client
         /// request at once.
@@ -68,6 +70,7 @@ public struct NetworkModel: Hashable, Sendable {
     package func latency(
         from source: NodeID, to destination: NodeID, routes: inout RouteCache
     ) -> LatencyModel {
+        // This is a shortcut for the usual case, in which the steps below change nothing.
         if hasEqualLinks && !opensConnections { return latency }
 
         // The link keeps the form of the distribution, but may have its own mean.
@@ -79,6 +82,7 @@ public struct NetworkModel: Hashable, Sendable {
             ofLink.mean = mean
         }
 
+        // With a TCP handshake, a message takes several trips over the link.
         ofLink.mean = ofLink.mean * Int64(tripCount)
         return ofLink
     }

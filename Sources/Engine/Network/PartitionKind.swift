@@ -77,16 +77,17 @@ public enum PartitionKind: String, CaseIterable, Hashable, Sendable {
         var audible = (0..<nodeCount).map { NodeSet([NodeID($0)]) }
         var connections = ConnectionCounts(nodeCount: nodeCount)
         while connections.lowest < majority {
-            let first = connections.randomLowest(using: &random)
-            let second = connections.randomLowest(using: &random) { candidate in
-                !audible[first.index].contains(candidate)
+            let node = connections.randomLowest(using: &random)
+            let partner = connections.randomLowest(using: &random) { candidate in
+                !audible[node.index].contains(candidate)
             }
-            guard let second else { return audible }
+            // `node` lacks a majority, so there is a node to which it is not linked yet.
+            guard let partner else { return audible }
 
-            audible[first.index].insert(second)
-            audible[second.index].insert(first)
-            connections.increment(first)
-            connections.increment(second)
+            audible[node.index].insert(partner)
+            audible[partner.index].insert(node)
+            connections.increment(node)
+            connections.increment(partner)
         }
         return audible
     }
@@ -105,8 +106,11 @@ private struct ConnectionCounts {
     private(set) var lowest = 1
 
     init(nodeCount: Int) {
-        // At first, each node has one connection: to itself.
+        // A node has at most `nodeCount` connections. The spare bucket lets `buckets[1]` exist even
+        // without nodes.
         buckets = Array(repeating: [], count: nodeCount + 2)
+
+        // At first, each node has one connection: to itself.
         buckets[1] = (0..<nodeCount).map(NodeID.init)
         counts = Array(repeating: 1, count: nodeCount)
         positions = Array(0..<nodeCount)

@@ -24,15 +24,15 @@ struct PartitionSideSearch {
         classOfNode = Array(repeating: 0, count: sourceSetIndex.count)
         classCount = 1
 
-        // All nodes start in one class. First separate those that differ as receivers: they have
-        // different sets of blocked sources. Adding 1 turns the index -1 into part 0.
-        splitClasses(into: sourceSets.count + 1) { Int(sourceSetIndex[$0]) + 1 }
+        // All nodes start in one class. First separate those that differ as receivers: part 0 has
+        // no blocked sources (the index -1), and part i + 1 has those of `sourceSets[i]`.
+        splitClasses(into: sourceSets.count + 1) { node in Int(sourceSetIndex[node]) + 1 }
 
         // Then separate those that differ as senders: one is in a set, and the other is not.
         for set in sourceSets {
             let isEachNodeAlone = classCount >= sourceSetIndex.count
             if isEachNodeAlone { break }
-            splitClasses(into: 2) { set.contains(NodeID($0)) ? 1 : 0 }
+            splitClasses(into: 2) { node in set.contains(NodeID(node)) ? 1 : 0 }
         }
     }
 
@@ -43,49 +43,51 @@ struct PartitionSideSearch {
         var newClasses = [Int](repeating: Self.unnumbered, count: classCount * partCount)
         classCount = 0
         for node in classOfNode.indices {
-            let key = classOfNode[node] * partCount + part(node)
-            if newClasses[key] == Self.unnumbered {
-                newClasses[key] = classCount
+            let cell = classOfNode[node] * partCount + part(node)
+            if newClasses[cell] == Self.unnumbered {
+                newClasses[cell] = classCount
                 classCount += 1
             }
-            classOfNode[node] = newClasses[key]
+            classOfNode[node] = newClasses[cell]
         }
     }
 
     /// The side of each node, numbered from 0 in order of the lowest node. O(nodes + classes²).
     ///
-    /// A component of the graph of classes is normally one side. The exception is a divided class,
-    /// whose nodes are cut off from each other, and which has no other class in its component
-    /// through which they could talk. Each node of a divided class is a side of its own.
+    /// A component of the graph of classes is one side, unless it is a *scattered* class: a class
+    /// whose nodes cannot reach each other. Each node of such a class is a side of its own.
     var sides: [Int] {
         let representatives = representatives
-        let components = StronglyConnectedComponents(vertexCount: classCount) {
+        let componentOfClass = StronglyConnectedComponents(vertexCount: classCount) {
             source, destination in
-            !isBlocked(from: representatives[source], to: representatives[destination])
-        }
-
-        // Find the divided classes.
-        var classCountOfComponent = [Int](repeating: 0, count: classCount)
-        for component in components.componentOfVertex { classCountOfComponent[component] += 1 }
-        let isDivided = representatives.indices.map { nodeClass in
-            let isAlone = classCountOfComponent[components.componentOfVertex[nodeClass]] == 1
-            let node = representatives[nodeClass]
-            // Both arguments stand for the whole class, so this tests the links within the class.
-            return isAlone && isBlocked(from: node, to: node)
-        }
+            isOpen(fromClassOf: representatives[source], toClassOf: representatives[destination])
+        }.componentOfVertex
+        let isScattered = findScatteredClasses(representatives, componentOfClass: componentOfClass)
 
         // Number the sides in the order in which their first nodes appear.
         var sideOfComponent = [Int](repeating: Self.unnumbered, count: classCount)
         var sideCount = 0
         return classOfNode.map { nodeClass in
-            let component = components.componentOfVertex[nodeClass]
+            let component = componentOfClass[nodeClass]
             let startsNewSide =
-                isDivided[nodeClass] || sideOfComponent[component] == Self.unnumbered
+                isScattered[nodeClass] || sideOfComponent[component] == Self.unnumbered
             if startsNewSide {
                 sideOfComponent[component] = sideCount
                 sideCount += 1
             }
             return sideOfComponent[component]
+        }
+    }
+
+    /// Returns true for each class whose nodes reach each other neither directly nor through
+    /// another class of their component.
+    private func findScatteredClasses(_ representatives: [Int], componentOfClass: [Int]) -> [Bool] {
+        var classCountOfComponent = [Int](repeating: 0, count: classCount)
+        for component in componentOfClass { classCountOfComponent[component] += 1 }
+
+        return zip(representatives, componentOfClass).map { node, component in
+            let isOnlyClass = classCountOfComponent[component] == 1
+            return isOnlyClass && !isOpen(fromClassOf: node, toClassOf: node)
         }
     }
 
@@ -100,10 +102,11 @@ struct PartitionSideSearch {
         return representatives
     }
 
-    /// True if the links from the class of `source` to the class of `destination` are blocked.
-    private func isBlocked(from source: Int, to destination: Int) -> Bool {
+    /// True if messages pass from the class of the node `source` to the class of the node
+    /// `destination`. For one and the same class, it tests the links between its nodes.
+    private func isOpen(fromClassOf source: Int, toClassOf destination: Int) -> Bool {
         let index = sourceSetIndex[destination]
         let hasBlockedSources = index >= 0
-        return hasBlockedSources && sourceSets[Int(index)].contains(NodeID(source))
+        return !hasBlockedSources || !sourceSets[Int(index)].contains(NodeID(source))
     }
 }

@@ -32,32 +32,40 @@ package struct RouteCache: Sendable {
         from source: NodeID, to destination: NodeID, _ arcs: [[LinkLatencies.Arc]]
     ) -> TimeSpan? {
         let isFirstQuery = rows.isEmpty
-        if isFirstQuery {
-            rows = Array(repeating: [], count: arcs.count)
-            reachedCounts = Array(repeating: 0, count: arcs.count)
-            search = RouteSearch(arcs)
-        }
+        if isFirstQuery { prepare(for: arcs) }
 
-        let lacksRow = rows[source.index].isEmpty
-        if lacksRow {
+        if rows[source.index].isEmpty {
             let isRowWorthwhile = reachedCounts[source.index] >= arcs.count
             guard isRowWorthwhile, storedCount < Self.capacity else {
-                // Answer with a single search, and add its cost to the source's count.
-                let result = search?.time(from: source, to: destination)
-                reachedCounts[source.index] += result?.reachedCount ?? 0
-                return result?.time
+                return singleSearch(from: source, to: destination)
             }
-
-            // Compute the row with a full search.
-            rows[source.index] = Self.times(from: source, nodeCount: arcs.count) { node, relax in
-                for arc in arcs[node.index] { relax(arc.target, arc.latency.microseconds) }
-            }
-            storedCount += arcs.count
+            addRow(of: source, arcs)
         }
 
         let time = rows[source.index][destination.index]
         let isUnreachable = time == .max
         return isUnreachable ? nil : .microseconds(time)
+    }
+
+    private mutating func prepare(for arcs: [[LinkLatencies.Arc]]) {
+        rows = Array(repeating: [], count: arcs.count)
+        reachedCounts = Array(repeating: 0, count: arcs.count)
+        search = RouteSearch(arcs)
+    }
+
+    /// Returns the time that a single search finds, and adds its cost to the source's count.
+    private mutating func singleSearch(from source: NodeID, to destination: NodeID) -> TimeSpan? {
+        guard let result = search?.time(from: source, to: destination) else { return nil }
+        reachedCounts[source.index] += result.reachedCount
+        return result.time
+    }
+
+    /// Computes the row of `source` with a full search.
+    private mutating func addRow(of source: NodeID, _ arcs: [[LinkLatencies.Arc]]) {
+        rows[source.index] = Self.times(from: source, nodeCount: arcs.count) { node, followArc in
+            for arc in arcs[node.index] { followArc(arc.target, arc.latency.microseconds) }
+        }
+        storedCount += arcs.count
     }
 
     /// Returns the length of the shortest path from `source` to each node, or `Int64.max` if there
@@ -75,13 +83,16 @@ package struct RouteCache: Sendable {
         times[source.index] = 0
 
         while let next = queue.popMin() {
-            // `next.entry` is a node. Skip it if a shorter path to it has been found meanwhile.
-            guard next.time == times[next.entry.index] else { continue }
-            arcs(next.entry) { target, length in
-                guard next.time + length < times[target.index] else { return }
-                times[target.index] = next.time + length
+            // Skip the node if a shorter path to it has been found since it was queued.
+            let node = next.entry
+            guard next.time == times[node.index] else { continue }
+
+            arcs(node) { target, length in
+                let time = next.time + length
+                guard time < times[target.index] else { return }
+                times[target.index] = time
                 rank += 1
-                queue.insert(Ranked(entry: target, time: next.time + length, rank: rank))
+                queue.insert(Ranked(entry: target, time: time, rank: rank))
             }
         }
         return times

@@ -26,7 +26,7 @@ struct RouteSearch: Sendable {
 
         /// Forgets the previous search, and starts at `node`.
         mutating func start(at node: NodeID) {
-            for node in reached { times[node.index] = .max }
+            for old in reached { times[old.index] = .max }
             reached.removeAll(keepingCapacity: true)
             let initialQueueCapacity = 128
             queue = Heap(minimumCapacity: initialQueueCapacity)
@@ -36,6 +36,7 @@ struct RouteSearch: Sendable {
         private mutating func reach(_ node: NodeID, after time: Int64) {
             times[node.index] = time
             reached.append(node)
+            // The rank orders entries with equal times by their insertion.
             queue.insert(Ranked(entry: node, time: time, rank: reached.count))
         }
 
@@ -44,9 +45,12 @@ struct RouteSearch: Sendable {
         /// `otherTimes` are the `times` of the other front. An arc to a node that the other front
         /// has reached completes a path from end to end, and may lower `fastestTime`.
         mutating func advance(towards otherTimes: [Int64], fastestTime: inout Int64) {
-            // `next.entry` is a node. Skip it if a faster path to it has been found meanwhile.
-            guard let next = queue.popMin(), next.time == times[next.entry.index] else { return }
-            for arc in arcs[next.entry.index] {
+            guard let next = queue.popMin() else { return }
+            // Skip the node if a faster path to it has been found since it was queued.
+            let node = next.entry
+            guard next.time == times[node.index] else { return }
+
+            for arc in arcs[node.index] {
                 let time = next.time + arc.latency.microseconds
                 guard time < times[arc.target.index] else { continue }
                 reach(arc.target, after: time)
@@ -83,6 +87,8 @@ struct RouteSearch: Sendable {
 
         // The time of the fastest path from end to end so far; `.max` until the fronts meet.
         var fastestTime = Int64.max
+
+        // A front with an empty queue has explored all that it can reach, which ends the search.
         while let nextForward = forward.queue.min, let nextBackward = backward.queue.min {
             // A path that has not been found yet takes at least as long as both fronts together.
             guard nextForward.time + nextBackward.time < fastestTime else { break }

@@ -7,7 +7,8 @@ extension BroadcastProtocol {
     /// The traits of the dissemination rule.
     package var traits: ProtocolTraits { rule.traits }
 
-    /// The strategy of the nodes; nil if the rule needs no messages or state of its own.
+    /// The type of the nodes' *strategy*: the state machine that runs the rule on each node. It is
+    /// nil if the rule needs no messages or state of its own.
     var strategyType: (any DisseminationStrategy.Type)? { traits.strategyType?(self) }
 
     private var hasStrategy: Bool { strategyType != nil }
@@ -19,7 +20,7 @@ extension BroadcastProtocol {
 
     /// The links that values take.
     package var routing: ProtocolTraits.Routing {
-        // If the random peers are drawn from the neighbours, values follow the given topology.
+        // If the random peers are drawn from the neighbours, values follow the scenario's topology.
         let drawsNeighbors = gossipsWithNeighbors && canGossipWithNeighbors
         return traits.routing == .random && drawsNeighbors ? .given : traits.routing
     }
@@ -33,8 +34,9 @@ extension BroadcastProtocol {
 
     /// True if choosing another topology can change how values spread.
     package var usesTopology: Bool {
-        let repairsAlongLinks = gossipsWithNeighbors && antiEntropy != nil
-        return (routing == .given && !fileIgnoresTopology) || repairsAlongLinks
+        let disseminationUsesIt = routing == .given && !fileIgnoresTopology
+        let antiEntropyUsesIt = gossipsWithNeighbors && antiEntropy != nil
+        return disseminationUsesIt || antiEntropyUsesIt
     }
 
     /// Returns the nodes of a cluster that receive values, but pass none on. O(nodes).
@@ -119,22 +121,27 @@ extension BroadcastProtocol {
     ///
     /// If `new` is the built-in rule that is already in use, the rule keeps its present settings.
     package mutating func adopt(_ new: DisseminationRule) {
-        let involvesFile = new.traits.file != nil || traits.file != nil
         if new.name != rule.name {
-            // The old rule forwarded nothing, so its anti-entropy served as rounds of gossip. A new
-            // rule with its own rounds replaces that anti-entropy.
-            if rule.sendsNothing && new.roundInterval != nil { antiEntropy = nil }
-            // A rule that repairs losses itself has anti-entropy only if the user adds it.
-            if new.traits.recovery.isBuiltIn { antiEntropy = nil }
-
+            if replacesAntiEntropy(new) { antiEntropy = nil }
             rule = new
-            traits.tuning.adoptDefaults?(&self)
-        } else if involvesFile {
+            new.traits.tuning.adoptDefaults?(&self)
+        } else if new.traits.file != nil || traits.file != nil {
             // Protocol files of the same name can differ in their code or settings.
             rule = new
         }
+        resetSettings(unsupportedBy: new)
+    }
 
-        // Reset the settings that the new rule does not support.
+    /// Returns true if `new` does the job of the present anti-entropy itself.
+    private func replacesAntiEntropy(_ new: DisseminationRule) -> Bool {
+        // If the present rule forwards nothing, its anti-entropy serves as rounds of gossip.
+        let replacesRounds = rule.sendsNothing && new.roundInterval != nil
+        let repairsLossesItself = new.traits.recovery.isBuiltIn
+        return replacesRounds || repairsLossesItself
+    }
+
+    /// Turns off the settings that the adopted rule, `new`, cannot use.
+    private mutating func resetSettings(unsupportedBy new: DisseminationRule) {
         let ignoresBatching =
             new.sendsNothing || new.roundInterval != nil || traits.sending.decidesWhenToSend
         if ignoresBatching { batching = .eager }

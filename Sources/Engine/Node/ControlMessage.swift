@@ -69,12 +69,13 @@ extension Message.Content {
     /// Creates the content of a message that carries `values` and a control message.
     package init(_ kind: Message.Kind, carrying values: [ValueID], _ controlMessage: ControlMessage)
     {
-        // The payload is a batch even for one value. `MessageStore` keeps nothing but the value of
-        // a dissemination with the payload `.one`, so the control message would be lost.
+        // The payload is a batch even for one value. The simulator stores a dissemination with the
+        // payload `.one` as a bare value, which would lose the control message.
         self.init(kind: kind, payload: .batch(values), controlMessages: [controlMessage])
     }
 
-    /// The protocol-specific part; nil if the message has none.
+    /// The protocol-specific part; nil if the message has none. `controlMessages` holds at most
+    /// one element, and is an array only because that is smaller than an optional.
     package var controlMessage: ControlMessage? { controlMessages.first }
 
     /// The JSON members that follow the list of values when the message is sent as a line of JSON,
