@@ -2,7 +2,8 @@
 /// row format). For the line n0 ─ n1 ─ n2:
 ///
 ///     targets:   n1 │ n0 n2 │ n1
-///     entries:  0..<1  1..<3  3..<4
+///     indices:  0..<1  1..<3  3..<4
+///     of node:   n0     n1     n2
 ///
 /// The list also counts the decimal digits of node numbers. A message contains the names of its
 /// sender and its receiver, so its size depends on these digits: the link from n7 to n12 has three.
@@ -70,9 +71,10 @@ struct AdjacencyList: Sendable {
         targets = nodes + nodes
         entries = nodes.map { node in
             // The node has n - 1 links. Its own number is on each of them, and every other number
-            // is on one, so the sum is own * (n - 1) + (total - own).
+            // is on one.
             let ownDigitCount = node.rawValue.decimalDigitCount
-            let linkDigitCount = totalDigitCount + ownDigitCount * (nodeCount - 2)
+            let otherDigitCount = totalDigitCount - ownDigitCount
+            let linkDigitCount = ownDigitCount * (nodeCount - 1) + otherDigitCount
             return Entry(
                 start: Int32(node.index + 1), end: Int32(node.index + nodeCount),
                 ownDigitCount: Int32(ownDigitCount), linkDigitCount: Int32(linkDigitCount))
@@ -100,20 +102,19 @@ struct AdjacencyList: Sendable {
     /// Returns the nodes to which `node` sends.
     func neighbors(of node: NodeID) -> ArraySlice<NodeID> { targets[indices(of: node)] }
 
-    /// Returns the number of links from `node` to neighbours other than `source`, and the total
-    /// digits in the node numbers at their ends. These are the links over which `node` forwards a
-    /// value that it got from `source`.
+    /// Counts the links over which `node` forwards a value that it got from `sender`: those to all
+    /// other neighbours. `digitCount` is the total of the digits in the node numbers at their ends.
     @inline(__always)
-    func tally(of node: NodeID, excluding source: NodeID) -> (count: Int, digitCount: Int) {
+    func tally(of node: NodeID, excluding sender: NodeID) -> (count: Int, digitCount: Int) {
         let indices = indices(of: node)
         let entry = entries[node.index]
 
-        // Start with all links of the node, and take away any that lead to `source`.
+        // Start with all links of the node, and take away any that lead to `sender`.
         var count = indices.count
         var digitCount = Int(entry.linkDigitCount)
-        for index in indices where targets[index] == source {
+        for index in indices where targets[index] == sender {
             count -= 1
-            digitCount -= Int(entry.ownDigitCount + entries[source.index].ownDigitCount)
+            digitCount -= Int(entry.ownDigitCount + entries[sender.index].ownDigitCount)
         }
         return (count, digitCount)
     }

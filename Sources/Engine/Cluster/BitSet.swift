@@ -1,7 +1,7 @@
 /// A set of non-negative integers, with one bit for each.
 ///
-/// It is the storage of `NodeSet` and `ValueSet`. Number n is bit `n & 63` (n mod 64) of word
-/// `n >> 6` (n / 64). Word 0 is `low`, and word w is `high[w - 1]`.
+/// It is the storage of `NodeSet` and `ValueSet`. The bits are kept in words of 64: number n is bit
+/// n mod 64 of word n / 64. Word 0 is `low`, and word w is `high[w - 1]`.
 ///
 /// Word 0 is stored inline, so a set of numbers below 64 needs no allocation. That lets a million
 /// nodes with a few values each fit in memory. The bit set of swift-collections is not used,
@@ -27,8 +27,9 @@ struct BitSet: Hashable, Sendable {
 
     /// Creates the set of all numbers below `limit`.
     init(below limit: Int) {
-        let fullWordCount = limit >> 6
-        self.init(words: Array(repeating: .max, count: fullWordCount) + [Self.bits(below: limit)])
+        let fullWordCount = Self.wordIndex(of: limit)
+        let lastWord = Self.bits(below: limit)
+        self.init(words: Array(repeating: .max, count: fullWordCount) + [lastWord])
     }
 
     /// Creates the set of the numbers below 64 whose bits are set in `word`.
@@ -39,12 +40,12 @@ struct BitSet: Hashable, Sendable {
     /// Returns the number of members below `limit`.
     func count(below limit: Int) -> Int {
         // Of the word that `limit` falls into, only the lower bits count.
-        let word = limit >> 6
-        let partialCount = (self[word: word] & Self.bits(below: limit)).nonzeroBitCount
-        guard word > 0 else { return partialCount }
+        let wordIndex = Self.wordIndex(of: limit)
+        let partialCount = (self[word: wordIndex] & Self.bits(below: limit)).nonzeroBitCount
+        guard wordIndex > 0 else { return partialCount }
 
         // The words before it count in full.
-        return high.prefix(word - 1).reduce(partialCount + low.nonzeroBitCount) {
+        return high.prefix(wordIndex - 1).reduce(partialCount + low.nonzeroBitCount) {
             $0 + $1.nonzeroBitCount
         }
     }
@@ -54,18 +55,20 @@ struct BitSet: Hashable, Sendable {
 
     var isEmpty: Bool { low == 0 && high.isEmpty }
 
-    func contains(_ number: Int) -> Bool { self[word: number >> 6] & Self.bit(number) != 0 }
+    func contains(_ number: Int) -> Bool {
+        self[word: Self.wordIndex(of: number)] & Self.bit(number) != 0
+    }
 
     /// Adds `number`; returns true if the set did not contain it.
     @inline(__always)
     mutating func insert(_ number: Int) -> Bool {
         if contains(number) { return false }
-        let word = number >> 6
-        if word > high.count { high += repeatElement(0, count: word - high.count) }
-        if word == 0 {
+        let wordIndex = Self.wordIndex(of: number)
+        if wordIndex == 0 {
             low |= Self.bit(number)
         } else {
-            high[word - 1] |= Self.bit(number)
+            if wordIndex > high.count { high += repeatElement(0, count: wordIndex - high.count) }
+            high[wordIndex - 1] |= Self.bit(number)
         }
         return true
     }
@@ -73,11 +76,11 @@ struct BitSet: Hashable, Sendable {
     mutating func remove(_ number: Int) {
         guard contains(number) else { return }
 
-        // The bit is set, so flipping it clears it.
-        if number < 64 {
-            low ^= Self.bit(number)
+        let wordIndex = Self.wordIndex(of: number)
+        if wordIndex == 0 {
+            low &= ~Self.bit(number)
         } else {
-            high[(number >> 6) - 1] ^= Self.bit(number)
+            high[wordIndex - 1] &= ~Self.bit(number)
         }
         trim()
     }
@@ -98,11 +101,15 @@ struct BitSet: Hashable, Sendable {
     /// Removes the zero words at the end of `high`.
     private mutating func trim() { while high.last == 0 { high.removeLast() } }
 
-    /// The bits of the 64 numbers that start at 64 * `word`; 0 beyond the last word.
-    private subscript(word word: Int) -> UInt64 {
-        if word == 0 { return low }
-        return word > 0 && word <= high.count ? high[word - 1] : 0
+    /// The word with this index; 0 if the index is negative, or beyond the last word.
+    private subscript(word index: Int) -> UInt64 {
+        if index == 0 { return low }
+        return index > 0 && index <= high.count ? high[index - 1] : 0
     }
+
+    /// Returns the index of the word that has the bit of `number`: `number` / 64.
+    @inline(__always)
+    private static func wordIndex(of number: Int) -> Int { number >> 6 }
 
     /// Returns the mask of `number` within its word.
     private static func bit(_ number: Int) -> UInt64 { 1 << UInt64(number & 63) }
@@ -114,7 +121,7 @@ struct BitSet: Hashable, Sendable {
     struct Iterator {
         private let set: BitSet
         /// The index of the current word.
-        private var word = 0
+        private var wordIndex = 0
         /// The bits of the current word that are still to come.
         private var rest: UInt64
 
@@ -125,14 +132,14 @@ struct BitSet: Hashable, Sendable {
 
         mutating func next() -> Int? {
             while rest == 0 {
-                guard word < set.high.count else { return nil }
-                word += 1
-                rest = set[word: word]
+                guard wordIndex < set.high.count else { return nil }
+                wordIndex += 1
+                rest = set[word: wordIndex]
             }
 
             // Return the lowest bit that is set. `rest & (rest - 1)` is `rest` without that bit.
             defer { rest &= rest - 1 }
-            return (word << 6) + rest.trailingZeroBitCount
+            return (wordIndex << 6) + rest.trailingZeroBitCount
         }
     }
 }

@@ -60,44 +60,49 @@ package struct BreadthFirstSearch {
         queue[0] = origin.rawValue
         parents[origin.index] = origin.rawValue
 
-        // `queue[head..<tail]` holds the nodes that are reached, but whose links are still to
-        // follow. The search ends when there are none, or early when all nodes are in the queue.
-        var head = 0
-        var tail = 1
-        var hops = 0
-        var totalHops = 0
-        while head < tail, tail < queue.count {
-            // Follow the links of one level: the nodes that are `hops` away from the origin.
-            let levelEnd = tail
-            while head < levelEnd {
-                let node = queue[head]
-                var index = starts[Int(node)]
-                let end = starts[Int(node) + 1]
-                while index < end {
-                    let other = targets[index]
-                    index += 1
-                    let isReached = parents[Int(other)] >= 0
-                    if isReached { continue }
-                    parents[Int(other)] = node
-                    queue[tail] = other
-                    tail += 1
-                }
-                head += 1
-            }
-
-            // The nodes that were added form the next level.
-            if tail > levelEnd { hops += 1 }
-            totalHops += hops * (tail - levelEnd)
+        // The search goes level by level. A level is the range of `queue` with the nodes that are
+        // `hopCount` hops from the origin, and the nodes that they reach first form the next level.
+        let nodeCount = queue.count
+        var level = 0..<1
+        var hopCount = 0
+        var totalHopCount = 0
+        while level.upperBound < nodeCount {
+            let nextLevel = enqueueLevel(after: level)
+            if nextLevel.isEmpty { break }
+            level = nextLevel
+            hopCount += 1
+            totalHopCount += hopCount * level.count
         }
 
-        reachedCount = tail
+        reachedCount = level.upperBound
         return Reach(
-            origin: origin, farthest: NodeID(Int(queue[tail - 1])), hopCount: hops,
-            totalHopCount: totalHops, isComplete: tail == queue.count)
+            origin: origin, farthest: NodeID(Int(queue[reachedCount - 1])), hopCount: hopCount,
+            totalHopCount: totalHopCount, isComplete: reachedCount == nodeCount)
+    }
+
+    /// Follows the links of the nodes in `level`, the last level in `queue`, and enqueues the nodes
+    /// that were not reached before. Returns their range in `queue`.
+    @inline(__always)
+    private mutating func enqueueLevel(after level: Range<Int>) -> Range<Int> {
+        var tail = level.upperBound
+        for position in level {
+            let node = queue[position]
+            var link = starts[Int(node)]
+            let endOfLinks = starts[Int(node) + 1]
+            while link < endOfLinks {
+                let neighbor = targets[link]
+                link += 1
+                guard parents[Int(neighbor)] == Self.noNode else { continue }
+                parents[Int(neighbor)] = node
+                queue[tail] = neighbor
+                tail += 1
+            }
+        }
+        return level.upperBound..<tail
     }
 
     /// Returns true if the latest search reached `node`.
-    package func hasReached(_ node: NodeID) -> Bool { parents[node.index] >= 0 }
+    package func hasReached(_ node: NodeID) -> Bool { parents[node.index] != Self.noNode }
 
     /// The lowest node that the latest search did not reach; nil if it reached all. O(n).
     var firstUnreached: NodeID? { parents.firstIndex(of: Self.noNode).map(NodeID.init) }
@@ -122,7 +127,8 @@ package struct BreadthFirstSearch {
     package var floodMessageCount: Int {
         var count = 0
         for node in queue[..<reachedCount] {
-            // The origin has the value from no node, so it sends to all its neighbours.
+            // The origin has the value from no node, so it sends to all its neighbours. Its entry
+            // in `parents` is the origin itself, which would leave out a self-loop.
             let isOrigin = node == queue[0]
             let source = isOrigin ? Self.noNode : parents[Int(node)]
             let neighbors = targets[starts[Int(node)]..<starts[Int(node) + 1]]

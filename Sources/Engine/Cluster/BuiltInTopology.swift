@@ -1,5 +1,3 @@
-import Text
-
 /// A topology whose links follow from the index of a node and the size of the cluster.
 ///
 /// The rest of the program knows a topology as an `Overlay`, which wraps this type. To add a
@@ -16,6 +14,7 @@ struct BuiltInTopology: Hashable, Sendable {
     /// of the cluster, because `neighbors(of:nodeCount:)` drops indices such as -1.
     fileprivate let candidates: @Sendable (_ index: Int, _ nodeCount: Int) -> [Int]
 
+    /// Compares topologies by name, since their closures cannot be compared.
     static func == (left: Self, right: Self) -> Bool { left.name == right.name }
 
     func hash(into hasher: inout Hasher) { hasher.combine(name) }
@@ -43,36 +42,6 @@ extension Overlay {
     /// The built-in topologies, in menu order.
     package static let all = [grid, line, total, tree2, tree3, tree4, ring, star, heap, chords]
 
-    /// Returns the built-in or generated topology called `name`, such as `small-world:4:0.1`. The
-    /// name may also be one of the `synonyms`, in upper or lower case, and with or without hyphens.
-    package static func named(_ name: some StringProtocol) -> Overlay? {
-        let key = name.nameKey
-        if let builtIn = all.first(where: { $0.name == key }) { return builtIn }
-        if let synonym = synonyms[key] { return synonym }
-        if let tree = tree(named: key) { return tree }
-        return try? generated(String(name))
-    }
-
-    /// The possible numbers of children per node in a tree.
-    package static let treeArities = 1...999_999
-
-    /// Returns the tree that a name such as `tree10` or `tree:10` stands for; nil for other names.
-    private static func tree(named key: String) -> Overlay? {
-        guard key.hasPrefix("tree") else { return nil }
-        let prefix = key.hasPrefix("tree:") ? "tree:" : "tree"
-        let digits = key.dropFirst(prefix.count)
-        guard digits.allSatisfy(\.isNumber), let arity = Int(digits), treeArities.contains(arity)
-        else { return nil }
-        return tree(arity: arity)
-    }
-
-    /// Other names, each written as its `nameKey`: in lower case, and without hyphens.
-    private static let synonyms = [
-        "tree": tree2, "binarytree": tree2, "full": total, "fullmesh": total, "complete": total,
-        "fullnetwork": total, "fullyconnected": total, "alltoall": total, "chain": line,
-        "cycle": ring, "2d": grid, "2dgrid": grid, "grid2d": grid,
-    ]
-
     // MARK: Definitions
 
     /// Rows of ceil(sqrt n) nodes, with up to four neighbours each; the last row may be shorter.
@@ -89,8 +58,8 @@ extension Overlay {
     /// Each node is linked to the previous and the next one.
     package static let line = Overlay("line", drawnAs: .line) { index, _ in [index - 1, index + 1] }
 
-    /// Each node is linked to every other. A flood takes about n² messages, so the size is limited.
-    /// Protocols that do not flood may exceed `nodeCounts`, up to `maxImplicitNodeCount`.
+    /// Each node is linked to every other. Flooding a value over all links takes about n² messages,
+    /// so `nodeCounts` is limited. Protocols that pick only a few neighbours may exceed that limit.
     package static let total = Overlay("total", drawnAs: .circle, nodeCounts: 1...1_000) {
         index, nodeCount in (0..<nodeCount).filter { $0 != index }
     }
@@ -110,7 +79,7 @@ extension Overlay {
     package static let tree4 = tree(arity: 4)
 
     /// Returns a tree with `arity` children per node, numbered level by level from the root `n0`.
-    private static func tree(arity: Int) -> Overlay {
+    static func tree(arity: Int) -> Overlay {
         Overlay("tree\(arity)", drawnAs: arity == 1 ? .line : .tree(arity)) { index, nodeCount in
             let parent = index == 0 ? [] : [(index - 1) / arity]
             let firstChild = arity * index + 1
@@ -151,7 +120,7 @@ extension Overlay {
     package static let chords = Overlay("chords", drawnAs: .circle, nodeCounts: 2...Int.max) {
         index, nodeCount in
         var k = 1
-        while 2 * k * (k + 1) + 1 < nodeCount { k += 1 }
+        while 2 * k * k + 2 * k + 1 < nodeCount { k += 1 }
         return neighborsOnCircle(of: index, distances: [k, k + 1], nodeCount: nodeCount)
     }
 
@@ -168,21 +137,18 @@ extension Overlay {
         }
 
         // On a small circle, positions may coincide with each other, or with the node itself.
-        return positions.sorted().reduce(into: []) { neighbors, position in
-            if position != index && position != neighbors.last { neighbors.append(position) }
+        var neighbors: [Int] = []
+        for position in positions.sorted() where position != index {
+            if position != neighbors.last { neighbors.append(position) }
         }
+        return neighbors
     }
 
     /// Returns the length of a row in a grid: the side of the smallest square that holds
     /// `nodeCount` nodes.
     package static func gridSide(nodeCount: Int) -> Int {
-        // Newton's method with integers. It starts with a power of two that is not below the square
-        // root, and descends to the square root, rounded down.
-        let bits = Int.bitWidth - nodeCount.leadingZeroBitCount
-        var side = 1 << ((bits + 1) / 2)
-        while nodeCount / side < side { side = (side + nodeCount / side) / 2 }
-
-        // Round up.
-        return side * side < nodeCount ? side + 1 : side
+        precondition(nodeCount > 0, "a cluster needs at least one node, not \(nodeCount)")
+        let roundedDown = Int(Double(nodeCount).squareRoot())
+        return roundedDown * roundedDown < nodeCount ? roundedDown + 1 : roundedDown
     }
 }

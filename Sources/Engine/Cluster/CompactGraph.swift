@@ -16,21 +16,21 @@ struct CompactGraph {
     /// Creates a graph node by node. The closure `neighbors` is called once for each `node`, and
     /// must call `add` for each of its neighbours. Self-loops and duplicates are dropped.
     private init(nodeCount: Int, neighbors: (_ node: Int, _ add: (Int32) -> Void) -> Void) {
-        // Entry i is the latest node with a link to node i. If that is the current node, another
-        // link to node i is a duplicate.
+        // Entry i is the latest node with a link to node i, or -1 if there is none yet. If it is
+        // the current node, another link to node i is a duplicate.
         var lastSource = [Int](repeating: -1, count: nodeCount)
-        var targets: [Int32] = []
+        var keptTargets: [Int32] = []
         for node in 0..<nodeCount {
             // Pretend that the node already links to itself, so that a self-loop is dropped too.
             lastSource[node] = node
             neighbors(node) { other in
                 let isDuplicate = lastSource[Int(other)] == node
-                if !isDuplicate { targets.append(other) }
+                if !isDuplicate { keptTargets.append(other) }
                 lastSource[Int(other)] = node
             }
-            starts.append(targets.count)
+            starts.append(keptTargets.count)
         }
-        self.targets = targets
+        targets = keptTargets
     }
 
     init(_ graph: TopologyGraph) {
@@ -68,9 +68,12 @@ struct CompactGraph {
     /// graph, each link is stored twice and counts once.
     func linkCount(isDirected: Bool) -> Int { targets.count / (isDirected ? 1 : 2) }
 
-    /// Returns true if `other`, which must have as many links, has other links than this graph. If
-    /// so, merging adds some. A graph is directed if it differs from its `reversed` form.
-    func differs(from other: CompactGraph) -> Bool { merging(other).targets.count != targets.count }
+    /// Returns true if some link goes in one direction only. `reversed` must be this graph's
+    /// `reversed`, which the caller may need for other purposes too.
+    func isDirected(reversed: CompactGraph) -> Bool {
+        // Adding the reverse of each link enlarges the graph only if some link lacks its reverse.
+        merging(reversed).targets.count != targets.count
+    }
 
     /// Returns the graph with the links of both graphs.
     func merging(_ other: CompactGraph) -> CompactGraph {

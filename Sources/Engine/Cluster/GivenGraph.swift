@@ -1,7 +1,7 @@
 /// A graph that the user has given as a topology, usually in a file. It is one of the sources of an
 /// `Overlay`, beside the built-in topologies and the generators.
 struct GivenGraph: Hashable, Sendable {
-    /// The graph in a normal form: an empty label is nil, and `removeDefaults()` has been applied.
+    /// The graph in a normal form: an empty label is nil, and a list of only defaults is empty.
     let graph: TopologyGraph
     /// The path of the file, `-` for standard input, or another name.
     let name: String
@@ -33,6 +33,7 @@ struct GivenGraph: Hashable, Sendable {
         guard name != "-" else { return "standard input" }
         let file = name.split(separator: "/").last ?? "graph"
         let stem = file[..<(file.lastIndex(of: ".") ?? file.endIndex)]
+        // A name such as `.net` has nothing before its dot, and stays whole.
         return String(stem.isEmpty ? file : stem).withoutControlCharacters
     }
 
@@ -70,7 +71,8 @@ extension TopologyGraph {
         guard !labels.isEmpty else { return names.map(\.withoutControlCharacters) }
         var shown = names.isEmpty ? neighbors.indices.map { "n\($0)" } : names
 
-        // List every use of a text as a name or a label. Sorting puts equal texts side by side.
+        // List every use of a text as a name or a label. A label that equals the name of its own
+        // node is not a second use. Sorting puts equal texts side by side.
         var uses = shown.indices.map { (text: shown[$0], node: $0) }
         for (node, label) in labels.enumerated() {
             if let label, label != shown[node] { uses.append((label, node)) }
@@ -81,10 +83,9 @@ extension TopologyGraph {
         for (index, use) in uses.enumerated() {
             let isLabel = labels[use.node] == use.text
             guard isLabel else { continue }
-            let isShared =
-                (index > 0 && uses[index - 1].text == use.text)
-                || (index + 1 < uses.count && uses[index + 1].text == use.text)
-            if !isShared { shown[use.node] = use.text }
+            let equalsPrevious = index > 0 && uses[index - 1].text == use.text
+            let equalsNext = index + 1 < uses.count && uses[index + 1].text == use.text
+            if !equalsPrevious && !equalsNext { shown[use.node] = use.text }
         }
         return shown.map(\.withoutControlCharacters)
     }

@@ -9,6 +9,12 @@ package struct GraphStatistics: Hashable, Sendable {
         package let second: NodeID
     }
 
+    /// Two nodes, of which the first cannot reach the second.
+    package struct MissingPath: Hashable, Sendable {
+        package let source: NodeID
+        package let destination: NodeID
+    }
+
     package let nodeCount: Int
     /// The number of links without self-loops. In a directed graph, each direction counts.
     package let linkCount: Int
@@ -30,12 +36,6 @@ package struct GraphStatistics: Hashable, Sendable {
     /// value to all neighbours but the one from which it got it. In an undirected graph without
     /// self-loops, that takes 2E - (n - 1) messages from any node, for E links and n nodes.
     package private(set) var floodMessageCount: Int?
-
-    /// Two nodes, of which the first cannot reach the second.
-    package struct MissingPath: Hashable, Sendable {
-        package let source: NodeID
-        package let destination: NodeID
-    }
 
     /// True if every node can reach every other: strongly connected, if the graph is directed.
     package var isConnected: Bool { missingPath == nil }
@@ -59,26 +59,33 @@ package struct GraphStatistics: Hashable, Sendable {
         cutVertices = connectivity.cutVertices
         bridges = connectivity.bridges
 
-        // Every node reaches every other if the first node reaches all, and all reach the first. In
-        // an undirected graph, the second condition follows from the first.
-        let first = NodeID(0)
-        var forwardSearch = BreadthFirstSearch(forward)
-        forwardSearch.run(from: first)
-        if let unreached = forwardSearch.firstUnreached {
-            missingPath = MissingPath(source: first, destination: unreached)
-            return
+        var search = BreadthFirstSearch(forward)
+        search.run(from: NodeID(0))
+        missingPath = findMissingPath(after: search, backward: backward)
+        if isConnected {
+            // `CompactGraph` has dropped the self-loops, each of which carries one message.
+            floodMessageCount = search.floodMessageCount + selfLoopCount
         }
-        if isDirected {
-            var backwardSearch = BreadthFirstSearch(backward)
-            backwardSearch.run(from: first)
-            if let stranded = backwardSearch.firstUnreached {
-                missingPath = MissingPath(source: stranded, destination: first)
-                return
-            }
-        }
+    }
 
-        // `CompactGraph` has dropped the self-loops, each of which carries one message.
-        floodMessageCount = forwardSearch.floodMessageCount + selfLoopCount
+    /// Returns two nodes without a path; nil if there are none. `search` has run from node 0, and
+    /// `backward` is the graph with its links turned around.
+    ///
+    /// Every node reaches every other if node 0 reaches all, and all reach node 0. In an undirected
+    /// graph, the second condition follows from the first.
+    private func findMissingPath(after search: BreadthFirstSearch, backward: CompactGraph)
+        -> MissingPath?
+    {
+        let origin = NodeID(0)
+        if let unreached = search.firstUnreached {
+            return MissingPath(source: origin, destination: unreached)
+        }
+        guard isDirected else { return nil }
+
+        var backwardSearch = BreadthFirstSearch(backward)
+        backwardSearch.run(from: origin)
+        guard let stranded = backwardSearch.firstUnreached else { return nil }
+        return MissingPath(source: stranded, destination: origin)
     }
 }
 
@@ -89,7 +96,7 @@ extension TopologyGraph {
     /// The number of links without self-loops. In a directed graph, each direction counts.
     package var linkCount: Int {
         let graph = CompactGraph(self)
-        return graph.linkCount(isDirected: graph.differs(from: graph.reversed))
+        return graph.linkCount(isDirected: graph.isDirected(reversed: graph.reversed))
     }
 
     /// The number of nodes that have a link to themselves.

@@ -9,7 +9,8 @@
 /// While a value spreads, only its block is read and written, and that compact piece of memory
 /// tends to stay in the CPU's cache. Blocks are added when a value first needs them.
 ///
-/// In the code, `index >> 6` is a value's block (index / 64), and `index & 63` is its bit.
+/// In the code, `value.index >> 6` (the quotient by 64) is a value's block, and `value.index & 63`
+/// (the remainder) is its bit.
 struct Holdings: Hashable, Sendable {
     private let nodeCount: Int
     /// Node i holds value `64 * block + bit` if that bit of `words[block * nodeCount + i]` is set.
@@ -23,12 +24,13 @@ struct Holdings: Hashable, Sendable {
     /// True if `node` holds `value`.
     @inline(__always)
     func contains(_ value: ValueID, at node: NodeID) -> Bool {
-        let index = index(of: value, at: node)
-        return index < words.count && words[index] & Self.bit(of: value) != 0
+        let wordIndex = wordIndex(of: value, at: node)
+        return wordIndex < words.count && words[wordIndex] & Self.bit(of: value) != 0
     }
 
-    /// The position of one value's row of the matrix. A loop that delivers one value to many nodes
-    /// computes it only once.
+    /// The place of one value in `words`: its block, and its bit in each word of the block. These
+    /// bits, one per node, are the value's row of the matrix. A loop that delivers one value to
+    /// many nodes computes the row only once.
     struct Row {
         /// The index in `words` at which the value's block starts.
         fileprivate let start: Int
@@ -42,30 +44,30 @@ struct Holdings: Hashable, Sendable {
     /// Returns the row of `value`. Its block may not exist yet if no node has held the value.
     @inline(__always)
     func row(of value: ValueID) -> Row {
-        Row(start: index(of: value, at: NodeID(0)), bit: Self.bit(of: value))
+        Row(start: wordIndex(of: value, at: NodeID(0)), bit: Self.bit(of: value))
     }
 
     /// Adds the value of `row` to `node`; returns true if the node did not hold it. This adds no
     /// block, so some node must have held the value before.
     @inline(__always)
     mutating func insert(_ row: Row, at node: NodeID) -> Bool {
-        let index = row.start + node.index
-        if words[index] & row.bit != 0 { return false }
-        words[index] |= row.bit
+        let wordIndex = row.start + node.index
+        if words[wordIndex] & row.bit != 0 { return false }
+        words[wordIndex] |= row.bit
         return true
     }
 
     /// Adds `value` to `node`; returns true if the node did not hold it.
     @inline(__always)
     mutating func insert(_ value: ValueID, at node: NodeID) -> Bool {
-        let index = index(of: value, at: node)
+        let wordIndex = wordIndex(of: value, at: node)
         let bit = Self.bit(of: value)
-        if index >= words.count {
+        if wordIndex >= words.count {
             grow(to: value)
-        } else if words[index] & bit != 0 {
+        } else if words[wordIndex] & bit != 0 {
             return false
         }
-        words[index] |= bit
+        words[wordIndex] |= bit
         return true
     }
 
@@ -99,8 +101,8 @@ struct Holdings: Hashable, Sendable {
     /// Removes all values of `nodes`. O(values / 64) for each.
     mutating func clear(_ nodes: NodeSet) {
         for node in nodes {
-            for index in stride(from: node.index, to: words.count, by: nodeCount) {
-                words[index] = 0
+            for wordIndex in stride(from: node.index, to: words.count, by: nodeCount) {
+                words[wordIndex] = 0
             }
         }
     }
@@ -114,7 +116,7 @@ struct Holdings: Hashable, Sendable {
 
     /// Returns the index in `words` of the word that has `value` for `node`.
     @inline(__always)
-    private func index(of value: ValueID, at node: NodeID) -> Int {
+    private func wordIndex(of value: ValueID, at node: NodeID) -> Int {
         (value.index >> 6) * nodeCount + node.index
     }
 

@@ -42,26 +42,28 @@ extension TopologyGraph {
 
         // The graph is connected if all nodes reach node 0, which is checked here, and each origin
         // reaches all nodes, which is checked in the loop below.
-        var search = BreadthFirstSearch(backward)
-        guard nodeCount > 0, search.run(from: NodeID(0)).isComplete else { return nil }
+        var backwardSearch = BreadthFirstSearch(backward)
+        guard nodeCount > 0, backwardSearch.run(from: NodeID(0)).isComplete else { return nil }
 
         let stepsPerSearch = nodeCount + graph.targets.count
         let originCount = originCount(
             affordableCount: stepLimit / stepsPerSearch, sampleLimit: sampleLimit)
 
-        // From here on, the search follows the links forward.
-        search = BreadthFirstSearch(graph)
+        var search = BreadthFirstSearch(graph)
         var searches: [BreadthFirstSearch.Reach] = []
         var messageCounts: [Int] = []
-        let isDirected = graph.differs(from: backward)
+        let isDirected = graph.isDirected(reversed: backward)
         for sample in 0..<originCount {
             let reach = search.run(from: origin(ofSample: sample, among: originCount))
             guard reach.isComplete else { return nil }
             searches.append(reach)
-            // Only in a directed graph does the cost of a flood depend on its origin.
-            if isDirected || sample == 0 { messageCounts.append(search.floodMessageCount) }
+            // In an undirected graph, a flood costs the same from any origin, so count it once.
+            if isDirected || messageCounts.isEmpty {
+                messageCounts.append(search.floodMessageCount)
+            }
         }
 
+        // The lists are empty only if `sampleLimit` allows no search.
         guard let longest = searches.max(by: { $0.hopCount < $1.hopCount }),
             let shortest = searches.min(by: { $0.hopCount < $1.hopCount }),
             let fewestMessages = messageCounts.min(), let mostMessages = messageCounts.max()
@@ -98,11 +100,11 @@ extension TopologyGraph {
         let end = (sample + 1) * nodeCount / sampleCount
 
         // With the same offset into each range, all origins could lie in one column of a grid. So
-        // the offset advances by 0.618 of a range each time, and wraps around. Multiples of this
-        // number, the inverse of the golden ratio, spread evenly. Fractions are scaled to integers.
-        let wholeRange = 65_536
-        let goldenStep = 40_503
-        let offset = (sample + 1) * goldenStep % wholeRange
-        return NodeID(start + (end - start) * offset / wholeRange)
+        // the offset advances by 0.618 of a range each time, and wraps around: 0.618, 0.236, 0.854,
+        // and so on. Multiples of this number, the inverse of the golden ratio, spread evenly.
+        // The offset is the fraction `numerator / denominator`, and 40,503 / 65,536 is 0.618.
+        let denominator = 65_536
+        let numerator = ((sample + 1) * 40_503) % denominator
+        return NodeID(start + (end - start) * numerator / denominator)
     }
 }

@@ -17,7 +17,7 @@ struct LowPointSearch {
 
     /// Entry i is the number that the search gave node i, counting from 0; -1 until the node is
     /// discovered.
-    private var numbers: [Int]
+    private var discoveryNumbers: [Int]
     /// Entry i is the low point of node i. It falls while the node's subtree is searched.
     private var lowPoints: [Int]
     private var discoveredCount = 0
@@ -28,7 +28,7 @@ struct LowPointSearch {
 
     /// Searches `graph`, which must have each link in both directions.
     init(_ graph: CompactGraph) {
-        numbers = [Int](repeating: -1, count: graph.nodeCount)
+        discoveryNumbers = [Int](repeating: -1, count: graph.nodeCount)
         lowPoints = [Int](repeating: -1, count: graph.nodeCount)
         nextLinks = graph.starts
         separatedCounts = [Int](repeating: 0, count: graph.nodeCount)
@@ -46,8 +46,8 @@ struct LowPointSearch {
 
     private mutating func searchComponent(of graph: CompactGraph, from root: Int) {
         discover(root)
-        // Each child of the root will count as cut off. But nothing is above the root, so the first
-        // child's subtree merely takes the place of the old component. The -1 leaves it out.
+        // `finish` will count each child of the root as cut off. But removing a root with k
+        // children turns one component into k, which adds only k - 1. So the count starts at -1.
         separatedCounts[root] = -1
 
         // The nodes from the root down to the current one, in place of a call stack.
@@ -68,18 +68,18 @@ struct LowPointSearch {
                 path.append(other)
             } else if other != parent {
                 // The link leads to a known node, and is not the link over which the search came.
-                lowPoints[node] = min(lowPoints[node], numbers[other])
+                lowPoints[node] = min(lowPoints[node], discoveryNumbers[other])
             }
         }
 
         // The component consists of all nodes that were discovered from the root on.
-        componentSizes.append(discoveredCount - numbers[root])
+        componentSizes.append(discoveredCount - discoveryNumbers[root])
     }
 
-    private func isDiscovered(_ node: Int) -> Bool { numbers[node] >= 0 }
+    private func isDiscovered(_ node: Int) -> Bool { discoveryNumbers[node] >= 0 }
 
     private mutating func discover(_ node: Int) {
-        numbers[node] = discoveredCount
+        discoveryNumbers[node] = discoveredCount
         lowPoints[node] = discoveredCount
         discoveredCount += 1
     }
@@ -88,8 +88,8 @@ struct LowPointSearch {
     /// the two rules at the top of this file.
     private mutating func finish(_ node: Int, childOf parent: Int) {
         lowPoints[parent] = min(lowPoints[parent], lowPoints[node])
-        if lowPoints[node] >= numbers[parent] { separatedCounts[parent] += 1 }
-        if lowPoints[node] > numbers[parent] {
+        if lowPoints[node] >= discoveryNumbers[parent] { separatedCounts[parent] += 1 }
+        if lowPoints[node] > discoveryNumbers[parent] {
             bridges.append(
                 GraphStatistics.Bridge(
                     first: NodeID(min(node, parent)), second: NodeID(max(node, parent))))

@@ -55,9 +55,9 @@ extension NamedGroups {
     /// Returns `text` with each node list, such as `n0-n8`, replaced by the name of the group that
     /// has exactly those nodes. Single nodes keep their names.
     ///
-    /// Two lists joined by `|` or `>` are links (see `LinkGroup`). Beside the name of a group, `*`
-    /// stands for all *other* nodes. Beside a list, it stands for all nodes, including those of the
-    /// list. So if `eu` is `n0-n8` of 25 nodes:
+    /// Two lists joined by `|` (both ways) or `>` (one way) stand for the links between them.
+    /// Beside the name of a group, `*` stands for all *other* nodes. Beside a list, it stands for
+    /// all nodes, including those of the list. So if `eu` is `n0-n8` of 25 nodes:
     ///
     ///     text            result
     ///     n0-n8           eu
@@ -73,7 +73,8 @@ extension NamedGroups {
         // The pattern is a node list, a sign for the direction, and another node list.
         text.replacing(#/\b(n[-,n\d]*\d)([|>])(n[-,n\d]*\d)\b/#) { match in
             let (whole, left, sign, right) = match.output
-            switch (group(ofNodes: left), group(ofNodes: right)) {
+            // If both sides are groups, `namingLists` will name both, and no star is needed.
+            switch (wholeGroup(listedIn: left), wholeGroup(listedIn: right)) {
             case (let group?, nil) where isRest(right, without: group):
                 return "\(names[group])\(sign)*"
             case (nil, let group?) where isRest(left, without: group):
@@ -90,7 +91,7 @@ extension NamedGroups {
         text.replacing(#/(\*[|>])?\b(n[-,n\d]*\d)\b([|>]\*)?/#) { match in
             let (whole, starBefore, list, starAfter) = match.output
             let isLinkedToStar = starBefore != nil || starAfter != nil
-            guard !isLinkedToStar, let group = group(ofNodes: list) else {
+            guard !isLinkedToStar, let group = wholeGroup(listedIn: list) else {
                 return String(whole)
             }
             return names[group]
@@ -99,8 +100,8 @@ extension NamedGroups {
 
     /// Returns the group that consists of exactly the nodes in `list`; nil if there is no such
     /// group, or if the list has a single node.
-    private func group(ofNodes list: Substring) -> Int? {
-        guard let nodes = numbers(in: list), nodes.count > 1, let first = nodes.first else {
+    private func wholeGroup(listedIn list: Substring) -> Int? {
+        guard let nodes = nodeNumbers(in: list), nodes.count > 1, let first = nodes.first else {
             return nil
         }
         let group = Int(groupOfNode[first])
@@ -111,14 +112,14 @@ extension NamedGroups {
 
     /// Returns true if `list` has exactly the nodes that are not in `group`.
     private func isRest(_ list: Substring, without group: Int) -> Bool {
-        guard let nodes = numbers(in: list) else { return false }
+        guard let nodes = nodeNumbers(in: list) else { return false }
         return nodes.count == nodeCount - sizes[group]
             && nodes.allSatisfy { groupOfNode[$0] != group }
     }
 
     /// Returns the numbers of the nodes in a list such as `n0-n3,n8`; nil if the list is malformed,
     /// or names a node outside the cluster.
-    private func numbers(in list: Substring) -> [Int]? {
+    private func nodeNumbers(in list: Substring) -> [Int]? {
         var numbers: [Int] = []
         for range in list.split(separator: ",", omittingEmptySubsequences: false) {
             // A single node is both the first and the last of its range.

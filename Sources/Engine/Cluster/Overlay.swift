@@ -47,8 +47,9 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     let source: Source
     /// The changes to the links and nodes of `base`, in order.
     package let edits: [TopologyEdit]
-    /// The number of nodes before the edits, if the topology `hasFixedSize`; otherwise nil, and the
-    /// links are built for whatever size the cluster has.
+    /// The number of nodes before the edits, for a topology of a *fixed size*: a given graph, or
+    /// one whose edits add or remove nodes. Nil for the others, whose links are built for whatever
+    /// size the cluster has.
     package let baseNodeCount: Int?
     /// The seed of a random generator. A scenario sets it to its own seed.
     let seed: UInt64
@@ -82,7 +83,7 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
         } else {
             // The cluster may have any size that the source allows, but must be large enough to
             // contain every node that an edit names.
-            let neededByEdits = edits.reduce(0) { max($0, $1.highestNumber + 1) }
+            let neededByEdits = edits.reduce(0) { max($0, $1.neededNodeCount) }
             let allowed = source.nodeCounts
             let smallest = min(max(neededByEdits, allowed.lowerBound), allowed.upperBound)
             nodeCounts = smallest...allowed.upperBound
@@ -118,8 +119,7 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     /// The facts that came up when the graph's file was read; empty without a file.
     package var metadata: GraphMetadata { source.given?.metadata ?? GraphMetadata() }
 
-    /// True if the topology dictates the size of the cluster, as a given graph does, and a topology
-    /// whose edits add or remove nodes.
+    /// True if the topology dictates the size of the cluster.
     var hasFixedSize: Bool { baseNodeCount != nil }
 
     /// The size of the cluster, after the edits, if the topology `hasFixedSize`; otherwise nil.
@@ -136,111 +136,8 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
         return Overlay(source: source, edits: edits, baseNodeCount: baseNodeCount, seed: seed)
     }
 
-    /// The topology as its name gives it, without the seed of a scenario.
+    /// The topology with `defaultSeed` in place of the seed of a scenario.
     package var unseeded: Overlay { seeded(Self.defaultSeed) }
-}
-
-// MARK: Names
-
-extension Overlay {
-    /// The name on a command line, such as `small-world:4:0.1` or `grid+n0-n24`.
-    package var name: String { baseName + editSuffix }
-
-    package var description: String { name }
-
-    /// The end of `name` that has the edits, such as `+n0-n24` or `=25~n7`.
-    package var editSuffix: String {
-        let editTexts = edits.map(\.description).joined()
-
-        // A fixed size comes before the edits, except for a given graph, which implies its size.
-        let isGivenGraph = source.given != nil
-        guard let baseNodeCount, !isGivenGraph else { return editTexts }
-        return "=\(baseNodeCount)" + editTexts
-    }
-
-    private var baseName: String {
-        switch source {
-        case .builtIn(let topology): topology.name
-        case .generator(let generator, let arguments): generator.name(with: arguments)
-        case .graph(let given): given.name
-        }
-    }
-
-    /// The name on the screen and in reports, such as `grid + 2 links`.
-    package var title: String {
-        let base =
-            if source == Overlay.total.source {
-                "everyone to everyone"
-            } else {
-                source.given?.title ?? baseName
-            }
-        return base + TopologyEdit.summary(of: netEdits)
-    }
-}
-
-// MARK: Links
-
-extension Overlay {
-    /// Returns the graph for `nodeCount` nodes, with its names and positions. O(links).
-    ///
-    /// `nodeCount` has no effect if the topology has a fixed size.
-    package func graph(nodeCount: Int) -> TopologyGraph {
-        precondition(nodeCount > 0, "a cluster needs at least one node, not \(nodeCount)")
-        let count = baseNodeCount ?? nodeCount
-
-        var graph: TopologyGraph
-        switch source {
-        case .builtIn(let topology):
-            graph = TopologyGraph(
-                neighbors: (0..<count).map { topology.neighbors(of: $0, nodeCount: count) })
-        case .generator(let generator, let arguments):
-            // Node i draws its random numbers from the stream with index i. No node has the index
-            // -1, so the graph gets a stream of its own.
-            var random = RandomStream(seed: seed, purpose: .node, index: -1)
-            graph = generator.generate(count, arguments, &random)
-        case .graph(let given): graph = given.graph
-        }
-
-        graph.apply(edits)
-        return graph
-    }
-
-    /// Returns the neighbour lists for `nodeCount` nodes: entry i holds the nodes that node i sends
-    /// to. O(links).
-    package func neighbors(nodeCount: Int) -> [[NodeID]] { graph(nodeCount: nodeCount).neighbors }
-
-    /// Returns the nodes that node `index` of `nodeCount` sends to. This builds the whole graph
-    /// unless it is an unedited built-in, so use `neighbors(nodeCount:)` for several nodes.
-    package func neighbors(of index: Int, nodeCount: Int) -> [NodeID] {
-        if let formula { return formula.neighbors(of: index, nodeCount: nodeCount) }
-        return neighbors(nodeCount: nodeCount)[index]
-    }
-
-    /// The definition that gives each node's neighbours directly; nil unless this is a built-in
-    /// topology without edits.
-    var formula: BuiltInTopology? {
-        if case .builtIn(let topology) = source, edits.isEmpty { topology } else { nil }
-    }
-
-    /// True if neither the source nor an edit is directed, so that every link goes both ways.
-    package var isUndirected: Bool { source.isUndirected && !edits.contains(where: \.isOneWay) }
-
-    /// True if this is an unedited line, star or tree, which has exactly one path between any two
-    /// nodes. Other topologies are not examined, and count as false.
-    package var isTree: Bool {
-        // `heap` is drawn as a tree too, but its links are directed, and form cycles.
-        switch outline {
-        case .line, .star, .tree: isUndirected && edits.isEmpty
-        case .square, .circle, .free: false
-        }
-    }
-
-    /// Returns the largest number of hops from one node to another; nil if some node cannot reach
-    /// another. O(n (n + links)).
-    package func diameter(nodeCount: Int) -> Int? {
-        TopologyGraph(neighbors: neighbors(nodeCount: nodeCount)).hopStatistics(stepLimit: .max)?
-            .diameter
-    }
 }
 
 // MARK: Source

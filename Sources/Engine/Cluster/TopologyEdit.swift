@@ -35,8 +35,14 @@ package enum TopologyEdit: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// The highest of `numbers`; -1 if the edit names no node.
-    var highestNumber: Int { numbers.max() ?? -1 }
+    /// The size of the smallest graph that has the nodes that the edit names; 0 if it names none.
+    var neededNodeCount: Int {
+        guard let highest = numbers.max() else { return 0 }
+        return highest + 1
+    }
+
+    /// Returns true if a graph of `nodeCount` nodes has all nodes that the edit names.
+    func namesOnlyNodes(below nodeCount: Int) -> Bool { numbers.allSatisfy { $0 < nodeCount } }
 
     /// True if the edit changes the size of the cluster.
     package var changesNodes: Bool {

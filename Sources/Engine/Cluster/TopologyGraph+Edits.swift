@@ -2,13 +2,12 @@
 extension TopologyGraph {
     /// Applies `edits` in order. An edit that names a node beyond the last node is ignored.
     ///
-    /// Nodes are removed only at the end, because that renumbers the others, and the edits refer to
-    /// nodes by numbers that do not change.
+    /// The removal of nodes is put off until all other edits are done, because it renumbers the
+    /// remaining nodes, and the edits refer to nodes by numbers that do not change.
     mutating func apply(_ edits: [TopologyEdit]) {
         var removed = NodeSet()
         for edit in edits {
-            let namesExistingNodes = edit.highestNumber < nodeCount
-            guard namesExistingNodes else { continue }
+            guard edit.namesOnlyNodes(below: nodeCount) else { continue }
 
             switch edit {
             case .link(let one, let other, let isOneWay):

@@ -62,8 +62,9 @@ extension LiveChange {
 extension ScenarioChange {
     /// Creates the public form of a change.
     ///
-    /// Two changes are approximated. A topology that `Topology` lacks appears as the grid. A pace,
-    /// by which clients leave a gap between values, appears as the rate of one value per gap.
+    /// Two changes are approximated. A topology that `Topology` lacks appears as the grid. A pace
+    /// is a gap between values: a `rest` after each has spread, or a fixed `interval`. It appears
+    /// as the rate of one value per gap.
     init(_ change: LiveChange) {
         switch change {
         case .overlay(let overlay): self = .topology(Topology(overlay) ?? .grid)

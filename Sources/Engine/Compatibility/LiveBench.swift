@@ -75,7 +75,7 @@ public struct LiveBench: Sendable {
 
     /// Sends a message with `values` over the network, and returns its number.
     ///
-    /// The measurements conclude from the message that its sender holds these values.
+    /// The simulation cannot look into a node, so it concludes that the sender holds these values.
     public mutating func send(
         _ values: [ValueID], from source: NodeID, to destination: NodeID
     ) -> Int {
@@ -118,6 +118,6 @@ public struct LiveBench: Sendable {
     public mutating func readEarly() { simulation.readEarly() }
 
     /// Ends the run during the recovery, without the final reads. Ignored while a client waits for
-    /// a reply.
+    /// a reply or has a planned read.
     public mutating func endEarly() { simulation.endEarly() }
 }

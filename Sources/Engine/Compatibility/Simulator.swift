@@ -14,7 +14,8 @@ public struct Simulator<Sink: TraceSink>: Sendable {
 
     /// Creates a cluster at time zero, with all nodes started and nothing sent yet.
     public init(_ scenario: Scenario, sink: Sink) {
-        // A cluster either measures its events itself, or buffers them. The sink needs the buffer.
+        // A measured cluster would turn its events into statistics. An unmeasured cluster buffers
+        // them instead, so that they can be passed to the sink.
         cluster = SimulatedCluster(scenario, isMeasured: false)
         self.sink = sink
         passEventsToSink()
@@ -49,8 +50,9 @@ public struct Simulator<Sink: TraceSink>: Sendable {
     @discardableResult
     public mutating func step() -> Bool {
         guard let nextInstant else { return false }
-        defer { passEventsToSink() }
-        return cluster.step(until: nextInstant)
+        let hasStepped = cluster.step(until: nextInstant)
+        passEventsToSink()
+        return hasStepped
     }
 
     /// Handles all events that are due at `instant` or before, and moves the clock there.

@@ -42,11 +42,15 @@ package struct Backlog: Hashable, Sendable {
             return
         }
 
+        // Of 10 lacking nodes, let 4 be delayed, 1 of them on a detour. Then 3 deliveries are held
+        // up, and 7 are pending: the 6 that are not delayed, and the detour.
         let heldUpCount = delayedCount - detourCount
         self.detourCount += detourCount
         pending.deliveries += lackingCount - heldUpCount
         heldUp.deliveries += heldUpCount
         if heldUpCount > 0 { heldUp.values += 1 } else { pending.values += 1 }
-        if lackingCount > delayedCount { spreadingCount += 1 }
+
+        let undelayedCount = lackingCount - delayedCount
+        if undelayedCount > 0 { spreadingCount += 1 }
     }
 }

@@ -9,7 +9,9 @@ extension GraphGenerator {
             "randomgeometric", "unitdisk", "rand2d", "random2d", "2drand", "rand2dgrid",
             "random2dgrid",
         ],
-        parameters: [Parameter(name: "radius", defaultValue: nil, range: 0.0001...1.5, step: nil)],
+        parameters: [
+            Parameter(name: "radius", defaultValue: nil, range: 0.0001...1.5, kind: .fractional)
+        ],
         isRandom: true,
         largestNodeCount: { arguments in
             guard let radius = arguments.first else { return .max }
@@ -61,8 +63,10 @@ extension GraphGenerator {
         for (node, point) in points.enumerated() {
             let column = point.x * cellsPerSide / unitsPerSide
             let row = point.y * cellsPerSide / unitsPerSide
-            for nearRow in max(0, row - 1)...min(cellsPerSide - 1, row + 1) {
-                for nearColumn in max(0, column - 1)...min(cellsPerSide - 1, column + 1) {
+            let nearRows = max(0, row - 1)...min(cellsPerSide - 1, row + 1)
+            let nearColumns = max(0, column - 1)...min(cellsPerSide - 1, column + 1)
+            for nearRow in nearRows {
+                for nearColumn in nearColumns {
                     for other in cells[nearRow * cellsPerSide + nearColumn] {
                         let dx = points[other].x - point.x
                         let dy = points[other].y - point.y

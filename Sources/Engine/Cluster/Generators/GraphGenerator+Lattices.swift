@@ -12,6 +12,7 @@ extension GraphGenerator {
             let column = node % side
             let firstInRow = node - column
             let firstInColumn = column
+            // The last node ends its row even if the row is not full.
             let endsRow = column == side - 1 || node == nodeCount - 1
             let endsColumn = node + side >= nodeCount
 

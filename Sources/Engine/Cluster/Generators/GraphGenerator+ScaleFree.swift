@@ -30,7 +30,7 @@ extension GraphGenerator {
                     }
                 }
 
-                // Record both ends of the new links.
+                // Record both ends of the new links, which are all links of the node so far.
                 ends += builder.neighbors[node]
                 ends += repeatElement(NodeID(node), count: builder.neighbors[node].count)
             }

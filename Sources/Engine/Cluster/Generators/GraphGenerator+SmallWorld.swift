@@ -5,8 +5,8 @@ extension GraphGenerator {
     static let smallWorld = GraphGenerator(
         name: "small-world", synonyms: ["wattsstrogatz"],
         parameters: [
-            Parameter(name: "degree", defaultValue: 4, range: 2...100, step: 2),
-            Parameter(name: "probability", defaultValue: 0.1, range: 0...1, step: nil),
+            Parameter(name: "degree", defaultValue: 4, range: 2...100, kind: .even),
+            Parameter(name: "probability", defaultValue: 0.1, range: 0...1, kind: .fractional),
         ], isRandom: true, outline: .circle,
         largestNodeCount: { arguments in
             let degree = Int(arguments[0])
@@ -14,6 +14,7 @@ extension GraphGenerator {
         },
         generate: { nodeCount, arguments, random in
             let degree = Int(arguments[0])
+            let rewiringProbability = Probability(arguments[1])
             // Half of a node's neighbours are on each side of it.
             let distances = 1...(degree / 2)
 
@@ -30,7 +31,6 @@ extension GraphGenerator {
             if isComplete { return builder.graph }
 
             // Rewire the links, the shortest first.
-            let rewiringProbability = Probability(arguments[1])
             for distance in distances {
                 for node in 0..<nodeCount {
                     guard rewiringProbability.happens(using: &random) else { continue }

@@ -14,30 +14,33 @@ import Text
 package struct GraphGenerator: Hashable, Sendable {
     /// A number after the name of a generator.
     struct Parameter: Sendable {
+        /// The numbers within `range` that are accepted; `fractional` accepts all.
+        enum NumberKind { case fractional, whole, even }
+
         let name: String
         /// The value if none is given; nil if the generator chooses one for the number of nodes.
         let defaultValue: Double?
         let range: ClosedRange<Double>
-        /// The number of which a value must be a multiple: 1 for whole numbers, and 2 for even
-        /// numbers. Nil if fractions are accepted too.
-        var step: Int? = 1
+        var kind = NumberKind.whole
 
         func accepts(_ value: Double) -> Bool {
             guard range.contains(value) else { return false }
-            guard let step else { return true }
-            guard let wholeValue = Int(exactly: value) else { return false }
-            return wholeValue.isMultiple(of: step)
+            return switch kind {
+            case .fractional: true
+            case .whole: Int(exactly: value) != nil
+            case .even: Int(exactly: value / 2) != nil
+            }
         }
 
         /// The values that are accepted, in words, such as "an even number from 2 to 100".
         var expectation: String {
-            let kind =
-                switch step {
-                case nil: "a"
-                case 2: "an even"
-                default: "a whole"
+            let number =
+                switch kind {
+                case .fractional: "a number"
+                case .whole: "a whole number"
+                case .even: "an even number"
                 }
-            return "\(kind) number from \(text(of: range.lowerBound)) to "
+            return "\(number) from \(text(of: range.lowerBound)) to "
                 + text(of: range.upperBound)
         }
     }
