@@ -147,8 +147,12 @@ extension Overlay {
     /// Returns the length of a row in a grid: the side of the smallest square that holds
     /// `nodeCount` nodes.
     package static func gridSide(nodeCount: Int) -> Int {
-        precondition(nodeCount > 0, "a cluster needs at least one node, not \(nodeCount)")
-        let roundedDown = Int(Double(nodeCount).squareRoot())
-        return roundedDown * roundedDown < nodeCount ? roundedDown + 1 : roundedDown
+        // Start at a power of two that is at least the square root.
+        let bits = Int.bitWidth - nodeCount.leadingZeroBitCount
+        var side = 1 << ((bits + 1) / 2)
+
+        // Newton's method with integers then descends to the square root, rounded down.
+        while nodeCount / side < side { side = (side + nodeCount / side) / 2 }
+        return side * side < nodeCount ? side + 1 : side
     }
 }
