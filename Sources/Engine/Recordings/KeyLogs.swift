@@ -105,8 +105,8 @@ extension KeyLogs.Log {
             return
         }
 
-        // Otherwise add a place. A long log may have dropped its oldest offsets, so it takes no
-        // offset below those that it has.
+        // Otherwise add a place. An offset below all those of a long log may be one that the log
+        // has dropped, and is not added again.
         let isBelowAllPlaces = preceding == nil
         if isBelowAllPlaces, places.count >= KeyLogs.minKeptOffsets { return }
 

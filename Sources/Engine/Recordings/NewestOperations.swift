@@ -30,8 +30,9 @@ public struct NewestOperations: Hashable, Sendable {
         public let steps: [KeyStep]
     }
 
-    /// The number of old operations that are removed at once, when `latest` exceeds twice as many.
-    private static let trimmedCount = 64
+    /// The number of operations that `latest` is sure to keep. When it exceeds twice this length,
+    /// it loses this many of its oldest operations at once.
+    private static let minKeptCount = 64
 
     /// The number of operations so far.
     public private(set) var count = 0
@@ -53,6 +54,6 @@ public struct NewestOperations: Hashable, Sendable {
 
         count += 1
         latest.append(Operation(node: node, steps: steps))
-        if latest.count > 2 * Self.trimmedCount { latest.removeFirst(Self.trimmedCount) }
+        if latest.count > 2 * Self.minKeptCount { latest.removeFirst(Self.minKeptCount) }
     }
 }

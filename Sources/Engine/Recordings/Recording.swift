@@ -1,9 +1,9 @@
 /// The events of a run of real nodes, which are programs under test. The dashboard plays a
 /// recording in place of a simulation.
 ///
-/// The tester adds events while the nodes run, and calls `close()` when the run is over. An event's
-/// *number* is its index in the recording, and stays valid when `forget(before:)` frees older
-/// events.
+/// The program that runs the nodes adds events as they happen, and calls `close()` at the end. An
+/// event's *number* is its index in the recording, and stays valid when `forget(before:)` frees
+/// older events.
 ///
 /// A copy of a recording is cheap, because it shares the storage of all but the newest events.
 public struct Recording: Sendable {
@@ -32,7 +32,7 @@ public struct Recording: Sendable {
     private var firstKeptEvent = 0
     /// The approximate size of all events so far, including the forgotten events.
     private var totalBytes = 0
-    /// The number of consecutive events that form a *block*.
+    /// The number of consecutive events that form a *block*, the unit in which sizes are noted.
     private static let blockLength = 512
     /// Entry i is `totalBytes` as it was when block i began. `newestEventCount` searches it.
     private var bytesBeforeBlock: [Int] = []
@@ -82,13 +82,13 @@ public struct Recording: Sendable {
     }
 
     /// Returns what the reply with this event number newly showed of logs, registers or lists; nil
-    /// if there is nothing.
+    /// if there is nothing. The event must not have been forgotten.
     public func keyedAnswer(atEvent number: Int) -> KeyedAnswer? {
         events.indices.contains(number) ? events[number].keyedAnswer : nil
     }
 
     /// Returns a short description of the message or request with this event number; nil if it
-    /// needs none beyond the values that it carries.
+    /// needs none beyond the values that it carries. The event must not have been forgotten.
     package func words(atEvent number: Int) -> String? {
         events.indices.contains(number) ? events[number].words : nil
     }

@@ -20,8 +20,8 @@ extension ClusterSnapshot {
         if isChallenge(settings) { return measured }
 
         let nominal = settings.nominalTime(measured)
-        let isLong = nominal > settings.network.latency.mean * Int64(Self.shortPathLength)
-        if isLong, mayHaveWaited(under: settings) { return measured }
+        let timeOfShortPath = settings.network.latency.mean * Int64(Self.shortPathLength)
+        if nominal > timeOfShortPath, mayHaveWaited(under: settings) { return measured }
         return nominal
     }
 
@@ -29,8 +29,8 @@ extension ClusterSnapshot {
     package func nominalDuration(of path: ValueArrivals) -> TimeSpan {
         // On a long path, the jitter can add up to a whole hop, so rounding could give one hop too
         // many. `path.nominalDuration` avoids that by using the real number of hops.
-        let isLong = path.lastHopCount > Self.shortPathLength
-        if isLong, !mayHaveWaited(under: scenario), !isChallenge(scenario) {
+        let hasManyHops = path.lastHopCount > Self.shortPathLength
+        if hasManyHops, !mayHaveWaited(under: scenario), !isChallenge(scenario) {
             return path.nominalDuration(in: scenario)
         }
 

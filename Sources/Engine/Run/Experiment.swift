@@ -63,8 +63,9 @@ public struct Experiment: Sendable {
             value: value, origin: acceptance.node, acceptedAt: acceptance.at,
             holders: cluster.simulation.holdings.holders(of: value))
 
-        // Find out in which state the value ended, such as complete or still in flight. The survey
-        // takes the incomplete values among all accepted values, of which there is only one here.
+        // Find out in which state the value ended, such as complete or still in flight. A value is
+        // complete if each node holds it or is down. The survey is made for many values: it takes
+        // the incomplete values and the number of all values, which is 1 here.
         let isComplete = spread.holderCount + journey.outages.downNodes.count == scenario.nodeCount
         let incomplete = isComplete ? [] : [spread]
         let states = ValueSurvey.states(
@@ -87,7 +88,7 @@ public struct Experiment: Sendable {
 
         // The run advances in slices: a thousandth of its length, but at most 100 ms. That is short
         // enough to call `isWanted` often in a large cluster, and long enough to keep a short run
-        // fast.
+        // fast. The extra microsecond keeps the slice from being zero.
         let maxSliceMicroseconds: Int64 = 100_000
         let slice = TimeSpan(microseconds: min(length / 1_000 + 1, maxSliceMicroseconds))
 

@@ -13,9 +13,6 @@ public struct MeanEstimate: Hashable, Sendable {
     public let interval: ClosedRange<Double>?
 
     /// Creates the mean of `sample` with Student's t confidence interval.
-    ///
-    /// It finds the mean first, and the squared deviations in a second pass. A single pass would
-    /// lose precision if the numbers are large and their differences small.
     public init(of sample: [Double]) {
         count = sample.count
         guard let first = sample.first else {
@@ -34,6 +31,9 @@ public struct MeanEstimate: Hashable, Sendable {
             interval = nil
             return
         }
+
+        // The deviations get a pass of their own. Summing squares along with the mean would lose
+        // precision if the numbers are large and their differences small.
         let squares = sample.reduce(0) { $0 + ($1 - mean) * ($1 - mean) }
         let standardError = (squares / Double(count - 1) / Double(count)).squareRoot()
         let margin = StudentT.quantile975(degreesOfFreedom: count - 1) * standardError
@@ -44,7 +44,8 @@ public struct MeanEstimate: Hashable, Sendable {
     /// interval between two of its elements. Fewer than six elements cannot give that confidence,
     /// and the interval is then their whole range.
     ///
-    /// Unlike a mean, the median is hardly affected by a single run with an extreme result.
+    /// Unlike a mean, the median is hardly affected by a single run with an extreme result. Of two
+    /// middle elements, the higher is taken.
     package init(medianOf sample: [Double]) {
         count = sample.count
         let sorted = sample.sorted()
@@ -62,32 +63,17 @@ public struct MeanEstimate: Hashable, Sendable {
     /// Returns the number of elements at each end of a sorted sample that lie outside the 95 %
     /// confidence interval of the median.
     ///
-    /// Each element is below the true median with probability 1/2, so the number of such elements
-    /// is binomial. The loop adds up its lower tail until that exceeds 2.5 %.
+    /// If k elements are left out at the low end, the true median lies below the interval whenever
+    /// at most k elements are below it. The result is the highest k for which that chance is at
+    /// most 2.5 %, or 0 if there is none. For 10 elements, the chances for k = 0, 1 and 2 are
+    /// 0.1 %, 1.1 % and 5.5 %, so the result is 1.
     private static func countOutsideMedianInterval(sampleSize: Int) -> Int {
-        var rank = 0
-        // The chances that exactly `rank`, and at most `rank`, elements are below the median. They
-        // start at 2^-sampleSize, which may be too small for a `Double`, so their unit is 2^scale.
-        var chanceOfRank = 1.0
-        var chanceUpToRank = 1.0
-        var scale = -sampleSize
+        // Each element is below the true median with probability 1/2, like the toss of a coin.
+        var tail = CoinTossTail(tossCount: sampleSize)
+        while tail.probability <= 0.025, tail.maxHeads < sampleSize / 2 { tail.allowOneMoreHead() }
 
-        while chanceUpToRank * pow2(scale) <= 0.025, rank < sampleSize / 2 {
-            rank += 1
-            // From one binomial coefficient to the next: C(n, k) = C(n, k - 1) × (n - k + 1) / k.
-            chanceOfRank *= Double(sampleSize - rank + 1) / Double(rank)
-            chanceUpToRank += chanceOfRank
-
-            // Move the growth into the unit, so that the numbers cannot overflow.
-            let growth = chanceUpToRank.exponent
-            chanceOfRank /= pow2(growth)
-            chanceUpToRank /= pow2(growth)
-            scale += growth
-        }
-
-        // If k elements are skipped, the true median lies below the interval whenever at most k
-        // elements are below it. That chance must not exceed 2.5 %, and for k = `rank` it does.
-        return max(0, rank - 1)
+        // The loop has gone one step too far.
+        return max(0, tail.maxHeads - 1)
     }
 
     /// Creates the share of `total` trials that succeeded, with Wilson's interval; `total` is 0 or
@@ -119,43 +105,40 @@ public struct MeanEstimate: Hashable, Sendable {
     }
 }
 
+/// The chance of at most `maxHeads` heads in `tossCount` tosses of a fair coin: the lower tail of a
+/// binomial distribution.
+private struct CoinTossTail {
+    private let tossCount: Int
+    private(set) var maxHeads = 0
+
+    // The chances of exactly, and of at most, `maxHeads` heads. They start at 2^-tossCount, which
+    // may be too small for a `Double`, so they count in units of 2^unitExponent.
+    private var exactly = 1.0
+    private var atMost = 1.0
+    private var unitExponent: Int
+
+    init(tossCount: Int) {
+        self.tossCount = tossCount
+        unitExponent = -tossCount
+    }
+
+    var probability: Double { atMost * pow2(unitExponent) }
+
+    mutating func allowOneMoreHead() {
+        maxHeads += 1
+        // From one binomial coefficient to the next: C(n, k) = C(n, k - 1) × (n - k + 1) / k.
+        exactly *= Double(tossCount - maxHeads + 1) / Double(maxHeads)
+        atMost += exactly
+
+        // Move the growth into the unit, so that the numbers cannot overflow.
+        let growth = atMost.exponent
+        exactly /= pow2(growth)
+        atMost /= pow2(growth)
+        unitExponent += growth
+    }
+}
+
 /// Returns 2 to the power of `exponent`.
 private func pow2(_ exponent: Int) -> Double {
     Double(sign: .plus, exponent: exponent, significand: 1)
-}
-
-/// Quantiles of Student's t distribution for 95 % intervals.
-enum StudentT {
-    /// The 97.5 % quantile of the normal distribution.
-    static let normal975 = 1.959963984540054
-
-    /// The 97.5 % quantiles for 1, 2, 3 … degrees of freedom.
-    private static let table = [
-        12.7062047361747, 4.30265272974946, 3.18244630528371, 2.77644510519779, 2.57058183563632,
-        2.44691185114497, 2.36462425159278, 2.30600413520417, 2.26215716279820, 2.22813885198627,
-    ]
-
-    /// Returns the 97.5 % quantile for 1 or more degrees of freedom, within 1e-5.
-    ///
-    /// Beyond the table it uses Fisher's expansion in powers of 1/`degreesOfFreedom` around the
-    /// normal quantile (Abramowitz and Stegun, 26.7.5).
-    static func quantile975(degreesOfFreedom: Int) -> Double {
-        precondition(
-            degreesOfFreedom >= 1,
-            "Student's t needs 1 degree of freedom or more, not \(degreesOfFreedom)")
-        if degreesOfFreedom <= table.count { return table[degreesOfFreedom - 1] }
-
-        let z = normal975
-        let square = z * z
-        let terms = [
-            (square + 1) / 4,
-            ((5 * square + 16) * square + 3) / 96,
-            (((3 * square + 19) * square + 17) * square - 15) / 384,
-            ((((79 * square + 776) * square + 1_482) * square - 1_920) * square - 945) / 92_160,
-        ]
-        let inverse = 1 / Double(degreesOfFreedom)
-
-        // Horner's rule for terms[0] × inverse + terms[1] × inverse² + …
-        return z + z * terms.reversed().reduce(0) { ($0 + $1) * inverse }
-    }
 }

@@ -22,6 +22,9 @@ package struct MeteredRun: Sendable {
         /// The number of times that a message has brought a node a new value.
         var learnedCount = 0
         var valueCount = 0
+
+        /// The size of a set of values, which is a bit set with 64 values in each word.
+        var wordsPerValueSet: Int { valueCount / 64 }
     }
 
     private var cluster: SimulatedCluster
@@ -41,13 +44,8 @@ package struct MeteredRun: Sendable {
     /// of the work so far, cheap enough to read after each event.
     private var nextBacklogActivity = 0
 
-    /// The steps that a node spends on visiting its peers each time one of its timers fires.
-    private var peerSteps = 0
-    /// The number of times that a node searches its lists when a timer fires: once per neighbour if
-    /// the protocol keeps a mesh of peers, and otherwise never.
-    private var searchedPeerCount = 0
-    /// True if the nodes keep version vectors, which have an entry for each origin of values.
-    private var usesVectors = false
+    /// The estimates that depend on the present protocol and topology.
+    private var protocolCosts = ProtocolCosts()
 
     /// The suspicions and deaths that the failure detectors have declared so far; nil if there is
     /// no detector, or no metric needs them.
@@ -140,12 +138,12 @@ package struct MeteredRun: Sendable {
         return min(.milliseconds(10), .microseconds(max(1, microsecondsForTwoOperations)))
     }
 
-    /// Records the member lists if a change has been counted, or `apply` was called, since the
-    /// previous sample.
+    /// Records the nodes' lists of members in `detector`, if they may have changed since the
+    /// previous sample: a detector has changed a node's status, a fault has begun or ended, or
+    /// `apply` was called.
+    ///
+    /// A `restart` in the scenario's script is none of these, and shows only with the next change.
     package mutating func sampleMembers() {
-        // The count grows when a detector changes a node's status, and when a fault begins or ends.
-        // It misses a `restart` command. If that command comes through `apply`, `apply` forces a
-        // sample. If it comes from the scenario's script, it shows only with the next change.
         let changeCount =
             cluster.simulation.effort.verdictCount + cluster.simulation.effort.faultCount
         guard samplesMembers, sampledChangeCount != changeCount else { return }
@@ -220,82 +218,80 @@ package struct MeteredRun: Sendable {
 
     /// Updates the estimates that depend on the protocol and the topology.
     private mutating func updateProtocolCosts() {
-        let broadcastProtocol = cluster.simulation.current.broadcastProtocol
-        usesVectors = broadcastProtocol.usesVectors
-        searchedPeerCount = broadcastProtocol.traits.sending.hasMesh ? linkCount / nodeCount : 0
-
-        let sendsBatches =
-            broadcastProtocol.batchTick != nil && !cluster.simulation.current.detectsFailures
-        let drawsSeveralNeighbors =
-            broadcastProtocol.gossipsWithNeighbors
-            && (broadcastProtocol.antiEntropy?.fanout ?? 1) > 1
-        // A timer visits all nodes, or the neighbours of its node, or too few peers to count.
-        if sendsBatches && broadcastProtocol.rule.receivers == .all {
-            peerSteps = 4 * nodeCount
-        } else if sendsBatches || drawsSeveralNeighbors {
-            peerSteps = linkCount / nodeCount
-        } else {
-            peerSteps = 0
-        }
-
-        // Comparing two version vectors visits every node.
-        if let repair = broadcastProtocol.antiEntropy, repair.usesVectors {
-            peerSteps += 2 * nodeCount * min(repair.fanout, nodeCount)
-        }
+        protocolCosts = ProtocolCosts(
+            of: cluster.simulation.current, nodeCount: nodeCount, linkCount: linkCount)
     }
 
     /// Adds the steps for everything that has happened since the last call. Each kind of work costs
-    /// the growth of its count, times the steps for one occurrence.
+    /// the growth of its count, from `old` to `counted`, times the steps for one occurrence.
     private mutating func chargeNewWork() {
         let old = counted
-        let new = Counts(
+        counted = Counts(
             effort: cluster.simulation.effort, messageCount: cluster.simulation.messageCount,
             learnedCount: cluster.simulation.measurements.traffic.usefulCopies,
             valueCount: cluster.simulation.measurements.traffic.broadcastCount)
-        counted = new
         if cluster.activity >= nextBacklogActivity { measureBacklog() }
 
         let inFlightCount = inFlightCount
-        let activeFaultCount = cluster.simulation.faults.count
-        // A set of values is a bit set, with 64 values in each word.
-        let wordsPerValueSet = new.valueCount / 64
+        // The entries of a full version vector: one for each node at which a value has started.
+        let originCount = protocolCosts.usesVectors ? min(counted.valueCount, nodeCount) : 0
+        chargeMessages(since: old, inFlightCount: inFlightCount)
+        chargeValues(since: old, originCount: originCount)
+        chargeTimersAndRounds(since: old, originCount: originCount, inFlightCount: inFlightCount)
+        chargeFaults(since: old, inFlightCount: inFlightCount)
+    }
 
-        // A node adds an entry to its version vector when it learns its first value from an origin.
-        // As an estimate, the vectors grow until there has been one arrival per node and origin.
-        let originCount = usesVectors ? min(new.valueCount, nodeCount) : 0
-        let areVectorsGrowing = new.learnedCount <= originCount * nodeCount
+    private mutating func chargeMessages(since old: Counts, inFlightCount: Int) {
+        // Each message is checked against the active faults and the commands that wait for one.
+        let checksPerMessage =
+            cluster.simulation.faults.count + cluster.simulation.pendingCommands.count
+        steps += (counted.messageCount - old.messageCount) * checksPerMessage
 
-        // Messages, each of which is checked against the faults and the pending commands. Then the
-        // items that messages list one by one, and the whole sets of values that they carry.
-        let checksPerMessage = activeFaultCount + cluster.simulation.pendingCommands.count
-        steps += (new.messageCount - old.messageCount) * checksPerMessage
-        steps += (new.effort.listedCount - old.effort.listedCount) * (4 + backlog / 8)
-        steps += (new.effort.setCount - old.effort.setCount) * wordsPerValueSet * 8
-
-        // New values, and their arrivals at nodes.
-        steps += (new.valueCount - old.valueCount) * (300 + nodeCount / 2)
-        steps += (new.learnedCount - old.learnedCount) * 16
-        if areVectorsGrowing { steps += (new.learnedCount - old.learnedCount) * 400 }
-
-        // Timers of nodes, and ends of rounds.
-        let searchSteps = searchedPeerCount * (1 + backlog / 8)
-        let stateSteps = 2 * (backlog + 2 * originCount) + wordsPerValueSet / 4
-        let timerSteps = peerSteps + searchSteps + stateSteps
-        steps += (new.effort.timerCount - old.effort.timerCount) * timerSteps
-        let roundSteps = 500 + 20 * nodeCount + 4 * inFlightCount
-        steps += (new.effort.roundCount - old.effort.roundCount) * roundSteps
-
-        // Faults that begin or end, and crashes.
-        let faultSteps = nodeCount * (nodeCount + 20 * (1 + activeFaultCount)) + inFlightCount
-        steps += (new.effort.faultCount - old.effort.faultCount) * faultSteps
-        let newCrashCount = new.effort.crashCount - old.effort.crashCount
-        if newCrashCount > 0 { steps += newCrashCount * valueSteps }
+        // A message may list values or numbers one by one, or carry a whole set of values.
+        let listedItemCount = counted.effort.listedCount - old.effort.listedCount
+        steps += listedItemCount * (4 + backlog / 8)
+        let valueSetCount = counted.effort.setCount - old.effort.setCount
+        steps += valueSetCount * counted.wordsPerValueSet * 8
 
         // Messages in flight cost memory, so only those beyond the previous peak are charged.
         if inFlightCount > peakInFlightCount {
             steps += (inFlightCount - peakInFlightCount) * 200
             peakInFlightCount = inFlightCount
         }
+    }
+
+    private mutating func chargeValues(since old: Counts, originCount: Int) {
+        steps += (counted.valueCount - old.valueCount) * (300 + nodeCount / 2)
+
+        let arrivalCount = counted.learnedCount - old.learnedCount
+        steps += arrivalCount * 16
+
+        // A node adds an entry to its version vector when it learns its first value from an origin.
+        // As an estimate, the vectors grow until there has been one arrival per node and origin.
+        let areVectorsGrowing = counted.learnedCount <= originCount * nodeCount
+        if areVectorsGrowing { steps += arrivalCount * 400 }
+    }
+
+    private mutating func chargeTimersAndRounds(
+        since old: Counts, originCount: Int, inFlightCount: Int
+    ) {
+        let searchSteps = protocolCosts.searchesPerTimer * (1 + backlog / 8)
+        let stateSteps = 2 * (backlog + 2 * originCount) + counted.wordsPerValueSet / 4
+        let timerSteps = protocolCosts.peerStepsPerTimer + searchSteps + stateSteps
+        steps += (counted.effort.timerCount - old.effort.timerCount) * timerSteps
+
+        let roundSteps = 500 + 20 * nodeCount + 4 * inFlightCount
+        steps += (counted.effort.roundCount - old.effort.roundCount) * roundSteps
+    }
+
+    /// Charges the faults that have begun or ended, and the crashes.
+    private mutating func chargeFaults(since old: Counts, inFlightCount: Int) {
+        let activeFaultCount = cluster.simulation.faults.count
+        let faultSteps = nodeCount * (nodeCount + 20 * (1 + activeFaultCount)) + inFlightCount
+        steps += (counted.effort.faultCount - old.effort.faultCount) * faultSteps
+
+        let crashCount = counted.effort.crashCount - old.effort.crashCount
+        if crashCount > 0 { steps += crashCount * valueSteps }
     }
 
     /// Measures `backlog` anew, and charges the steps for doing so.

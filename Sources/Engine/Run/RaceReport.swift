@@ -125,13 +125,13 @@ public struct RaceReport: Sendable {
     /// The metrics that decide the race: usually the messages per client operation, and the maximum
     /// latency.
     ///
-    /// Clients that send values at a fixed interval never read. Their number of operations is then
-    /// no basis for the cost, so the bytes and the mean delivery time decide instead.
+    /// If the clients of `a` send values at a fixed interval, they never read, whereas the usual
+    /// cost counts reads among the operations. The bytes and the mean delivery time then decide.
     package var criteria: (cost: Metric, speed: Metric) {
         let sendsValuesAtInterval = a.scenario.workload.valueInterval != nil
         if sendsValuesAtInterval { return (cost: .bytes, speed: .deliveryMean) }
 
-        let maximumLatency = Metric.latency(1)
+        let maximumLatency = Metric.latency(1)  // The quantile 1 is the maximum.
         return (cost: .messagesPerOperation, speed: maximumLatency)
     }
 
@@ -162,8 +162,9 @@ public struct RaceReport: Sendable {
     /// The verdict on the heats so far.
     public var verdict: RaceVerdict {
         let latencies = comparison(by: criteria.speed)
+        let sidesWithOnlyValidRuns = Side.allCases.filter { invalidSeeds(of: $0).isEmpty }
         var verdict = RaceVerdict(
-            complete: Side.allCases.filter { invalidSeeds(of: $0).isEmpty },
+            complete: sidesWithOnlyValidRuns,
             cheaper: better(in: criteria.cost), faster: better(in: criteria.speed))
         verdict.areLatenciesKnown = latencies.difference.mean != nil
         return verdict

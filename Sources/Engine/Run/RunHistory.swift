@@ -69,12 +69,22 @@ public struct RunHistory: Sendable {
     /// True if the moment shown is the end of the recorded run.
     public var isLive: Bool { appliedCount == entries.count && run.moment >= end }
 
+    /// The run in its state at `end`, after all commands. In the past, this takes a replay.
+    public var live: WatchedRun {
+        guard !isLive else { return run }
+        var history = self
+        history.go(to: end)
+        while history.appliedCount < entries.count { history.replayNextCommand() }
+        return history.run
+    }
+
     /// The faults and changes in the recorded run, oldest first; only the newest 10,000.
     package var markedEvents: [NumberedEvent] { markLog.events }
 
     // MARK: Real nodes
 
-    /// Adds the newly recorded events of real nodes, without changing the moment shown.
+    /// Takes over a newer copy of the recording of real nodes, and moves `end` to where that
+    /// ends. The moment shown stays.
     public mutating func learn(of recording: Recording) {
         markLog.collect(from: recording)
         self.recording = recording
@@ -108,11 +118,10 @@ public struct RunHistory: Sendable {
 
         // The discarded events cannot be replayed, so the state after them becomes a checkpoint.
         let firstKept = recording.events.count - count
+        let lastDiscarded = recording.events[firstKept - 1]
         var start = checkpoints.lastOrBeginning { $0.run.moment.eventCount <= firstKept }.run
         start.learn(of: recording)
-        start.run(
-            to: WatchedRun.Moment(
-                instant: recording.events[firstKept - 1].instant, eventCount: firstKept))
+        start.run(to: WatchedRun.Moment(instant: lastDiscarded.instant, eventCount: firstKept))
 
         recording.forget(before: firstKept)
         self.recording = recording
@@ -147,7 +156,8 @@ public struct RunHistory: Sendable {
         while appliedCount < entries.count, entries[appliedCount].moment.instant <= instant {
             replayNextCommand()
         }
-        guard instant >= run.now else { return }
+        let isAlreadyPast = run.now > instant
+        if isAlreadyPast { return }
 
         // Run in pieces, so that a long stretch gets checkpoints on the way.
         repeat {
@@ -164,7 +174,8 @@ public struct RunHistory: Sendable {
     /// In the past, this repeats the recorded events and commands. A command counts as an event.
     public mutating func step(to milestone: WatchedRun.Milestone, until limit: Instant) -> Bool {
         let oldCount = run.count(of: milestone)
-        return step(until: limit) { milestone == .event || $0.count(of: milestone) > oldCount }
+        let isAnyStepEnough = milestone == .event
+        return step(until: limit) { isAnyStepEnough || $0.count(of: milestone) > oldCount }
     }
 
     /// Runs until a node learns a value, and returns false if none does at `limit` or before.
@@ -204,10 +215,13 @@ public struct RunHistory: Sendable {
         return true
     }
 
+    // MARK: Commands
+
     /// Carries out a command and discards the recorded run after this moment. Returns true if there
     /// was anything to discard.
     ///
     /// All events due by now run first, so that the time alone identifies the command's position.
+    /// If a call also fits the public `apply` for a `ClusterCommand`, the compiler chooses that.
     @discardableResult
     @_disfavoredOverload
     package mutating func apply(_ command: LiveCommand) -> Bool {
@@ -226,15 +240,6 @@ public struct RunHistory: Sendable {
         end = run.moment
         markLog.collect(from: run)
         return isInPast
-    }
-
-    /// The run in its state at `end`, after all commands. In the past, this takes a replay.
-    public var live: WatchedRun {
-        guard !isLive else { return run }
-        var history = self
-        history.go(to: end)
-        while history.appliedCount < entries.count { history.replayNextCommand() }
-        return history.run
     }
 
     // MARK: Going back
@@ -262,30 +267,45 @@ public struct RunHistory: Sendable {
     public mutating func stepBack(
         to milestone: WatchedRun.Milestone, since limit: Instant
     ) -> Bool {
-        stepBack(since: limit, stopsAtAnyEvent: milestone == .event) { $0.count(of: milestone) }
+        stepBack(toLatest: .milestone(milestone), since: limit)
     }
 
     /// Goes back to the latest moment at which a node has learned a value. Returns false and
     /// changes nothing if there is none at `limit` or later.
     package mutating func stepBackToNews(since limit: Instant) -> Bool {
-        stepBack(since: limit, stopsAtAnyEvent: false, \.learnedCount)
+        stepBack(toLatest: .news, since: limit)
     }
 
-    /// Goes back to the latest *stop*: an event that has changed `counter`, or any event if
-    /// `stopsAtAnyEvent`. Returns false and changes nothing if it finds none.
-    private mutating func stepBack(
-        since limit: Instant, stopsAtAnyEvent: Bool, _ counter: (WatchedRun) -> Int
-    ) -> Bool {
+    /// A kind of event at which a step back ends.
+    private enum Stop {
+        case milestone(WatchedRun.Milestone)
+        /// A node learns a value.
+        case news
+
+        var isAnyEvent: Bool {
+            if case .milestone(.event) = self { true } else { false }
+        }
+
+        /// Returns a counter of `run` that changes with each event of this kind.
+        func count(in run: WatchedRun) -> Int {
+            switch self {
+            case .milestone(let milestone): run.count(of: milestone)
+            case .news: run.learnedCount
+            }
+        }
+    }
+
+    /// Goes back to the latest `stop`. Returns false and changes nothing if it finds none.
+    private mutating func stepBack(toLatest stop: Stop, since limit: Instant) -> Bool {
         let originalRun = run
         let originalAppliedCount = appliedCount
 
-        guard let stop = findPreviousStop(since: limit, stopsAtAnyEvent: stopsAtAnyEvent, counter)
-        else {
+        guard let moment = findLatest(stop, since: limit) else {
             run = originalRun
             appliedCount = originalAppliedCount
             return false
         }
-        go(to: stop)
+        go(to: moment)
         return true
     }
 
@@ -295,36 +315,40 @@ public struct RunHistory: Sendable {
     /// newest first, until a segment contains a stop:
     ///
     ///     ●──── third ────▶●──── second ────▶●── first ──▶ moment shown
-    private mutating func findPreviousStop(
-        since limit: Instant, stopsAtAnyEvent: Bool, _ counter: (WatchedRun) -> Int
-    ) -> WatchedRun.Moment? {
+    private mutating func findLatest(_ stop: Stop, since limit: Instant) -> WatchedRun.Moment? {
         let shown = run.moment
         var segmentEnd = shown
         while segmentEnd > beginning {
             guard segmentEnd.instant >= limit else { return nil }
             restoreLastCheckpoint { $0.run.moment < segmentEnd }
             let segmentStart = run.moment
-
-            // Replay the segment, and remember its last stop before the moment shown.
-            var lastStop: WatchedRun.Moment?
-            var count = counter(run)
-            while run.moment < segmentEnd {
-                let before = run.moment
-                guard stepOnce(until: segmentEnd.instant), run.moment < shown else { break }
-                // A repeated command may leave the moment as it was, and is then no stop.
-                guard run.moment > before else { continue }
-                if stopsAtAnyEvent || counter(run) != count {
-                    count = counter(run)
-                    lastStop = run.moment
-                }
-            }
-
-            if let lastStop { return lastStop }
+            if let found = replay(to: segmentEnd, findingLast: stop, before: shown) { return found }
             segmentEnd = segmentStart
         }
 
         // From the first event, a step back leads to the start.
-        return stopsAtAnyEvent ? .start : nil
+        return stop.isAnyEvent ? .start : nil
+    }
+
+    /// Replays up to `segmentEnd`, and returns the last `stop` on the way. A stop at `shown` itself
+    /// does not count, because going there would be no step back.
+    private mutating func replay(
+        to segmentEnd: WatchedRun.Moment, findingLast stop: Stop, before shown: WatchedRun.Moment
+    ) -> WatchedRun.Moment? {
+        let stopsAtAnyEvent = stop.isAnyEvent
+        var lastStop: WatchedRun.Moment?
+        var count = stop.count(in: run)
+        while run.moment < segmentEnd {
+            let before = run.moment
+            guard stepOnce(until: segmentEnd.instant), run.moment < shown else { break }
+            // A repeated command may leave the moment as it was, and is then no stop.
+            guard run.moment > before else { continue }
+            if stopsAtAnyEvent || stop.count(in: run) != count {
+                count = stop.count(in: run)
+                lastStop = run.moment
+            }
+        }
+        return lastStop
     }
 
     /// Shows a moment of the recorded run, before any command given at that moment.

@@ -12,7 +12,8 @@ extension RunOutcome {
     {
         self.init(report)
 
-        // Unlike a subscript, `updateValue` also stores nil, which means "nothing to measure".
+        // Take what the report has, and leave the rest to `measure`. Unlike a subscript,
+        // `updateValue` also stores nil, which means "nothing to measure".
         for quantity in unmeasured(among: quantities) where quantity.isInReport {
             readings.updateValue(quantity.metric.value(in: report), forKey: quantity.key)
         }
@@ -42,9 +43,9 @@ extension RunOutcome {
 
     /// Returns what has yet to be measured for `quantities`.
     ///
-    /// A formula such as `max / median` needs each of its operands. In an invalid run, a goal
-    /// replaces a latency by a variant that counts missing deliveries (see `judged`), so that
-    /// variant is needed too.
+    /// A formula such as `max / median` needs each of its operands. If the run is invalid, a
+    /// goal reads a latency in a variant that also counts missing deliveries, so that is needed
+    /// too. `judged` returns that variant, or else the operand itself.
     private func unmeasured(among quantities: [Quantity]) -> [Quantity] {
         let operands = quantities.flatMap(\.operands)
         let needed = operands.flatMap { operand in [operand, judged(operand)] }

@@ -20,7 +20,7 @@ public struct RunOutcome: Hashable, Sendable {
     /// `values[i]` is the value of `Metric.stored[i]`; nil if there was nothing to measure, or if
     /// the run comes from a file without it.
     let values: [Double?]
-    /// Further values that goals have asked for, such as `reached at 1.5`, by `Quantity.key`. A
+    /// Further values that the user has asked for, such as `reached at 1.5`, by `Quantity.key`. A
     /// missing key means "not measured", and a nil value means "there was nothing to measure".
     package var readings: [String: Double?] = [:]
     /// The values of the protocol's own metrics.
@@ -36,8 +36,8 @@ public struct RunOutcome: Hashable, Sendable {
     /// True if some values reached all nodes only after the run had ended the remaining faults.
     /// Files do not store this.
     package private(set) var neededForcedHealing = false
-    /// True if the stable latencies are zero merely because no client read before the end. Files do
-    /// not store this.
+    /// True if the *stable latencies*, which the test bench Maelstrom infers from clients' reads,
+    /// are zero merely because no client read before the end. Files do not store this.
     package private(set) var hasOnlyFinalReads = false
     /// The script's commands for single messages, such as dropping one, whose message was never
     /// sent. Files do not store them.
@@ -76,6 +76,7 @@ public struct RunOutcome: Hashable, Sendable {
     package func value(of quantity: Quantity) -> Double? {
         // A quantity such as `max / median` has several operands. Any other is its own operand.
         quantity.value { operand in
+            // Testing for `isEmpty` first saves building the key.
             if !readings.isEmpty, let reading = readings[operand.key] { return reading }
 
             // The stored metrics describe only the end of the run.
@@ -84,8 +85,8 @@ public struct RunOutcome: Hashable, Sendable {
         }
     }
 
-    /// True if the run has messages per operation and stable latencies, which the challenges
-    /// compare.
+    /// True if the run has messages per operation and stable latencies, on which the
+    /// *challenges*, which are standard tests, set limits.
     public var isMeasured: Bool { isMeasured(by: .maxStableLatency) }
 
     /// True if the run has messages per operation and `latency`.

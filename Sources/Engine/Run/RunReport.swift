@@ -6,6 +6,10 @@
 ///
 /// The spread of values is judged twice: `workload` as Maelstrom's checker infers it from the
 /// clients' reads, and `propagation` as it really happened.
+///
+/// Most runs restart all nodes before the final reads, and are judged by all nodes. A *run until
+/// convergence* spreads one value, ends when the gossip does, and is judged by the nodes that are
+/// live then (`Scenario.judgesLiveNodes`), unless it follows the legacy rules of version 0.7.0.
 public struct RunReport: Sendable {
     /// The scenario that was run.
     public let scenario: Scenario
@@ -47,11 +51,13 @@ public struct RunReport: Sendable {
     /// all nodes only afterwards; nil if no value was overdue then.
     package private(set) var forcedHealing: (instant: Instant, valueCount: Int)?
 
-    /// True if the stable latencies are zero merely because no client read before the end.
+    /// True if the *stable latencies*, which Maelstrom infers from the clients' reads, are zero
+    /// merely because no client read before the end.
     package var hasOnlyFinalReads: Bool {
         // At the end of a complete run, each node is read once.
         let readCount = traffic.operationCount - traffic.broadcastCount
         let hasNoEarlierReads = !isPartial && readCount <= scenario.nodeCount
+        // A *stable* value has a stable latency, and it is *stale* if that is above zero.
         let areLatenciesZero = workload.stableCount > 0 && workload.staleCount == 0
         return hasNoEarlierReads && areLatenciesZero
     }
@@ -115,8 +121,7 @@ public struct RunReport: Sendable {
     ///
     /// Maelstrom itself may overlook a value that only some nodes lack, because a later read at
     /// another node shows it. A protocol with a goal of its own must also meet it: with push-sum,
-    /// every estimate must be within 0.1 % of the mean. A *run until convergence*, which spreads
-    /// one value and ends when the gossip does, is judged by its live nodes.
+    /// every estimate must be within 0.1 % of the mean.
     public var isValid: Bool {
         let meetsProtocolGoal = protocolReport.progress?.isMet ?? true
         return propagation.incomplete.isEmpty && workload.validity != .invalid && meetsProtocolGoal
@@ -148,37 +153,45 @@ public struct RunReport: Sendable {
 
         // The ledger knows which nodes hold each value. A value is complete if all the nodes by
         // which the run is judged hold it.
-        missingCount = ledger.incompleteCount(among: 0..<Int.max)
+        let allValues = 0..<Int.max
+        missingCount = ledger.incompleteCount(among: allValues)
         slowestValue = ledger.slowestValue
         let latencies = ledger.latencies
-        let judgedCount = scenario.judgesLiveNodes ? max(1, ledger.liveCount) : ledger.nodeCount
+        let judgedNodeCount = scenario.judgesLiveNodes ? max(1, ledger.liveCount) : ledger.nodeCount
         propagation = Propagation(
-            completeCount: ledger.count(heldBy: judgedCount),
-            incomplete: ledger.values(heldByFewerThan: judgedCount),
+            completeCount: ledger.count(heldBy: judgedNodeCount),
+            incomplete: ledger.values(heldByFewerThan: judgedNodeCount),
             latencies: Quantiles(sorted: latencies), latencyCount: latencies.count,
             waits: Quantiles(sorted: ledger.waits(forNearlyAll: false, never: .never)),
             nearlyAllLatencies: Quantiles(sorted: ledger.waits(forNearlyAll: true, never: .never)))
 
         // Each value is due at all those nodes except its origin.
         let acceptedCount = propagation.completeCount + propagation.incomplete.count
-        let dueCount = acceptedCount * (judgedCount - 1)
+        let dueCount = acceptedCount * (judgedNodeCount - 1)
         missedDeliveryCount =
             propagation.incomplete.isEmpty ? 0 : max(0, dueCount - deliveries.count)
 
-        let spreading = scenario.broadcastProtocol
-        let roundClock = RoundClock(spreading)
+        let roundClock = RoundClock(scenario.broadcastProtocol)
         coverages = ledger.coverages(on: roundClock)
+        epidemic.rounds = roundClock.flatMap(ledger.meanRounds)
+        addReach(from: measurements)
+    }
 
-        // A run by the rules of version 0.7.0 restarts all nodes for its verdict.
+    /// Adds the share of the nodes that values have reached, and the nodes that it leaves out.
+    private mutating func addReach(from measurements: Measurements) {
+        let ledger = measurements.ledger
+
+        // The legacy rules restart all nodes for the verdict, so none counts as down.
         if !scenario.workload.hasLegacyConvergence {
             epidemic.downCount = ledger.nodeCount - ledger.liveCount
         }
 
-        let gossipsInRounds = spreading.roundInterval != nil
-        let countsOnlyLiveNodes = scenario.endsAtConvergence || gossipsInRounds
-        if countsOnlyLiveNodes { epidemic.excludedCount = epidemic.downCount }
+        // Unlike the verdict, the share also leaves out down nodes if the gossip is in rounds.
+        let gossipsInRounds = scenario.broadcastProtocol.roundInterval != nil
+        if scenario.endsAtConvergence || gossipsInRounds {
+            epidemic.excludedCount = epidemic.downCount
+        }
         epidemic.reachedShare = ledger.reachedShare(of: ledger.nodeCount - epidemic.excludedCount)
-        epidemic.rounds = roundClock.flatMap(ledger.meanRounds)
     }
 
     /// Returns the time, the rounds and the messages until the values reached `level`.
@@ -217,9 +230,10 @@ public struct RunReport: Sendable {
     private mutating func addMissingValues(_ states: ValueStates, in cluster: SimulatedCluster) {
         missingValues = states.groups
 
-        let lostValue = isPartial ? nil : workload.lost.first
-        let entry = states.incomplete.first(where: \.state.isStranded) ?? states.incomplete.first
-        missingExample = lostValue ?? entry?.value
+        // In a partial run, a value that Maelstrom calls lost may merely be in flight.
+        let lost = isPartial ? nil : workload.lost.first
+        let undelivered = states.incomplete.first(where: \.state.isStranded)?.value
+        missingExample = lost ?? undelivered ?? states.incomplete.first?.value
 
         let hasIncompleteValues = !propagation.incomplete.isEmpty
         hasQueuedValues = hasIncompleteValues && cluster.simulation.hasQueuedValues
@@ -240,6 +254,7 @@ public struct RunReport: Sendable {
     /// Adds the rounds that the protocol has counted, and the reason why a run until convergence
     /// has ended.
     private mutating func addEnding(of cluster: SimulatedCluster) {
+        // A protocol with a goal of its own, such as push-sum, counts the rounds until that goal.
         if let progress = protocolReport.progress {
             epidemic.rounds = progress.rounds.map(Double.init)
         }
@@ -256,12 +271,15 @@ public struct RunReport: Sendable {
     /// may still have reached all nodes or died out, for example if only redundant copies kept the
     /// run going.
     private func endingAtLimit(of cluster: SimulatedCluster) -> RunEnding {
-        let spreading = cluster.simulation.current.broadcastProtocol
-        let hasOwnGoal = spreading.traits.goal != nil
+        let broadcastProtocol = cluster.simulation.current.broadcastProtocol
+
+        // The tests below look only at the value at the live nodes, which must be what counts.
+        let hasOwnGoal = broadcastProtocol.traits.goal != nil
         guard scenario.judgesLiveNodes, !hasOwnGoal else { return .limit }
         if propagation.completeCount > 0 && propagation.incomplete.isEmpty { return .converged }
 
-        let hasDiedOut = !spreading.repairsLosses && missingValues.allSatisfy(\.state.hasStopped)
+        let hasDiedOut =
+            !broadcastProtocol.repairsLosses && missingValues.allSatisfy(\.state.hasStopped)
         return hasDiedOut ? .diedOut : .limit
     }
 }

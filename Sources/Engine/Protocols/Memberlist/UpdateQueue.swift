@@ -1,12 +1,13 @@
 /// The membership updates that a `SWIMNode` has yet to gossip, each in a limited number of packets.
 ///
-/// A packet takes the least-sent updates first, then the longest, then the newest. So that no
-/// packet needs a sort, the updates are kept in rows in that order:
+/// A packet takes the least-sent updates first, then the longest, then the newest. Updates have
+/// two sizes: `alive` is long, and any other is short. So that no packet needs a sort, the updates
+/// are kept in rows in that order:
 ///
-///     row 0: long (`alive`), never sent     row 2: long, sent once      …
-///     row 1: short, never sent              row 3: short, sent once     …
+///     row 0: long, never sent      row 2: long, sent once      …
+///     row 1: short, never sent     row 3: short, sent once     …
 ///
-/// A packet takes updates from the ends of the rows, and each of them then moves down two rows.
+/// A packet takes updates from the ends of the rows, and each of them then moves on by two rows.
 struct UpdateQueue: Sendable {
     private struct Item: Sendable {
         let update: MembershipUpdate
@@ -71,7 +72,7 @@ struct UpdateQueue: Sendable {
             moves.append((row + Self.rowsPerSend, items))
         }
 
-        // 2. Count them as sent by moving them down. Had step 1 done so, it could have met them
+        // 2. Count them as sent by moving them on. Had step 1 done so, it could have met them
         // again in their new rows, and put them in the packet twice.
         for (row, items) in moves { merge(items, into: row) }
 

@@ -1,9 +1,11 @@
 /// The values that a node of the memberlist protocol has yet to gossip. Each value is sent in
 /// `retransmitLimit` packets.
 ///
-/// The node calls `next` for each packet, and afterwards `removeSent`. A value is identified by a
-/// number. In a packet it takes one byte for each digit of that number, a separator, and a payload
-/// that has the same size for all values.
+/// The node calls `next` for each packet, and `removeSent` after one or several packets. Until
+/// then, the queue may hold values that have reached the limit, which `next` skips.
+///
+/// A value is identified by a number. In a packet it takes one byte for each digit of that number,
+/// a separator, and a payload that has the same size for all values.
 struct ValueQueue: Sendable {
     private struct Item: Hashable, Sendable {
         let value: ValueID
@@ -31,7 +33,8 @@ struct ValueQueue: Sendable {
     mutating func append(_ value: ValueID) { items.append(Item(value: value)) }
 
     /// Returns the values for a packet with `room` bytes, given a payload of `size` bytes per
-    /// value, and counts them as sent.
+    /// value, and counts them as sent. They come oldest first if there is surely room for all, and
+    /// otherwise in order of priority.
     mutating func next(room: Int, size: Int) -> [ValueID] {
         if items.isEmpty { return [] }
 

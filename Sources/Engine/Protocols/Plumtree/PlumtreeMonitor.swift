@@ -7,7 +7,7 @@ import Text
 ///
 /// A perfect tree brings one copy of a value to each node but its origin. Any further copy is
 /// redundant. The headline is about the latest value that has reached all live nodes or, under
-/// load, about the mean of several values.
+/// *load* (when clients send new values while others are spreading), about the mean of several.
 struct PlumtreeMonitor: ProtocolMonitor {
     func state(of cluster: MonitoredCluster) -> ProtocolState {
         ProtocolState(headline: headline(about: cluster))

@@ -29,7 +29,7 @@ struct PlumtreeNode: DisseminationStrategy {
     private var latestSenders: [NodeID: NodeID] = [:]
     /// The root of the latest value that the node has forwarded.
     private var latestRoot: NodeID?
-    /// The values that the next `flush` forwards.
+    /// The values that the next `flush` forwards: after each input, or on the timer for batches.
     private var pending: [PendingValue] = []
     /// The received announcements of values that the node lacked, earliest deadline first.
     private var announcements: [IHave] = []
@@ -156,7 +156,8 @@ struct PlumtreeNode: DisseminationStrategy {
         on host: inout some NodeHost
     ) {
         // If the cluster has just switched to Plumtree, this may be a message of the previous
-        // protocol. The node then takes its values, and ignores the rest.
+        // protocol. Unless it has a known verb and a root for each carried value, the node takes
+        // its values as if from a client, and ignores the rest.
         let canNumbersBeRoots =
             controlMessage.numbers.count >= values.count
             && controlMessage.numbers.allSatisfy((0..<nodeCount).contains)
@@ -180,9 +181,7 @@ struct PlumtreeNode: DisseminationStrategy {
     private mutating func receivePushed(
         _ pushed: [RootedValue], from source: NodeID, on host: inout some NodeHost
     ) {
-        var rootsToPrune: [NodeID: [NodeID]] = [:]
-        // The keys of `rootsToPrune`. A dictionary has no stable order, but the messages need one.
-        var neighborsToPrune: [NodeID] = []
+        var rootsToPrune = ListsByNeighbor<NodeID>()
         for item in pushed {
             let root = item.root
             let isNew = host.learn(item.value, from: source)
@@ -190,26 +189,29 @@ struct PlumtreeNode: DisseminationStrategy {
                 parents[root] = parents[root] ?? source
                 latestSenders[root] = source
                 pending.append(PendingValue(value: item.value, root: root, source: source))
-                continue
+            } else if let neighbor = neighborToPrune(inTreeOf: root, afterDuplicateFrom: source),
+                !rootsToPrune[neighbor].contains(root)
+            {
+                rootsToPrune.append(root, for: neighbor)
             }
-
-            // A duplicate shows that two links bring this root's values. Prune the link to its
-            // sender, unless that is the parent: then prune the sender of the latest new value.
-            let isFromParent = parents[root] == source
-            let neighbor = isFromParent ? (latestSenders[root] ?? source) : source
-            if neighbor == parents[root] { continue }
-
-            let isListed = rootsToPrune[neighbor]?.contains(root) ?? false
-            if isListed { continue }
-            if rootsToPrune[neighbor] == nil { neighborsToPrune.append(neighbor) }
-            rootsToPrune[neighbor, default: []].append(root)
         }
 
-        for neighbor in neighborsToPrune {
-            let controlMessage = ControlMessage(
-                Verb.prune, numbers: rootsToPrune[neighbor]?.map(\.index) ?? [])
-            host.send(controlMessage, .repair, to: neighbor)
+        for neighbor in rootsToPrune.neighbors {
+            let prune = ControlMessage(Verb.prune, numbers: rootsToPrune[neighbor].map(\.index))
+            host.send(prune, .repair, to: neighbor)
         }
+    }
+
+    /// Returns the neighbour whose link a duplicate shows to be redundant; nil if there is none.
+    private func neighborToPrune(inTreeOf root: NodeID, afterDuplicateFrom sender: NodeID)
+        -> NodeID?
+    {
+        guard sender == parents[root] else { return sender }
+
+        // The link to the parent must stay, so prune the link that has overtaken it. That is taken
+        // to be the link that brought the latest new value, unless the parent brought that too.
+        let latestSender = latestSenders[root]
+        return latestSender == sender ? nil : latestSender
     }
 
     /// Starts a time-out for each announced value that the node lacks.
@@ -238,14 +240,12 @@ struct PlumtreeNode: DisseminationStrategy {
     // MARK: Grafting
 
     /// Grafts a link for each announced value that is overdue. One holder is asked at a time; the
-    /// next is asked after another time-out.
+    /// next is asked after another time-out. The node has only one timer, `firstStrategyTimer`.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         let due = announcements.prefix { $0.deadline <= host.now }
         announcements.removeFirst(due.count)
 
-        var wanted: [NodeID: [RootedValue]] = [:]
-        // The keys of `wanted`. A dictionary has no stable order, but the messages need one.
-        var holders: [NodeID] = []
+        var wanted = ListsByNeighbor<RootedValue>()
         var requested = ValueSet()
         for announcement in due where !host.holds(announcement.value) {
             let value = announcement.value
@@ -254,8 +254,7 @@ struct PlumtreeNode: DisseminationStrategy {
 
             let isFirstHolder = requested.insert(value)
             if isFirstHolder {
-                if wanted[holder] == nil { holders.append(holder) }
-                wanted[holder, default: []].append(RootedValue(value: value, root: root))
+                wanted.append(RootedValue(value: value, root: root), for: holder)
                 parents[root] = holder
             } else {
                 // Another holder is being asked for this value, so this holder must wait again.
@@ -265,10 +264,25 @@ struct PlumtreeNode: DisseminationStrategy {
             }
         }
 
-        for holder in holders {
-            send(Verb.graft, .repair, naming: wanted[holder] ?? [], to: holder, on: &host)
+        for holder in wanted.neighbors {
+            send(Verb.graft, .repair, naming: wanted[holder], to: holder, on: &host)
         }
         host.set(firstStrategyTimer, at: announcements.first?.deadline)
+    }
+}
+
+/// The contents of messages that are being put together, as one list for each neighbour.
+private struct ListsByNeighbor<Element> {
+    /// The neighbours that have a list, in order of first use. A dictionary has no stable order,
+    /// but the messages need one.
+    private(set) var neighbors: [NodeID] = []
+    private var lists: [NodeID: [Element]] = [:]
+
+    subscript(neighbor: NodeID) -> [Element] { lists[neighbor] ?? [] }
+
+    mutating func append(_ element: Element, for neighbor: NodeID) {
+        if lists[neighbor] == nil { neighbors.append(neighbor) }
+        lists[neighbor, default: []].append(element)
     }
 }
 

@@ -37,15 +37,15 @@ struct Averaging {
     private static let roundingError = 1e-6
 
     /// Entry i is the estimate of node i; nil if the node is down.
-    private(set) var estimates: [Double?] = []
+    let estimates: [Double?]
     /// The present range of the estimates; nil if no live node runs push-sum.
     let latest: Sample?
     /// The true mean: that of the live nodes' inputs. It is `meanOfAll` if no node is live, or if
-    /// the cluster `countsDownNodes` in its results.
+    /// the results also count the nodes that are down (`--legacy-convergence`).
     let mean: Double
     /// The mean of all inputs, including those of nodes that are down.
     let meanOfAll: Double
-    /// The number of nodes that are down; 0 if the cluster `countsDownNodes` like live nodes.
+    /// The number of nodes that are down; 0 if the results count them like live nodes.
     let downCount: Int
     /// The mass that neither a live node nor a message holds. It is negative if duplicates have
     /// added more than was lost.
@@ -60,71 +60,45 @@ struct Averaging {
 
     /// Adds up the mass of the nodes of `cluster` and of `messages`. O(nodes + messages).
     init(_ cluster: MonitoredCluster, messages: [Message]) {
-        // 1. Add up the inputs of all nodes, and the mass of the live nodes.
-        var held = PushSumMass(sum: 0, weight: 0)
-        var inputTotal = 0.0
-        var downInputTotal = 0.0
-        var downCount = 0
-        var lowest = Double.infinity
-        var highest = -Double.infinity
-        estimates = Array(repeating: nil, count: cluster.nodes.count)
-        for index in cluster.nodes.indices {
-            // A node that was stopped when the cluster switched protocols does not run push-sum
-            // yet. It counts with the mass that it will start with, in which node i has the input
-            // i + 1, but it is left out of the range of the estimates.
-            let node = cluster.nodes[index].strategy(as: PushSumNode.self)
-            let runsPushSum = node != nil
-            let mass = node?.mass ?? PushSumMass(sum: Double(index + 1), weight: 1)
-            let input = node?.input ?? mass.sum
-            inputTotal += input
-            guard cluster.nodeStates[index] != .down else {
-                downInputTotal += input
-                downCount += 1
-                continue
-            }
+        let nodes = NodeTotals(of: cluster)
+        let nodeCount = Double(cluster.nodes.count)
+        estimates = nodes.estimates
 
-            held.add(mass)
-            estimates[index] = mass.estimate
-            if runsPushSum {
-                lowest = min(lowest, mass.estimate)
-                highest = max(highest, mass.estimate)
-            }
+        // 1. The true mean, which leaves out the inputs of `downCount` nodes.
+        downCount = cluster.countsDownNodes ? 0 : nodes.downCount
+        let leavesOutDownNodes = downCount > 0
+        let areAllDown = downCount == cluster.nodes.count
+        meanOfAll = nodes.inputs / nodeCount
+        if leavesOutDownNodes && !areAllDown {
+            mean = (nodes.inputs - nodes.inputsOfDownNodes) / (nodeCount - Double(downCount))
+        } else {
+            mean = meanOfAll
         }
 
-        // With `--legacy-convergence`, the true mean includes the inputs of nodes that are down.
-        if cluster.countsDownNodes { downCount = 0 }
+        if let range = nodes.estimateRange {
+            latest = Sample(instant: cluster.now, estimates: range, mean: mean)
+        } else {
+            latest = nil
+        }
 
-        // 2. Add the mass in flight, unless it goes to a node that the true mean leaves out.
-        let leavesOutDownNodes = downCount > 0
+        // 2. The remaining mass: at live nodes, and in flight to any node that is not left out.
+        var remaining = nodes.liveMass
         for message in messages {
             if leavesOutDownNodes, cluster.nodeStates[message.destination.index] == .down {
                 continue
             }
             if let share = message.content.controlMessage.flatMap(PushSumShare.init) {
-                held.add(share.mass)
+                remaining.add(share.mass)
             }
         }
-
-        // 3. Derive the results.
-        let count = Double(cluster.nodes.count)
-        self.downCount = downCount
-        meanOfAll = inputTotal / count
-        let usesAllInputs = downCount == 0 || downCount == cluster.nodes.count
-        mean =
-            usesAllInputs ? meanOfAll : (inputTotal - downInputTotal) / (count - Double(downCount))
-        let hasEstimates = lowest <= highest
-        latest =
-            hasEstimates
-            ? Sample(instant: cluster.now, estimates: lowest...highest, mean: mean) : nil
-        lost = PushSumMass(sum: inputTotal - held.sum, weight: count - held.weight)
-        limit = held.weight > 0 ? held.estimate : nil
+        lost = PushSumMass(sum: nodes.inputs - remaining.sum, weight: nodeCount - remaining.weight)
+        limit = remaining.weight > 0 ? remaining.estimate : nil
     }
-}
 
-extension Averaging {
     /// Returns true if the estimates in `part`, a connected group of nodes, will hardly change
-    /// again. Only nodes with enough weight to send count. They must either agree, or all be
-    /// dormant: restarted, and idle until a message arrives.
+    /// again. Only the nodes with enough weight to send can change an estimate, so it is enough
+    /// that those agree, or that all of them are *dormant*: restarted, and idle until a message
+    /// arrives.
     func isSettled(_ part: [NodeID], of cluster: MonitoredCluster) -> Bool {
         let senders = part.filter { id in
             guard let node = cluster.nodes[id.index].strategy(as: PushSumNode.self) else {
@@ -132,10 +106,57 @@ extension Averaging {
             }
             return node.mass.isDivisible
         }
-        let estimates = senders.compactMap { self.estimates[$0.index] }
-        guard let lowest = estimates.min(), let highest = estimates.max() else { return true }
+        let sendersEstimates = senders.compactMap { estimates[$0.index] }
+        guard let lowest = sendersEstimates.min(), let highest = sendersEstimates.max() else {
+            return true
+        }
 
         let sample = Sample(instant: cluster.now, estimates: lowest...highest, mean: mean)
         return sample.isSettled || senders.allSatisfy(cluster.dormantNodes.contains)
+    }
+}
+
+/// The inputs, the mass and the estimates of the nodes of a cluster, collected in one pass.
+private struct NodeTotals {
+    /// The total of the inputs of all nodes, including those that are down.
+    private(set) var inputs = 0.0
+    private(set) var inputsOfDownNodes = 0.0
+    private(set) var downCount = 0
+    private(set) var liveMass = PushSumMass(sum: 0, weight: 0)
+    /// Entry i is the estimate of node i; nil if the node is down.
+    private(set) var estimates: [Double?]
+    /// The range of the estimates of the live nodes that run push-sum; nil if there are none.
+    private(set) var estimateRange: ClosedRange<Double>?
+
+    init(of cluster: MonitoredCluster) {
+        estimates = Array(repeating: nil, count: cluster.nodes.count)
+        var lowest = Double.infinity
+        var highest = -Double.infinity
+        for index in cluster.nodes.indices {
+            // A node that was stopped when the cluster switched protocols does not run push-sum
+            // yet. It counts with the input and the mass that it will start with.
+            let node = cluster.nodes[index].strategy(as: PushSumNode.self)
+            let runsPushSum = node != nil
+            let initialInput = Double(index + 1)
+            let input = node?.input ?? initialInput
+            let mass = node?.mass ?? PushSumMass(sum: initialInput, weight: 1)
+
+            inputs += input
+            if cluster.nodeStates[index] == .down {
+                inputsOfDownNodes += input
+                downCount += 1
+                continue
+            }
+
+            liveMass.add(mass)
+            estimates[index] = mass.estimate
+            if runsPushSum {
+                lowest = min(lowest, mass.estimate)
+                highest = max(highest, mass.estimate)
+            }
+        }
+
+        let hasFoundEstimates = lowest <= highest
+        if hasFoundEstimates { estimateRange = lowest...highest }
     }
 }

@@ -24,15 +24,16 @@ extension PushSumMonitor {
     func state(of cluster: MonitoredCluster) -> ProtocolState {
         let averaging = Averaging(cluster, messages: cluster.messagesInFlight())
         let round = roundCount(in: cluster)
+        let mapCaption = caption(about: averaging, in: round)
         var marking = marking(of: averaging)
-        marking.caption = caption(about: averaging, in: round)
-        let headline = headline(about: averaging, in: round, marking.caption)
+        marking.caption = mapCaption
+        let headline = headline(about: averaging, in: round, mapCaption: mapCaption)
         return ProtocolState(
             metrics: metrics(of: averaging), headline: headline, markings: [marking],
             charts: [estimatesChart(of: averaging), errorChart(of: averaging)])
     }
 
-    private func headline(about averaging: Averaging, in round: Int, _ caption: Marking.Caption?)
+    private func headline(about averaging: Averaging, in round: Int, mapCaption: Marking.Caption)
         -> ProtocolState.Headline
     {
         guard let latest = averaging.latest else {
@@ -49,7 +50,7 @@ extension PushSumMonitor {
 
         // A headline's captions replace the map's caption on a small screen. A caption of success
         // or warning already states the result, so it stays.
-        let captionStatesResult = caption?.tone != .neutral
+        let captionStatesResult = mapCaption.tone != .neutral
         if captionStatesResult { return headline }
 
         let start = "round \(round): "
@@ -63,7 +64,7 @@ extension PushSumMonitor {
 
     /// Returns the live nodes, grouped by the shades of their estimates.
     private func marking(of averaging: Averaging) -> Marking {
-        // There is one group for each shade, starting with the lowest.
+        // There is one group for each shade, starting with the lowest: -4 is at index 0.
         var groups = Marking.scaleGroups
         for (index, estimate) in averaging.estimates.enumerated() {
             guard let estimate else { continue }

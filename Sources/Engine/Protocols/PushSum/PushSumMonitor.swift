@@ -43,7 +43,8 @@ struct PushSumMonitor: ProtocolMonitor {
     /// 1. All estimates are right: `converged`.
     /// 2. They agree on a wrong value: `shifted`.
     /// 3. After lasting faults, each connected part of the cluster has settled: `unreachable` if
-    ///    there are several parts, and otherwise `shifted`.
+    ///    there are several parts, and otherwise `shifted`. Parts that cannot exchange mass need
+    ///    not ever agree, so rule 2 alone might not end the run.
     mutating func endRound(of cluster: MonitoredCluster) -> RunEnding? {
         // The rules need only the estimates, on which the mass in flight has no effect yet.
         let averaging = Averaging(cluster, messages: [])
@@ -60,7 +61,8 @@ struct PushSumMonitor: ProtocolMonitor {
         }
         if sample.isSettled { return .shifted }
 
-        // `finalParts` is nil unless the run has had faults and none of them is due to end.
+        // `finalParts` are the groups of live nodes that can exchange messages from now on. They
+        // are nil before the first fault, and while a fault is due to end.
         guard let parts = cluster.finalParts(),
             parts.allSatisfy({ averaging.isSettled($0, of: cluster) })
         else { return nil }
@@ -102,28 +104,28 @@ struct PushSumMonitor: ProtocolMonitor {
         on latest: Averaging.Sample, of averaging: Averaging, partCount: Int
     ) -> String {
         let hasDownNodes = averaging.downCount > 0
-        let mean = hasDownNodes ? "the live nodes' mean" : "the true mean"
-        if latest.isRight { return "\(Self.goal.condition) of \(mean)" }
+        let meanName = hasDownNodes ? "the live nodes' mean" : "the true mean"
+        if latest.isRight { return "\(Self.goal.condition) of \(meanName)" }
 
         let error = latest.error.percentText
         if partCount > 1 {
             return "the live nodes are split into \(partCount.grouped) parts, and their estimates "
                 + "are up to \(error) off"
         }
-        guard hasDownNodes, latest.isSettled else {
-            return "estimates are up to \(error) off"
+        if hasDownNodes, latest.isSettled {
+            return "the live nodes settle at \(latest.middle.fixed(2)), which is \(error) off "
+                + "their mean, \(averaging.mean.fixed(2))"
         }
-        return "the live nodes settle at \(latest.middle.fixed(2)), which is \(error) off their "
-            + "mean, \(averaging.mean.fixed(2))"
+        return "estimates are up to \(error) off"
     }
 
     /// Returns the lines of the text report. `isSplit` is true if faults have divided the cluster.
     private func lines(about averaging: Averaging, isSplit: Bool) -> [ProtocolField] {
-        var mean = averaging.mean.fixed(4)
+        var meanText = averaging.mean.fixed(4)
         let hasEstimates = averaging.latest != nil
         if averaging.downCount > 0, hasEstimates {
             let nodeCount = averaging.estimates.count
-            mean +=
+            meanText +=
                 " of the \((nodeCount - averaging.downCount).grouped("live node")), "
                 + "\(averaging.meanOfAll.fixed(4)) of all \(nodeCount.grouped)"
         }
@@ -132,7 +134,7 @@ struct PushSumMonitor: ProtocolMonitor {
                 + "at most \($0.error.percentText) off"
         }
         return [
-            ProtocolField("true mean", .text(mean)),
+            ProtocolField("true mean", .text(meanText)),
             ProtocolField("estimates", .text(range ?? "none")),
             ProtocolField("mass", .text(massText(of: averaging, isSplit: isSplit))),
         ]

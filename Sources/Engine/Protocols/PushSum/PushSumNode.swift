@@ -31,8 +31,7 @@ struct PushSumNode: DisseminationStrategy {
 
     mutating func start(on host: inout some NodeHost) { rounds.setTimer(on: &host) }
 
-    /// Is told of a new broadcast value, and need not queue it, because each round's message
-    /// carries all of the node's values anyway.
+    /// Does nothing. A new value needs no queue, since each message carries all the node's values.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {}
 
     /// Adopts new settings. Returns false if the new protocol is not push-sum.

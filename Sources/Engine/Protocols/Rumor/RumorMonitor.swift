@@ -11,35 +11,20 @@ import Text
 /// longest first, and the first that fits is shown.
 struct RumorMonitor: ProtocolMonitor {
     // A shade is a colour: orange above zero, and blue below.
-    private static let infective = NodeMark("!", shade: 1, "infective")
-    private static let removed = NodeMark("✓", shade: -3, "removed")
+    private static let infectiveMark = NodeMark("!", shade: 1, "infective")
+    private static let removedMark = NodeMark("✓", shade: -3, "removed")
 
     func state(of cluster: MonitoredCluster) -> ProtocolState {
-        // The live nodes that still spread each rumour. A node's `unsent` lists those rumours.
-        var spreaders: [ValueID: NodeSet] = [:]
-        for (node, state) in zip(cluster.nodes, cluster.nodeStates) where state != .down {
-            for value in node.unsent { spreaders[value, default: NodeSet()].insert(node.id) }
-        }
-
+        let spreaders = spreadersByRumor(in: cluster)
         let liveCount = cluster.liveCount
         let markings = cluster.recentValues.map { spread in
-            let infective = spreaders[spread.value]?.intersection(spread.holders) ?? NodeSet()
-            let notInfective = infective.complement(nodeCount: cluster.nodes.count)
-            let removed = spread.holders.intersection(notInfective)
-            return Marking(
-                value: spread.value,
-                groups: [
-                    Marking.Group(mark: Self.infective, nodes: infective),
-                    Marking.Group(mark: Self.removed, nodes: removed),
-                ], unmarked: "susceptible",
-                caption: caption(
-                    about: spread, infectiveCount: infective.count, liveCount: liveCount,
-                    in: cluster))
+            marking(
+                of: spread, spreaders: spreaders[spread.value], liveCount: liveCount, in: cluster)
         }
 
         // A rumour is finished once it has reached all live nodes, or has died out. The headline
-        // is about the latest such rumour or, under load, about several.
-        let finished = cluster.latestValues { [spreaders] spread in
+        // is about the latest such rumour, or about several if rumours overlap in time.
+        let finished = cluster.latestValues { spread in
             if spread.holderCount >= liveCount { return true }
             let hasSpreaders = spreaders[spread.value] != nil
             return !hasSpreaders && !cluster.isOnItsWay(spread.value)
@@ -47,6 +32,34 @@ struct RumorMonitor: ProtocolMonitor {
         return ProtocolState(
             headline: headline(about: finished, liveCount: liveCount, in: cluster),
             markings: markings)
+    }
+
+    /// Returns the live nodes that still spread each rumour. A rumour without any has no entry.
+    private func spreadersByRumor(in cluster: MonitoredCluster) -> [ValueID: NodeSet] {
+        var spreaders: [ValueID: NodeSet] = [:]
+        for (node, state) in zip(cluster.nodes, cluster.nodeStates) where state != .down {
+            // A node's `unsent` lists the rumours that it spreads.
+            for value in node.unsent { spreaders[value, default: NodeSet()].insert(node.id) }
+        }
+        return spreaders
+    }
+
+    /// Divides the holders of a rumour into the infective, which are among its `spreaders`, and
+    /// the removed.
+    private func marking(
+        of spread: ValueSpread, spreaders: NodeSet?, liveCount: Int, in cluster: MonitoredCluster
+    ) -> Marking {
+        let infective = spreaders?.intersection(spread.holders) ?? NodeSet()
+        let notInfective = infective.complement(nodeCount: cluster.nodes.count)
+        let removed = spread.holders.intersection(notInfective)
+        return Marking(
+            value: spread.value,
+            groups: [
+                Marking.Group(mark: Self.infectiveMark, nodes: infective),
+                Marking.Group(mark: Self.removedMark, nodes: removed),
+            ], unmarked: "susceptible",
+            caption: caption(
+                about: spread, infectiveCount: infective.count, liveCount: liveCount, in: cluster))
     }
 
     /// Returns the residue of the `finished` rumours: of one rumour, or the mean of several.
@@ -75,8 +88,8 @@ struct RumorMonitor: ProtocolMonitor {
             return headline
         }
 
-        let count = "\(missing.grouped) of \(liveCount.grouped)"
-        let note = missing == 0 ? "all \(cluster.nodeNoun)s heard it" : "\(count) \(verb) it"
+        let missed = "\(missing.grouped) of \(liveCount.grouped)"
+        let note = missing == 0 ? "all \(cluster.nodeNoun)s heard it" : "\(missed) \(verb) it"
         let ending = missing == 0 ? "" : " has died out"
         var headline = ProtocolState.Headline(
             "residue of rumour \(latest.value)", residue, "%", notes: [note])

@@ -71,15 +71,19 @@ struct RumorNode: DisseminationStrategy {
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         guard timer == firstStrategyTimer else { return }
         learnedThisRound.removeAll()
-        if !hot.isEmpty, let peer = rounds.nextPeer(among: host.neighbors) {
-            host.send(Message.Content(Verb.rumor, payload: .batch(unsent)), to: peer)
-            rounds.setTimer(on: &host)
-        } else {
+
+        guard !hot.isEmpty, let peer = rounds.nextPeer(among: host.neighbors) else {
+            // There is nothing to push, or nobody to push to. Rest until `take` brings a new value.
             hot.removeAll()
             isTimerSet = false
+            return
         }
+        host.send(Message.Content(Verb.rumor, payload: .batch(unsent)), to: peer)
+        rounds.setTimer(on: &host)
     }
 
+    /// Learns the `values` that a message carries, whatever its verb. Then answers a push with
+    /// feedback, or counts the feedback on a push of its own.
     mutating func receive(
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
