@@ -56,10 +56,11 @@ package struct DisseminationRule: Hashable, Sendable {
     package var sendsToAll: Bool { receivers == .all }
 
     /// True if nodes simply forward new values to the `receivers`, without acknowledgements or
-    /// retries. A lost value can then be repaired only by anti-entropy ("gossip").
+    /// retries. A lost value can then be repaired only by anti-entropy ("gossip"). False for a
+    /// rule whose `receivers` are nobody, as its nodes do no such forwarding.
     package var repairsOnlyByGossip: Bool { receivers != .nobody }
 
-    /// True if values spread by anti-entropy alone.
+    /// True if the rule itself sends nothing, so that values spread by anti-entropy alone.
     package var sendsNothing: Bool { receivers == .nobody && traits.strategyType == nil }
 }
 

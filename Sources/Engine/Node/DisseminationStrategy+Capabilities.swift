@@ -92,7 +92,8 @@ extension DisseminationStrategy {
 /// A strategy's reaction to events that concern the run itself, and not the simulated cluster.
 /// Push-sum and protocol files (protocols written in Python) need them.
 protocol SimulationCapability {
-    /// Called after `take` if the user has broadcast the value by hand.
+    /// Called after `take` if the user has broadcast the value by hand. Push-sum then raises the
+    /// node's input.
     mutating func handleManualBroadcast()
 
     /// Tells the node of its next event, so that it can have the result computed in advance.

@@ -2,7 +2,8 @@
 ///
 /// `HostedNode` passes its inputs to the strategy, and the strategy acts through the `host`, which
 /// stores the node's values, sends its messages and runs its timers. The protocol's own messages
-/// have a `ControlMessage`. The user may switch to another protocol in the middle of a run.
+/// have a `ControlMessage` beside their values: a verb, such as `ack`, and its arguments. The user
+/// may switch to another protocol in the middle of a run.
 ///
 /// A strategy must implement `init`, `take` and `receive`. Everything else has a default, including
 /// the inherited capabilities. Facts that hold for all nodes belong in the `ProtocolTraits`.
@@ -21,9 +22,9 @@ protocol DisseminationStrategy: Sendable, AntiEntropyCapability, FaultCapability
     /// left over from before a restart or a switch of protocols.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost)
 
-    /// Handles a message that has a control message. The host does not hold its `values` yet, so
-    /// the strategy must call `host.learn` for each. After a switch of protocols, the message may
-    /// belong to the previous protocol.
+    /// Handles a message that has a control message. The message's `values` have not been added to
+    /// the host, so the strategy must call `host.learn` for each. After a switch of protocols, the
+    /// message may belong to the previous protocol.
     mutating func receive(
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost)

@@ -201,7 +201,7 @@ extension HostedNode {
         on host: inout some NodeHost
     ) {
         if case .all = message.payload {
-            // A whole set is anti-entropy, so again the reply comes before the learning.
+            // A whole set is anti-entropy: the strategy replies before the node learns.
             strategy?.receive([], controlMessage, from: source, on: &host)
             let relays = protocolInUse.relaysRepairs
             learn(valuesIn: message.payload, from: source, relays: relays, on: &host)
@@ -238,7 +238,7 @@ extension HostedNode {
     }
 
     /// Takes the random numbers and the batch phase of `twin`, a copy of this node that has changed
-    /// its protocol. Otherwise other gossip peers, or an earlier timer, could decide a comparison.
+    /// its protocol, so that chance does not decide which of the two protocols looks better.
     mutating func synchronize(with twin: HostedNode, on host: inout some NodeHost) {
         sampler = twin.sampler
         batcher.alignTimer(with: twin.batcher, on: &host)
@@ -254,7 +254,7 @@ extension HostedNode {
         createStrategy()
         strategy?.start(on: &host)
 
-        // Version vectors do not cover earlier values, so n0 collects those.
+        // New version vectors omit the values so far, so swap those with n0.
         if protocolInUse.usesVectors, id != NodeID(0) {
             gossip.exchange(with: [NodeID(0)], mode: .pushPullDigest, on: &host)
         }

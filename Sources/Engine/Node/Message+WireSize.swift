@@ -13,7 +13,7 @@ extension Message.Content {
     @inline(__always)
     public func wireSize(from source: NodeID, to destination: NodeID) -> Int {
         let envelopeSize =
-            WireText.gossip + source.rawValue.decimalDigitCount
+            FixedText.byteCount + source.rawValue.decimalDigitCount
             + destination.rawValue.decimalDigitCount
 
         // Nearly all messages are a single new value.
@@ -38,6 +38,8 @@ extension Message.Content {
             case .all(let set): set.listSize
             case .one, .batch, .digest, .difference: self.values.listSize
             }
+
+        // The further members include the set of a digest, whose list of values is empty.
         forEachMember { key, member in size += member.size(underKey: key) }
 
         // JSON escapes each quote and backslash with one more byte. Only the `data` of a control
@@ -57,6 +59,19 @@ extension [ValueID] {
     }
 }
 
+extension [Int] {
+    /// The bytes of the numbers as a list, without its brackets. There must be at least one number.
+    @inline(__always)
+    fileprivate var listSize: Int {
+        let commaCount = count - 1
+        return reduce(commaCount) { size, number in
+            // `decimalDigitCount` saves creating a string, but needs an `Int32` without a sign.
+            let hasFastCount = (0...Int(Int32.max)).contains(number)
+            return size + (hasFastCount ? Int32(number).decimalDigitCount : "\(number)".utf8.count)
+        }
+    }
+}
+
 extension MessageMember {
     /// The bytes of the member with its key and the comma before it.
     @inline(__always)
@@ -66,17 +81,9 @@ extension MessageMember {
             switch self {
             case .flag: "true".utf8.count
             case .text(let text): text.utf8.count + 2
-            case .values(let values): values.listSize + 2
+            case .values(let set): set.listSize + 2
             case .list(let values): values.listSize + 2
-            case .numbers(let numbers):
-                // The sum starts with 2 brackets and `count - 1` commas. The list is never empty.
-                numbers.reduce(numbers.count + 1) { size, number in
-                    // Where possible, the digits are counted without creating a string.
-                    let isCountable = (0...Int(Int32.max)).contains(number)
-                    let length =
-                        isCountable ? Int32(number).decimalDigitCount : "\(number)".utf8.count
-                    return size + length
-                }
+            case .numbers(let numbers): numbers.listSize + 2
             }
 
         // The comma before the member, the quotes around its key, and the colon.
@@ -89,13 +96,13 @@ extension ValueID {
     /// The bytes of a message that carries only this new value, without the numbers of its two
     /// nodes.
     @inline(__always)
-    var frameSize: Int { WireText.gossip + rawValue.decimalDigitCount }
+    var frameSize: Int { FixedText.byteCount + rawValue.decimalDigitCount }
 }
 
-/// The sizes of the fixed parts of a line, in bytes.
-private enum WireText {
+/// The text that every line has.
+private enum FixedText {
     /// The size of a line without values, and without the digits of its two nodes.
-    static var gossip: Int {
+    static var byteCount: Int {
         size(#"{"src":"n","dest":"n","body":{"type":"gossip","messages":[]}}"#) + lineEnd
     }
 
@@ -110,15 +117,16 @@ extension ValueSet {
     fileprivate var listSize: Int {
         // Start with one digit for each value, and the commas between the values.
         let valueCount = count
-        var size = valueCount == 0 ? 0 : 2 * valueCount - 1
+        let commaCount = Swift.max(0, valueCount - 1)
+        var size = valueCount + commaCount
 
         // Each value from 10 on has a second digit, each value from 100 on a third, and so on.
-        // `longerCount` is the number of values from `power` on, and the loop ends when it is 0.
         var power = 10
-        while case let longerCount = valueCount - count(below: power), longerCount > 0 {
-            size += longerCount
+        while true {
+            let countFromPower = valueCount - count(below: power)
+            guard countFromPower > 0 else { return size }
+            size += countFromPower
             power *= 10
         }
-        return size
     }
 }

@@ -56,6 +56,8 @@ extension Message.Content {
     /// does not declare is looked up in all built-in rules.
     package func purpose(under rule: DisseminationRule? = nil) -> MessagePurpose {
         guard kind != .dissemination else { return .dissemination }
+
+        // Any other message is a repair, unless its verb says otherwise.
         guard let name = controlMessage?.verb else { return .repair }
 
         // A protocol file (a user's Python code) may happen to use the name of a built-in verb, so
@@ -75,21 +77,24 @@ extension Message.Content {
 extension ControlMessage {
     /// The message in the words of the protocol that recognizes it; nil if none has words for it.
     package var words: MessageWords? {
-        if isFromFile {
-            // The meaning of a protocol file's message is unknown, so show its raw content.
-            let maxShownNumbers = 24
-            let maxDataLength = 400
-            var parts: [String] = []
-            if !numbers.isEmpty {
-                parts.append("numbers \(numberTexts.listed(atMost: maxShownNumbers))")
-            }
-            if !data.isEmpty { parts.append(dataText.shortened(to: maxDataLength)) }
-            return MessageWords(details: parts.isEmpty ? nil : parts.joined(separator: ", "))
-        }
+        if isFromFile { return rawContentWords }
 
         for rule in DisseminationRule.all {
             if let words = rule.traits.wording.message?(self) { return words }
         }
         return nil
+    }
+
+    /// The numbers and the data as they are, for a protocol file, whose meaning is unknown.
+    private var rawContentWords: MessageWords {
+        let maxShownNumbers = 24
+        let maxDataLength = 400
+
+        var parts: [String] = []
+        if !numbers.isEmpty {
+            parts.append("numbers \(numberTexts.listed(atMost: maxShownNumbers))")
+        }
+        if !data.isEmpty { parts.append(dataText.shortened(to: maxDataLength)) }
+        return MessageWords(details: parts.isEmpty ? nil : parts.joined(separator: ", "))
     }
 }

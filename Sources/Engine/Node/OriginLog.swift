@@ -1,14 +1,8 @@
-/// A value with its origin and sequence number.
-struct SequencedValue: Hashable, Sendable {
-    /// The node that got the value from a client.
-    let origin: NodeID
-    /// The sequence number of the broadcast at its origin.
-    let number: Int
-    let value: ValueID
-}
-
 /// The values that a node knows, indexed by origin and sequence number, so that two nodes can find
 /// their difference by exchanging version vectors.
+///
+/// A value's origin is the node that got it from a client, and that numbers its broadcasts in
+/// sequence. An entry is a value with its origin and number.
 ///
 /// `vector` says which broadcasts are known, and `segments` holds the value of each of them.
 struct OriginLog: Sendable {
@@ -50,9 +44,11 @@ struct OriginLog: Sendable {
     mutating func write(
         _ value: ValueID, at id: NodeID, now: Instant, storedNumber: Int? = nil
     ) -> SequencedValue {
-        let number = nextNumber ?? Int(now.microseconds)
-        nextNumber = number + 1
-        let entry = SequencedValue(origin: id, number: storedNumber ?? number, value: value)
+        // Each write uses up a new number, even if `storedNumber` takes its place.
+        let newNumber = nextNumber ?? Int(now.microseconds)
+        nextNumber = newNumber + 1
+
+        let entry = SequencedValue(origin: id, number: storedNumber ?? newNumber, value: value)
         _ = insert(entry)
         return entry
     }
@@ -70,7 +66,8 @@ struct OriginLog: Sendable {
             segments[origin][preceding].values.append(entry.value)
         } else {
             let segment = Segment(start: entry.number, values: [entry.value])
-            segments[origin].insert(segment, at: preceding.map { $0 + 1 } ?? 0)
+            let place = if let preceding { preceding + 1 } else { 0 }
+            segments[origin].insert(segment, at: place)
         }
         return true
     }
@@ -80,8 +77,8 @@ struct OriginLog: Sendable {
         segments[origin.index].lastIndex { $0.start <= number }
     }
 
-    /// Returns the entries that are missing from `other`, by origin and in ascending order. To
-    /// leave out recent entries, pass an `earlierVector` of this log.
+    /// Returns the entries that are missing from `other`, by origin and in ascending order. Given
+    /// an `earlierVector` of this log, it leaves out the entries that were added since then.
     func entries(
         of earlierVector: VersionVector? = nil, missingFrom other: VersionVector
     ) -> [SequencedValue] {
@@ -91,7 +88,7 @@ struct OriginLog: Sendable {
         }
     }
 
-    /// Returns the entry of a broadcast that the log knows.
+    /// Returns the entry of a broadcast, which must be in `vector`.
     private func entry(numbered number: Int, of origin: NodeID) -> SequencedValue? {
         guard let index = segmentIndex(for: number, of: origin) else { return nil }
         let segment = segments[origin.index][index]
@@ -103,60 +100,5 @@ struct OriginLog: Sendable {
     /// lacks, and nil otherwise. Sent to that peer, the vector is a request for those values.
     func request(for other: VersionVector) -> VersionVector? {
         other.subtracting(vector).isEmpty ? nil : vector
-    }
-}
-
-/// The encoding of entries in a message. The message carries the values as an ordinary list, and
-/// their origins and sequence numbers as `numbers`, in the same order.
-///
-/// A run is a series of entries with one origin and consecutive sequence numbers. The `numbers` are
-/// the count of runs, and then three for each run: its origin, start and length.
-///
-/// For example, the broadcasts 5, 6 and 7 of n0 and 9 of n2 become `[2, 0, 5, 3, 2, 9, 1]`.
-extension [SequencedValue] {
-    var numbers: [Int] {
-        var runs: [Int] = []
-        for entry in self {
-            // The latest run has its origin at `count - 3`, its start at `count - 2` and its length
-            // at `count - 1`. The entry continues it if start + length is the entry's number.
-            let continuesRun =
-                !runs.isEmpty && runs[runs.count - 3] == entry.origin.index
-                && runs[runs.count - 2] + runs[runs.count - 1] == entry.number
-            if continuesRun {
-                runs[runs.count - 1] += 1
-            } else {
-                runs += [entry.origin.index, entry.number, 1]
-            }
-        }
-        return [runs.count / 3] + runs
-    }
-
-    /// Decodes the entries of `values`, and removes their encoding from the front of `numbers`.
-    /// Returns nil if the numbers are malformed, or do not describe exactly that many values.
-    init?(_ values: [ValueID], _ numbers: inout ArraySlice<Int>, nodeCount: Int) {
-        self.init()
-        guard let runCount = numbers.popFirst(), runCount >= 0, runCount <= values.count else {
-            return nil
-        }
-
-        for _ in 0..<runCount {
-            guard let origin = numbers.popFirst(), (0..<nodeCount).contains(origin) else {
-                return nil
-            }
-            guard let start = numbers.popFirst(), start >= 0 else { return nil }
-
-            // Each number of the run needs a value, and the end of the run must not overflow.
-            let remainingCount = values.count - count
-            guard let length = numbers.popFirst(), length > 0, length <= remainingCount,
-                length <= .max - start
-            else { return nil }
-
-            // `count` entries have been decoded so far, so `values[count]` is the next value.
-            for number in start..<(start + length) {
-                append(SequencedValue(origin: NodeID(origin), number: number, value: values[count]))
-            }
-        }
-
-        if count != values.count { return nil }
     }
 }

@@ -9,10 +9,10 @@ struct ProtocolChange {
 
     /// True if the strategy must adopt the new settings, or be created, replaced or removed.
     var affectsStrategy: Bool {
-        // If only one protocol has a strategy, it is created or removed.
         let hadStrategy = old.strategyType != nil
         let needsStrategy = new.strategyType != nil
-        guard hadStrategy && needsStrategy else { return hadStrategy || needsStrategy }
+        if hadStrategy != needsStrategy { return true }
+        if !needsStrategy { return false }
 
         // Both have a strategy. New batching or anti-entropy concerns it only if it times its
         // batches itself, or sends its retries in batches.
@@ -21,6 +21,7 @@ struct ProtocolChange {
         return isNewRule || (dependsOnTiming && isNewTiming)
     }
 
+    /// True if the batch timer has a new period (`batchTick`) or pattern of ticks (`batchClock`).
     var affectsBatchTimer: Bool {
         old.batchTick != new.batchTick || old.batchClock != new.batchClock
     }

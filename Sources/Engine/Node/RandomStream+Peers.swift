@@ -14,13 +14,14 @@ extension RandomStream {
         var taken = NodeSet()
         var chosen: [NodeID] = []
 
-        // Each turn draws a number up to `limit`. If that number is taken, it chooses `limit`
-        // itself, which no earlier turn could draw.
+        // The loop numbers the other nodes 0..<otherCount. Each turn draws a number up to `limit`.
+        // If that number is taken, it chooses `limit` itself, which no earlier turn could draw.
         for limit in max(0, otherCount - count)..<otherCount {
             let draw = NodeID(integer(below: limit + 1))
             let isTaken = usesSet ? taken.contains(draw) : chosen.contains(draw)
-            chosen.append(isTaken ? NodeID(limit) : draw)
-            if usesSet { taken.insert(chosen[chosen.count - 1]) }
+            let choice = isTaken ? NodeID(limit) : draw
+            chosen.append(choice)
+            if usesSet { taken.insert(choice) }
         }
 
         // The numbers count only the other nodes, so those from `node` on move up by one.

@@ -30,7 +30,8 @@ extension BroadcastProtocol {
     package var repair: Repair? {
         guard repairsLosses else { return partialRepair }
 
-        // If two repairs work together, neither name would be right, so the name is a general one.
+        // A full repair is called anti-entropy, even if it is built into the rule. If it works
+        // together with a partial repair, neither name would be right, so the name is general.
         let hasTwoRepairs = partialRepair != nil
         return hasTwoRepairs ? Repair(name: "repair", scope: .allValues) : .antiEntropy
     }

@@ -13,8 +13,8 @@ enum VectorMessage: Hashable, Sendable {
         case compare, tell
     }
 
-    /// Decodes a message; nil if its numbers are malformed. Any verb but `compare` is read as
-    /// `tell`.
+    /// Decodes a message; nil if the vector of a `compare` or the entries of a `tell` are
+    /// malformed. Any verb but `compare` is read as `tell`, and a malformed request as none.
     init?(_ controlMessage: ControlMessage, carrying values: [ValueID], nodeCount: Int) {
         var numbers = controlMessage.numbers[...]
         if controlMessage.verb == Verb.compare.rawValue {

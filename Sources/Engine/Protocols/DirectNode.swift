@@ -18,8 +18,8 @@ struct DirectNode: DisseminationStrategy {
     /// The values of clients that the next `flush` sends.
     private var pending: [SequencedValue] = []
 
-    // Comparisons use old vectors. The current vector would show values as missing that are merely
-    // still in flight to the other node, and those values would be sent twice.
+    // A comparison offers only the values of an old vector. Newer values may still be in flight to
+    // the other node, and would then be sent twice.
 
     /// The vector that the node sends in `compare`.
     private var vectorAtLastExchange = VersionVector()
@@ -82,6 +82,8 @@ struct DirectNode: DisseminationStrategy {
             for entry in entries where log.insert(entry) {
                 _ = host.learn(entry.value, from: source)
             }
+
+            // A request is the peer's current vector, and is checked against the whole log.
             if let request {
                 answer(log.entries(missingFrom: request), request: nil, to: source, on: &host)
             }

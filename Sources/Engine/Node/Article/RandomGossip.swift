@@ -5,7 +5,7 @@
 struct RandomGossip: Sendable {
     /// Nil if the node has no anti-entropy.
     private var ticker: Ticker?
-    /// The values that the node held at its latest exchange; kept only for strict rounds.
+    /// The values that replies use in strict rounds, where a value makes one hop a round.
     private var valuesAtRoundStart = ValueSet()
 
     /// Begins a round, and returns its random peers; nil if the node skips the round.

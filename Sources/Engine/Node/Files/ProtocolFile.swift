@@ -93,6 +93,7 @@ package struct ProtocolFile: Hashable, Sendable {
     /// - A handler that gives another result when it is run again gets a warning, not an error.
     package var hasLegacyCopying = false
 
+    /// Creates a file without given settings. The argument `hash` becomes its `codeHash`.
     package init(
         path: String, hash: String, declarations: Declarations?, runner: any ProtocolRunner
     ) {
@@ -118,9 +119,8 @@ package struct ProtocolFile: Hashable, Sendable {
     /// Returns the given value of a setting, or else its default; nil unless that is a number.
     func number(_ name: String) -> Double? {
         let defaults = declarations?.settings ?? []
-        guard let setting = (settings + defaults).first(where: { $0.name == name }) else {
-            return nil
-        }
+        let given = settings.first { $0.name == name }
+        guard let setting = given ?? defaults.first(where: { $0.name == name }) else { return nil }
         return Double(setting.value)
     }
 

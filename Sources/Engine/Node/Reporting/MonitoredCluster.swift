@@ -28,19 +28,23 @@ struct MonitoredCluster {
     let isWatched: Bool
     /// Returns the messages in flight. O(messages).
     let messagesInFlight: () -> [Message]
-    /// True if results are also about the nodes that are down (`--legacy-convergence`).
+    /// True if results count the nodes that are down like live nodes (`--legacy-convergence`).
     let countsDownNodes: Bool
     /// The nodes that have restarted, and stay idle until a message arrives. Empty if nodes are
     /// durable, which means that they store their clients' values.
     let dormantNodes: NodeSet
     /// Returns the parts into which lasting faults have split the live nodes: the groups that can
-    /// exchange messages from now on. Returns nil unless the run waits for its live nodes to
-    /// converge, has had a fault, and no fault is due to end. O(links).
+    /// exchange messages from now on. O(links). Returns nil unless all of these hold:
+    ///
+    /// - The run waits for its live nodes to converge.
+    /// - It has had a fault.
+    /// - No fault is due to end.
     let finalParts: () -> [[NodeID]]?
     /// False if no value has been broadcast, and clients will broadcast none.
     let hasValues: Bool
     /// The number of messages in flight, from the run's measurements; 0 if it takes none.
     let inFlightCount: Int
+    /// True if the run has a `--time-limit`.
     let hasTimeLimit: Bool
     /// The nodes that were down until the end of the run, and have restarted only so that clients
     /// can read their values.

@@ -7,7 +7,8 @@ struct Outbox: Sendable {
     /// The values that were never sent.
     var fresh: [ValueID] = []
     /// The sent values with the times of their latest sending, oldest first. An acknowledged value
-    /// stays until it reaches the front, so that an acknowledgement needs no search.
+    /// stays until it reaches the front, so that an acknowledgement needs no search. There it is
+    /// dropped, so the first value in the queue is unacknowledged.
     private var queue: ArraySlice<(value: ValueID, sentAt: Instant)> = []
     /// The values that the peer has acknowledged since they were last sent.
     private var acknowledged = ValueSet()

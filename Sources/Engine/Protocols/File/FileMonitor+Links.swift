@@ -20,7 +20,7 @@ extension SimulatedCluster {
     /// the topology that the scenario gives them; nil if there is no such topology.
     ///
     /// - If the nodes have `chosen` no links, it is the built-in topology that their messages have
-    ///   formed, if any. `UsedLinks` records those messages.
+    ///   formed, if any, unless that is the complete graph. `UsedLinks` records those messages.
     /// - If all chosen links are among the given links, as with a mesh, there is none.
     /// - Otherwise it is the built-in topology or the tree that the chosen links form, if any.
     func overlayOfFile(chosen: [[NodeID]]?) -> Overlay? {
