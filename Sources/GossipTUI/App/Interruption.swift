@@ -29,11 +29,14 @@ final class Interruption: Sendable {
 
     init(grace: DispatchTimeInterval = .seconds(1)) { self.grace = grace }
 
-    /// Asks for long work to be abandoned, or withdraws the request.
-    func request(_ isWanted: Bool = true) { isRequested.store(isWanted, ordering: .relaxed) }
+    /// Asks for long work to be abandoned, or with `false` withdraws the request.
+    func request(_ shouldAbandon: Bool = true) {
+        isRequested.store(shouldAbandon, ordering: .relaxed)
+    }
 
     /// Returns the result of `work`. Throws `Abandoned` if `request` has asked for that, or if
-    /// `isObsolete` returns true. The work learns of this from its budget, which is cancelled.
+    /// `isObsolete` returns true. The `WorkBudget` that `work` gets is then cancelled, which tells
+    /// the work to stop.
     func run<Value: Sendable>(
         unless isObsolete: () -> Bool, _ work: @escaping @Sendable (WorkBudget) throws -> Value
     ) throws -> Value {
@@ -47,10 +50,10 @@ final class Interruption: Sendable {
         }
 
         // Wait out the grace period, and then check regularly whether the work is still wanted.
-        var limit = grace
-        while workIsDone.wait(timeout: .now() + limit) == .timedOut {
+        var timeUntilCheck = grace
+        while workIsDone.wait(timeout: .now() + timeUntilCheck) == .timedOut {
             if isRequested.load(ordering: .relaxed) || isObsolete() { break }
-            limit = Self.pollInterval
+            timeUntilCheck = Self.pollInterval
         }
 
         // A result that has arrived in the meantime is used, even after a request.

@@ -2,7 +2,8 @@ import Engine
 import Formats
 import Search
 
-/// Choosing the combinations of settings that a Pareto search tries for the user's cluster.
+/// Choosing the combinations of settings that a Pareto search tries for the user's cluster. The
+/// search simulates each of them, to find the best trade-offs between latency and messages.
 ///
 /// An *axis* is a setting with the values to try. The first axis is the batch or gossip interval,
 /// and the others come from the `SearchSpace`, such as the topology or the fan-out. The plan has
@@ -45,6 +46,7 @@ extension ParetoPlan {
 
     /// Returns the settings to vary, with their values. The interval comes first.
     private static func axes(for subject: Scenario) -> [SearchSpace.Axis] {
+        // The space offers the interval as its `period`, and the remaining settings as `others`.
         let space = SearchSpace(for: subject, given: [])
 
         // Also try no batches at all, if the protocol can do without them.
@@ -126,12 +128,13 @@ extension ParetoPlan {
         shortened.workload.timeLimit = timeLimit(for: scenario, sendingEvery: interval)
 
         // `recovery` is the quiet time in which values can still spread before the final reads.
-        shortened.recovery = Scenario().recovery
+        let defaultRecovery = Scenario().recovery
+        shortened.recovery = defaultRecovery
         if scenario.broadcastProtocol.traits.sending.missesNodes {
-            // Such a protocol spreads a value within a few rounds or not at all, so a longer wait
-            // would only cost time.
+            // This protocol can miss nodes even without faults. It spreads a value within a few
+            // rounds or not at all, so a longer wait would only cost time.
             let fifteenRounds = TimeSpan.milliseconds(Int64(15_000 * interval.inSeconds))
-            shortened.recovery = min(shortened.recovery, .seconds(3) + fifteenRounds)
+            shortened.recovery = min(defaultRecovery, .seconds(3) + fifteenRounds)
         }
         return shortened
     }
@@ -171,6 +174,7 @@ extension ParetoPlan {
 extension ParetoSearch {
     /// Starts or resumes the search for the cluster of `scenario`. Does nothing if it is complete.
     mutating func search(for scenario: Scenario) {
+        // The present plan still applies if `scenario` differs only in settings that it varies.
         search(plan.isAbout(scenario) ? plan : ParetoPlan(for: scenario))
     }
 }

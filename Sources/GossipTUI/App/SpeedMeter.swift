@@ -13,26 +13,26 @@ struct SpeedMeter {
 
     // The sums over the present window: the wanted and the actual progress of the simulated time,
     // and the wall time that they took.
-    private var wanted = TimeSpan.zero
-    private var got = TimeSpan.zero
-    private var elapsed = Duration.zero
+    private var wantedSum = TimeSpan.zero
+    private var actualSum = TimeSpan.zero
+    private var wallTime = Duration.zero
 
     /// The actual speed as a multiple of the wall clock's; nil if the simulation keeps up.
     private(set) var actualSpeed: Double?
 
     /// Adds a frame: the wanted and the actual progress of the cluster's time.
-    mutating func note(wanted: TimeSpan, got: TimeSpan, in elapsed: Duration) {
-        self.wanted = self.wanted + wanted
-        self.got = self.got + got
-        self.elapsed += elapsed
-        guard self.elapsed >= Self.window else { return }
+    mutating func note(wanted: TimeSpan, got actual: TimeSpan, in elapsed: Duration) {
+        wantedSum = wantedSum + wanted
+        actualSum = actualSum + actual
+        wallTime += elapsed
+        guard wallTime >= Self.window else { return }
 
-        let keepsUp = self.got.inSeconds >= Self.tolerance * self.wanted.inSeconds
-        let wallSeconds = self.elapsed / .seconds(1)
-        actualSpeed = keepsUp ? nil : self.got.inSeconds / wallSeconds
+        let keepsUp = actualSum.inSeconds >= Self.tolerance * wantedSum.inSeconds
+        let wallSeconds = wallTime / .seconds(1)
+        actualSpeed = keepsUp ? nil : actualSum.inSeconds / wallSeconds
 
-        self.wanted = .zero
-        self.got = .zero
-        self.elapsed = .zero
+        wantedSum = .zero
+        actualSum = .zero
+        wallTime = .zero
     }
 }

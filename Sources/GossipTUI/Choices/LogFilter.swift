@@ -37,7 +37,7 @@ struct LogFilter: Hashable {
 
     /// The filter as text: `all`, `faults n3`.
     var words: String {
-        var words: [String] =
+        var parts: [String] =
             if showsOnlyPrinted {
                 [Self.printed]
             } else if showsEverything {
@@ -45,8 +45,8 @@ struct LogFilter: Hashable {
             } else {
                 kinds.map(\.word)
             }
-        if let node { words.append("\(node)") }
-        return words.joined(separator: " ")
+        if let node { parts.append("\(node)") }
+        return parts.joined(separator: " ")
     }
 }
 

@@ -56,8 +56,8 @@ struct Speed: Hashable {
                 .milliseconds(1)
             }
 
-        let step = unit.microseconds
-        return Instant(microseconds: (now.microseconds + step - 1) / step * step)
+        let unitCountRoundedUp = (now.microseconds + unit.microseconds - 1) / unit.microseconds
+        return Instant(microseconds: unitCountRoundedUp * unit.microseconds)
     }
 
     /// Returns the time that passes in the cluster while `time` passes on the wall clock.

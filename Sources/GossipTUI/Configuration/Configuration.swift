@@ -4,7 +4,8 @@ import Engine
 import Files
 import Formats
 
-/// The user's defaults and keys from the configuration file; nil for settings that are not in it.
+/// The user's defaults and keys from the configuration file, and a few choices that only the
+/// command line makes. An optional setting is nil if the user has not chosen it.
 ///
 ///     theme = "high-contrast"
 ///     fps = 30

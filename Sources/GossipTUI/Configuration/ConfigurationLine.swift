@@ -24,8 +24,7 @@ struct ConfigurationLine: Hashable {
     /// Returns the lines that have a name and a value in `text`, the contents of `file`.
     static func lines(of text: String, file: String) throws -> [ConfigurationLine] {
         var lines: [ConfigurationLine] = []
-        // The prefix of the names: empty at first, and `keys.` after the line `[keys]`.
-        var prefix = ""
+        var isInKeysTable = false
         var reader = ConfigurationTokenizer(text, file: file)
 
         while reader.beginLine() {
@@ -37,15 +36,15 @@ struct ConfigurationLine: Hashable {
 
             case .sign("["):
                 try readKeysHeader(from: &reader)
-                let isInKeysTable = !prefix.isEmpty
                 if isInKeysTable { throw reader.error("[keys] is there already") }
-                prefix = "keys."
+                isInKeysTable = true
 
             case .word(let name):
                 try reader.expect("=")
                 let (values, isList) = try reader.readValues()
                 let line = ConfigurationLine(
-                    file: file, number: number, name: prefix + name, values: values, isList: isList)
+                    file: file, number: number, name: isInKeysTable ? "keys." + name : name,
+                    values: values, isList: isList)
                 if let previous = lines.first(where: { $0.name == line.name }) {
                     throw line.error(
                         "'\(name)' is in line \(previous.number) already: leave one out")

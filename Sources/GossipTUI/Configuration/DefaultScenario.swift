@@ -61,17 +61,17 @@ extension DefaultScenario {
     func defersAntiEntropy(in scenario: Scenario, with options: ScenarioOptions) -> Bool {
         if fileChoosesAntiEntropy || options.choosesAntiEntropy { return false }
 
+        // A protocol may have its own default for anti-entropy, or may not rely on it at all.
         let traits = scenario.broadcastProtocol.traits
         let isChosenByProtocol = traits.tuning.hasOwnDefaults || traits.recovery.isBuiltIn
         if isChosenByProtocol || scenario.needsAntiEntropy { return false }
 
         // `--fanout` sets the protocol's own fan-out. If the protocol has none, it may mean the
         // fan-out of anti-entropy, and so counts as the user's choice.
-        if options.given.contains(Setting.fanout.name) {
-            let protocolHasOwnFanout = scenario.broadcastProtocol.rule.fanout != nil
-            return protocolHasOwnFanout
-        }
-        return true
+        let isChosenByFanout =
+            options.given.contains(Setting.fanout.name)
+            && scenario.broadcastProtocol.rule.fanout == nil
+        return !isChosenByFanout
     }
 
     /// Returns the default scenario, changed by the command line's `options`. A preset among the

@@ -117,21 +117,21 @@ struct Exports {
         }
         guard kind == .csv else { return Receipt(notice: "wrote \(path)", files: [path]) }
 
-        let curves = writeCurves(beside: path)
-        return Receipt(notice: "wrote \(path)\(curves.notice)", files: [path] + curves.files)
+        let extra = writeCurves(beside: path)
+        return Receipt(notice: "wrote \(path)\(extra.clause)", files: [path] + extra.files)
     }
 
-    /// Writes the `curves`, if there are any. The notice continues a sentence that lists written
-    /// files, as in ` and run-curves.csv`.
-    private func writeCurves(beside path: String) -> Receipt {
-        guard let curves else { return Receipt(notice: "") }
-        let path = CurveTable.path(beside: path)
+    /// Writes the `curves`, if there are any. Returns the written files, and a `clause` that
+    /// continues a notice's list of files, as in ` and run-curves.csv`.
+    private func writeCurves(beside statisticsPath: String) -> (clause: String, files: [String]) {
+        guard let curves else { return ("", []) }
+        let path = CurveTable.path(beside: statisticsPath)
         do {
             try Kind.csv.write(curves.text, to: path, ownFiles: ownFiles)
         } catch {
-            return Receipt(notice: ", but not \(path): \(error)")
+            return (", but not \(path): \(error)", [])
         }
-        return Receipt(notice: " and \(path)", files: [path])
+        return (" and \(path)", [path])
     }
 
     /// Writes all kinds under the first free name: `gossip-1`, `gossip-2` and so on.
@@ -150,13 +150,13 @@ struct Exports {
         } catch {
             return Receipt(notice: "\(name) cannot be written here: \(error)")
         }
-        let curves = writeCurves(beside: "\(name).csv")
+        let extra = writeCurves(beside: "\(name).csv")
 
         let endings = kinds.map { ".\($0.rawValue)" }.joined(separator: " ")
         let remark = remark(onSessionAt: "\(name).json")
         return Receipt(
-            notice: "wrote \(name) \(endings)\(curves.notice); \(remark)",
-            files: files + curves.files)
+            notice: "wrote \(name) \(endings)\(extra.clause); \(remark)",
+            files: files + extra.files)
     }
 
     /// Returns true if none of the files exists that `writeAll` could write under `name`.

@@ -40,18 +40,20 @@ struct ReplayBuffer {
     private var encoder = Asciicast()
     /// The parts, oldest first.
     private var parts: [Part] = []
-    /// The time of the latest recorded screen, in seconds; minus infinity before the first.
-    private var lastTime = -Double.infinity
+    /// The time of the latest recorded screen, in seconds; nil before the first.
+    private var lastTime: Double?
 
     /// Records a screen, unless the previous one is very recent. `time` is in seconds.
     mutating func record(_ canvas: Canvas, in theme: Theme, at time: Double) {
-        if time - lastTime >= Self.frameSeconds { add(canvas, in: theme, at: time) }
+        if let lastTime, time - lastTime < Self.frameSeconds { return }
+        add(canvas, in: theme, at: time)
     }
 
     /// Records the screen at the moment of an export, however recent the previous screen is. It is
     /// placed one frame after the previous screen, or at time 0 if it is the first.
     mutating func recordLast(_ canvas: Canvas, in theme: Theme) {
-        add(canvas, in: theme, at: max(0, lastTime + Self.frameSeconds))
+        let time = lastTime.map { $0 + Self.frameSeconds } ?? 0
+        add(canvas, in: theme, at: time)
     }
 
     private mutating func add(_ canvas: Canvas, in theme: Theme, at time: Double) {

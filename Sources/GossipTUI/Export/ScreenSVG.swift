@@ -56,7 +56,7 @@ struct ScreenSVG {
     private var latestCanvas: Canvas
     private var latestTheme: Theme
     /// For each cell of `latestCanvas`, row by row, the frame since which it has been unchanged.
-    private var firstFrames: [Int]
+    private var unchangedSince: [Int]
     /// The characters that are no longer on the screen.
     private var pastLayers: [LayerKey: Layer] = [:]
 
@@ -69,7 +69,7 @@ struct ScreenSVG {
     init(_ canvas: Canvas, in theme: Theme, at time: Double = 0) {
         latestCanvas = canvas
         latestTheme = theme
-        firstFrames = Array(repeating: 0, count: canvas.columns * canvas.rows)
+        unchangedSince = Array(repeating: 0, count: canvas.columns * canvas.rows)
         times = [time]
         size = (canvas.columns, canvas.rows)
     }
@@ -109,6 +109,8 @@ struct ScreenSVG {
     private mutating func commitPendingScreen() {
         guard let (next, nextTheme, time) = pending else { return }
         pending = nil
+
+        // Cells can be compared one by one only in the same theme and at the same size.
         let replacesAllCells =
             nextTheme != latestTheme || next.columns != latestCanvas.columns
             || next.rows != latestCanvas.rows
@@ -121,7 +123,7 @@ struct ScreenSVG {
 
         // The new frame may have another number of cells.
         if replacesAllCells {
-            firstFrames = Array(repeating: newFrame, count: next.columns * next.rows)
+            unchangedSince = Array(repeating: newFrame, count: next.columns * next.rows)
         }
         latestCanvas = next
         latestTheme = nextTheme
@@ -140,7 +142,7 @@ struct ScreenSVG {
             for column in 0..<latestCanvas.columns {
                 guard all || next[column, row] != latestCanvas[column, row] else { continue }
                 byteCount += addCell(column, row, until: newFrame, to: &layers)
-                firstFrames[row * latestCanvas.columns + column] = newFrame
+                unchangedSince[row * latestCanvas.columns + column] = newFrame
             }
         }
         swap(&layers, &pastLayers)
@@ -171,11 +173,13 @@ struct ScreenSVG {
         let look = latestTheme.look(of: cell.style)
         guard cell.glyph != " " || look.showsOnBlanks else { return 0 }
 
-        let frames = FrameRange(first: firstFrames[row * latestCanvas.columns + column], end: end)
+        let frames = FrameRange(
+            first: unchangedSince[row * latestCanvas.columns + column], end: end)
         let key = LayerKey(frames: frames, look: look)
         let place = Point(column: column, row: row)
         let bytesBefore = layers[key]?.byteCount ?? 0
 
+        // A blank needs no text, unless it is underlined.
         let isUnderlined = look.attributes.contains(.underline)
         if cell.glyph != " " || isUnderlined {
             layers[key, default: Layer()].add(cell.glyph, at: place, isUnderlined: isUnderlined)
@@ -184,7 +188,8 @@ struct ScreenSVG {
         // When the picture is scaled, gaps appear between neighbouring `█` characters. A background
         // in the same colour fills the gaps.
         let isSolidBlock = cell.glyph == "█" && !look.attributes.contains(.dim)
-        if look.attributes.contains(.reverse) || look.background != nil || isSolidBlock {
+        let hasOwnBackground = look.attributes.contains(.reverse) || look.background != nil
+        if hasOwnBackground || isSolidBlock {
             layers[key, default: Layer()].addBackground(at: place)
         }
 

@@ -15,7 +15,7 @@ extension ChangeDetector {
 
         var shown: Demonstration?
         if let change {
-            shown = demonstration(showing: change)
+            shown = demonstrationByKind(of: change)
         } else {
             shown = latestBroadcast ?? openingDemonstration
         }
@@ -31,7 +31,7 @@ extension ChangeDetector {
 
     /// Returns the demonstration for each kind of change; nil if a healing has no value to repair,
     /// and the user has broadcast none.
-    private func demonstration(showing change: LatestChange) -> Demonstration? {
+    private func demonstrationByKind(of change: LatestChange) -> Demonstration? {
         let start = change.id.start
 
         switch change.kind {
@@ -45,22 +45,25 @@ extension ChangeDetector {
             }
             return shown
 
+        case .partition:
+            guard var shown = latestBroadcast else { return firstValue(since: start, from: nil) }
+
+            // Playback pauses for a broadcast that came with the partition. That value has filled
+            // its side of the partition once it stops spreading.
+            let beganWithChange = shown.start == start
+            if beganWithChange {
+                shown.readingTime = Demonstration.partitionReadingTime
+                shown.hasFilledItsSide = shown.value.map(hasStoppedSpreading) ?? false
+            }
+            return shown
+
         case .healing(let healing):
             if let broadcast = latestBroadcast { return broadcast }
             guard let value = healing.value else { return nil }
             return repairDemonstration(of: healing, with: value, at: start)
 
-        case .partition, .batching, .settings:
-            guard var shown = latestBroadcast else { return firstValue(since: start, from: nil) }
-
-            // Playback pauses for a broadcast that came with a partition. That value has filled its
-            // side of the partition once it stops spreading.
-            let beganWithChange = shown.start == start
-            if change.isAboutPartition, beganWithChange {
-                shown.readingTime = Demonstration.partitionReadingTime
-                shown.hasFilledItsSide = shown.value.map(hasStoppedSpreading) ?? false
-            }
-            return shown
+        case .batching, .settings:
+            return latestBroadcast ?? firstValue(since: start, from: nil)
         }
     }
 
@@ -97,7 +100,8 @@ extension ChangeDetector {
             return shown
         }
 
-        // There is a `settlingTime` only if the clients send one value at a time.
+        // The old values are complete. The repair is over, unless there is a `settlingTime`, which
+        // exists only if the clients send one value at a time.
         guard let repairEnd = healing.latestCompletion, let margin = snapshot.settlingTime else {
             return shown
         }
@@ -175,7 +179,8 @@ extension ChangeDetector {
     /// first wanted value may be missing, and so the result is empty.
     private func values(since start: Instant, from origin: NodeID?) -> [ValueID] {
         guard let oldest = snapshot.recentValues.first else { return [] }
-        let reachesBackToStart = oldest.acceptedAt < start || oldest.value.index == 0
+        let hasAllValuesOfRun = oldest.value.index == 0
+        let reachesBackToStart = hasAllValuesOfRun || oldest.acceptedAt < start
         guard reachesBackToStart else { return [] }
 
         return snapshot.recentValues.filter { spread in

@@ -36,7 +36,8 @@ struct CommandSurvey {
     /// True if a command has started a fault since the `setting`, or at all if there is no setting.
     var hasFaultSinceSetting: Bool { faultCommandCount > (setting?.commands.upperBound ?? 0) }
 
-    /// Reads the `commands` of a run of `scenario`.
+    /// Reads the `commands` of a run of `scenario`. They begin with the run's first command, so the
+    /// index after a command is also the number of commands up to it.
     ///
     /// Some changes of settings start a new run. `predecessor` is then the scenario of the previous
     /// run, and the step from it to `scenario` is the first `setting`.
@@ -99,7 +100,8 @@ struct CommandSurvey {
             return
         }
 
-        // The group has changed no setting, but it may end the comparison of the earlier setting.
+        // The group has changed no setting. But a new load ends the comparison of the earlier
+        // setting, and so does anti-entropy that only one side of that comparison would get.
         let hasActiveClients = scenario.workload.rate > 0
         let hasNewLoad = hasActiveClients && scenario.workload != previous.workload
         if hasNewLoad { setting = nil }
@@ -108,8 +110,9 @@ struct CommandSurvey {
 
     /// Returns true if the comparison of `setting` can go on, now that `scenario` has anti-entropy.
     ///
-    /// Its two sides are `scenario`, and a baseline in which the setting is undone. If the new
-    /// anti-entropy counts as a repair (`addsRepair`), the baseline gets it too.
+    /// Its two sides are `scenario`, and a baseline in which the setting is undone. The dashboard
+    /// adds anti-entropy by itself at the first fault, to repair missed values. If the new
+    /// anti-entropy can be such a repair (`addsRepair`), the baseline gets it too.
     private func givesBothSidesAntiEntropy(in scenario: Scenario) -> Bool {
         guard let setting else { return false }
         return setting.difference(in: scenario).addsRepair

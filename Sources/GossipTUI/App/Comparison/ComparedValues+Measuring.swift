@@ -7,7 +7,8 @@ import Engine
 /// their deliveries that are still under way, that a fault has held up, or that are lost.
 /// A delivery is *timely*, and a value *undisturbed*, if no fault has held it up.
 extension ComparedValues {
-    /// Measures a `selection` of the values of a `period` of `run`, whose state is `snapshot`.
+    /// Measures a `selection` of the values of a `period` of `run`, whose state is `snapshot`:
+    /// either `all` of them, or the `undisturbed` ones.
     init(
         _ selection: Selection, of period: RunPeriod, in run: WatchedRun,
         _ snapshot: ClusterSnapshot

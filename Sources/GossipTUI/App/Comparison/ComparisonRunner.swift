@@ -46,6 +46,8 @@ struct ComparisonRunner: Sendable {
         var running =
             (consume previous).flatMap { $0.change == setting ? $0 : nil }
             ?? ControlledExperiment(of: setting, in: history)
+
+        // For a new batch interval, the cost in messages is measured as well as the latency.
         let result = running.result(
             for: history, countsMessages: change.kind == .batching, while: shouldContinue)
         experiment = running
@@ -68,15 +70,21 @@ struct ComparisonRunner: Sendable {
     private static func sides(of result: ControlledResult, at snapshot: ClusterSnapshot)
         -> Pair<ComparedValues>?
     {
-        if result.values.isEmpty {
-            // If a value is about to be compared, show two empty histograms. Otherwise the screen
-            // would have a single histogram, and replace it a moment later.
-            let isValueComing = result.isBehind || snapshot.hasActiveClients
-            let isHinderedByFault = result.hasOmissions || snapshot.blocksDeliveries
-            let acceptsMoreValues = !result.isFull
-            guard isValueComing, !isHinderedByFault, acceptsMoreValues else { return nil }
-        }
+        // While a value is expected, show two empty histograms. Otherwise the screen would have a
+        // single histogram, and replace it a moment later.
+        guard !result.values.isEmpty || expectsValue(for: result, at: snapshot) else { return nil }
         return result.sides.map { ComparedValues($0, of: result) }
+    }
+
+    /// Returns true if the experiment is likely to add a value to `result` soon.
+    private static func expectsValue(for result: ControlledResult, at snapshot: ClusterSnapshot)
+        -> Bool
+    {
+        // The experiment takes a limited number of values, and omits those that meet a fault.
+        if result.isFull || result.hasOmissions || snapshot.blocksDeliveries { return false }
+
+        let isStillSimulating = result.isBehind
+        return isStillSimulating || snapshot.hasActiveClients
     }
 }
 

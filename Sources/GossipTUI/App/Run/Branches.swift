@@ -3,7 +3,8 @@ import Engine
 /// The parts of a run that `ClusterRun` keeps when its history is rewritten.
 ///
 /// There are two kinds of rewrites. A command that the user gives after a rewind replaces the rest
-/// of the run. A *replay* repeats all commands with another version of the run's protocol file.
+/// of the run. A *replay* repeats all commands with another version of the run's protocol file,
+/// which is a protocol written in Python.
 struct Branches: Sendable {
     /// A run as it was before a rewrite. The charts show it beside the present run.
     struct ReplacedRun: Sendable {
@@ -11,6 +12,13 @@ struct Branches: Sendable {
         let statistics: RunFigures
         /// The time from which the two runs differ; zero after a replay.
         let fork: Instant
+
+        fileprivate init(_ run: WatchedRun, fork: Instant) {
+            self.run = run
+            // Only the statistics are needed, so the snapshot lists none of the newest values.
+            statistics = run.snapshot(newest: 0).statistics
+            self.fork = fork
+        }
     }
 
     /// The run before the latest rewrite; nil if there is none.
@@ -28,10 +36,7 @@ struct Branches: Sendable {
         guard isRewound else { return }
 
         // `history.live` is the run at its recorded end, and `history.run` at the moment shown.
-        let previous = history.live
-        replaced = ReplacedRun(
-            run: previous, statistics: previous.snapshot(newest: 0).statistics,
-            fork: history.run.now)
+        replaced = ReplacedRun(history.live, fork: history.run.now)
     }
 
     /// Repeats the whole `history` with another version of its protocol `file`, until `isCancelled`
@@ -42,13 +47,11 @@ struct Branches: Sendable {
         let commands = unfinished ?? PortableCommands(history)
         let previous = history.run
 
-        // A run that has failed leaves `replaced` as it is. A run without deliveries clears it.
+        // A run that a mistake has stopped is not kept, so `replaced` stays as it is.
         if previous.failure == nil {
-            let statistics = previous.snapshot(newest: 0).statistics
-            let hasDeliveries = statistics.deliveries.count > 0
-            replaced =
-                hasDeliveries
-                ? ReplacedRun(run: previous, statistics: statistics, fork: .zero) : nil
+            let candidate = ReplacedRun(previous, fork: .zero)
+            let hasResults = candidate.statistics.deliveries.count > 0
+            replaced = hasResults ? candidate : nil
         }
 
         history = commands.history(

@@ -9,10 +9,16 @@ struct SharedCommand {
     /// A shell comment on what must be sent along with the command; nil if nothing was stored.
     let remark: String?
 
-    /// Creates the command. If it reads the run from disk, `stored` is "file" or "folder".
-    init(_ text: String, needing stored: String? = nil) {
+    /// The place on disk from which a command reads its run.
+    enum Storage: String {
+        case file
+        case folder
+    }
+
+    /// Creates the command. `storage` is nil if its options describe the whole run.
+    init(_ text: String, needing storage: Storage? = nil) {
         self.text = text
-        remark = stored.map { "# To share this run, send that \($0) along." }
+        remark = storage.map { "# To share this run, send that \($0.rawValue) along." }
     }
 }
 
@@ -46,30 +52,32 @@ extension ClusterRun {
 
     /// Returns the command whose options describe the whole run; nil if options cannot do that.
     private func commandOfAnyLength(in challenge: BroadcastChallenge?) -> String? {
-        // After single steps, a run may end while events of the same instant are still pending.
-        // Options give only times, so they cannot describe such an end. To detect it, go to the end
-        // in a copy, and see whether finishing that instant processes any more events.
+        // Options give only times, so they cannot describe an end between simultaneous events.
+        guard !endsWithinInstant else { return nil }
+        return session(in: challenge).arguments.map(Self.command)
+    }
+
+    /// True if the run ends while events of the same instant are pending, as after single steps.
+    private var endsWithinInstant: Bool {
+        // Go to the end in a copy, and see whether finishing that instant processes more events.
         var copy = history
         copy.seek(to: .distantFuture)
         copy.advance(to: copy.end.instant)
-        let endsWithinInstant = copy.end != history.end
-        guard !endsWithinInstant else { return nil }
-
-        return session(in: challenge).arguments.map(Self.command)
+        return copy.end != history.end
     }
 
     /// Returns the command that reproduces the run. If there is no short command, writes the
     /// session to a file and returns a command that opens it.
     func command(in challenge: BroadcastChallenge? = nil) throws(SystemFailure) -> SharedCommand {
-        // Real nodes have already stored their run in a folder.
-        if let store { return SharedCommand(Self.command(["--replay", store]), needing: "folder") }
+        // Programs under test have already stored their run in a folder, the `store`.
+        if let store { return SharedCommand(Self.command(["--replay", store]), needing: .folder) }
         if let command = shortCommand(in: challenge) { return SharedCommand(command) }
 
         do {
             let protocolOption = scenario.protocolFile.map { ["--protocol", $0.path] } ?? []
             let sessionPath = try save(session(in: challenge))
             let arguments = ["--scenario", sessionPath] + protocolOption
-            return SharedCommand(Self.command(arguments), needing: "file")
+            return SharedCommand(Self.command(arguments), needing: .file)
         } catch {
             // The file cannot be written, and a long command is better than none.
             guard let command = commandOfAnyLength(in: challenge) else { throw error }

@@ -9,7 +9,8 @@ import Lessons
 /// `history.live` is the cluster at the end.
 ///
 /// Each of the other parts has one job, and is given the history when it needs it. `Clusters` holds
-/// one `ClusterRun`, or several in a race.
+/// one `ClusterRun`, or several in a *race*, where clusters spread the same values side by side. A
+/// *protocol file* is a protocol written in Python, whose mistakes can stop the run.
 struct ClusterRun: Sendable {
     /// The number of recent values that a snapshot lists, however narrow the screen is.
     private static let minRecentValueCount = 64
@@ -32,6 +33,9 @@ struct ClusterRun: Sendable {
     /// True if a lesson gives the run commands at set times.
     private var isScene: Bool { !script.cues.isEmpty }
 
+    /// True if the scenario calls for a broadcast at its start.
+    private var opensWithBroadcast: Bool { history.run.scenario.firstBroadcast != nil }
+
     // MARK: Starting
 
     /// Starts a scene of a lesson: a scenario with *cues*, which are commands at set times.
@@ -40,7 +44,7 @@ struct ClusterRun: Sendable {
         script.cues = scene.cues
     }
 
-    /// Starts a scenario.
+    /// Starts a scenario. An endless run may open with a broadcast, to show something at once.
     init(_ scenario: Scenario) {
         history = RunHistory(scenario)
         if let broadcast = scenario.openingBroadcast { history.apply(broadcast) }
@@ -87,11 +91,9 @@ struct ClusterRun: Sendable {
     /// Moves the first value of a run that has just started to `origin`. Returns false if the run
     /// does not begin with such a value.
     mutating func moveFirstValue(to origin: NodeID) -> Bool {
-        let scenario = history.run.scenario
-        let beginsWithValue = scenario.firstBroadcast != nil
-        guard isSimulated, !isScene, beginsWithValue else { return false }
+        guard isSimulated, !isScene, opensWithBroadcast else { return false }
 
-        history = RunHistory(scenario)
+        history = RunHistory(history.run.scenario)
         history.apply(.broadcast(at: origin))
         return true
     }
@@ -125,8 +127,8 @@ struct ClusterRun: Sendable {
         // screen would present the statistics as final results.
         if failure != nil { snapshot.phase = .operating }
 
-        // For real nodes, stable latency can be computed only from the replies to clients. The
-        // tester does that for the whole run, so its result fits only statistics of the whole run.
+        // The stable latency is the time after which no read misses a value. Real nodes report it
+        // once, for their whole run, so it fits only statistics of the whole run.
         let coversWholeRun = isOver && snapshot.statistics.since == .zero
         if coversWholeRun, let latencies = nodes?.stableLatencies {
             snapshot.statistics.stable = latencies
@@ -174,8 +176,8 @@ struct ClusterRun: Sendable {
         var progress = stepper.advance(
             &history, to: waypoint, following: script, while: shouldContinue)
 
-        // The stepper stops at the end of what real nodes have recorded. If they run at the speed
-        // of the screen, they can run the remaining time themselves, so the step is not over.
+        // The stepper stops at the end of what real nodes have recorded. *Paced* nodes, which step
+        // with the screen, can run the remaining time themselves, so their step is not over.
         if progress == .ranOut, isPaced, now < waypoint.limit { progress = .underWay }
         return progress.hasReached(waypoint)
     }
@@ -218,10 +220,13 @@ struct ClusterRun: Sendable {
     /// Returns true if the user has given the command in `entry`. That is every command except the
     /// broadcast with which the run opens, and the commands of a race or a scene.
     func isByUser(_ entry: RunHistory.Entry) -> Bool {
-        let isFirstBroadcast =
-            entry.liveCommand.isBroadcast && entry.moment.instant == .zero
-            && entry == history.entries.first && history.run.scenario.firstBroadcast != nil
-        return !isFirstBroadcast && !script.contains(entry)
+        !isOpeningBroadcast(entry) && !script.contains(entry)
+    }
+
+    /// Returns true if `entry` is the broadcast with which the scenario opens, at whichever node.
+    private func isOpeningBroadcast(_ entry: RunHistory.Entry) -> Bool {
+        guard entry.liveCommand.isBroadcast, entry.moment.instant == .zero else { return false }
+        return entry == history.entries.first && opensWithBroadcast
     }
 
     /// Applies a command. Returns true if it has replaced the rest of the run, which happens in a
@@ -237,8 +242,17 @@ struct ClusterRun: Sendable {
         return history.apply(command)
     }
 
-    /// Applies a command to a message. If the message has arrived, the run goes back to its sending
-    /// and branches there. Returns false if there is no moment before its arrival.
+    /// Broadcasts a value for a race. It does not count as a user command.
+    mutating func startValue(at node: NodeID) {
+        script.raceTimes.insert(now)
+        history.apply(.broadcast(at: node))
+    }
+
+    // MARK: Commands to a message
+
+    /// Applies a command to a message. If the command names a message that is no longer in flight,
+    /// the run goes back to its sending and branches there. Returns false if there is no moment
+    /// before its arrival.
     mutating func alter(_ command: MessageCommand) -> Bool {
         // Process the events that are due now, so that the message's fate is up to date.
         advance(to: now)
@@ -284,11 +298,7 @@ struct ClusterRun: Sendable {
         history.advance(to: end)
     }
 
-    /// Broadcasts a value for a race. It does not count as a user command.
-    mutating func startValue(at node: NodeID) {
-        script.raceTimes.insert(now)
-        history.apply(.broadcast(at: node))
-    }
+    // MARK: Replaying
 
     /// Repeats the whole run with another version of its protocol file, as `Branches.replay` does.
     mutating func replay(with file: ProtocolFile, unless isCancelled: () -> Bool) {

@@ -43,8 +43,8 @@ struct DrainedClusters {
 }
 
 extension ClusterSnapshot {
-    /// True if some value is on its way without needing a repair. A drain waits for such values,
-    /// and not for the incomplete values that are stranded.
+    /// True if some value is still on its way by ordinary dissemination. A drain waits for such
+    /// values, but not for *stranded* values, which have stopped, are blocked, or await a repair.
     var isSpreading: Bool {
         valueStates.incomplete.contains { $0.state.isUnderWay && !$0.state.isStranded }
     }
@@ -68,6 +68,9 @@ extension Clusters {
         var hasStoppedClients = false
         /// True if that command has replaced the rest of the run.
         var isFork = false
+
+        /// The result of a drain that has needed no command.
+        static let withoutCommands = DrainResult()
     }
 
     /// The most steps for draining a cluster. More would take too long for a key press.
@@ -90,43 +93,47 @@ extension Clusters {
         settle()
         let snapshot = first.snapshot(columns: 0)
         let workload = snapshot.scenario.workload
-        let successWithoutCommands = DrainResult()
-
-        // A protocol that works towards another goal than spreading values is not drained.
-        let hasOtherGoal = snapshot.scenario.broadcastProtocol.traits.goal != nil
-        if hasOtherGoal { return successWithoutCommands }
-
-        let isIdle = snapshot.valueStates.incomplete.isEmpty && !awaitsRequest(in: snapshot)
-        if isIdle { return successWithoutCommands }
+        if hasNothingToDrain(snapshot) { return .withoutCommands }
 
         // A large cluster is not run on. It counts as drained if no value is spreading now.
         guard snapshot.scenario.nodeCount <= Self.maxDrainedNodeCount else {
-            return snapshot.isSpreading ? nil : successWithoutCommands
+            return snapshot.isSpreading ? nil : .withoutCommands
         }
 
         // Clients that are silent, or that rest after each value, need not be stopped.
         let restsAfterEachValue = workload.rest != nil
         let needsStopping = workload.rate > 0 && !restsAfterEachValue
         guard needsStopping else {
-            return waitForValues(stepLimit: Self.maxDrainSteps) ? successWithoutCommands : nil
+            return waitForValues(stepLimit: Self.maxDrainSteps) ? .withoutCommands : nil
         }
-
-        // A light load soon has a gap by itself. Using that gap saves the commands that stop and
-        // restart the clients, which would lengthen the shell command that repeats the run. Wait
-        // in a copy, so that nothing changes if no gap comes.
-        let isLightLoad = workload.valueRate <= Self.maxLightValueRate
-        let isRewound = !first.history.isLive
-        if isLightLoad, !isRewound {
-            var copy = self
-            if copy.waitForValues(stepLimit: Self.maxStepsUntilGap) {
-                self = copy
-                return successWithoutCommands
-            }
-        }
+        if advanceToGap(in: workload) { return .withoutCommands }
 
         let isFork = apply(.change(.rate(0)))
         guard waitForValues(stepLimit: Self.maxDrainSteps) else { return nil }
         return DrainResult(hasStoppedClients: true, isFork: isFork)
+    }
+
+    /// Returns true if the cluster is idle, or if its protocol works towards another goal than
+    /// spreading values.
+    private func hasNothingToDrain(_ snapshot: ClusterSnapshot) -> Bool {
+        if snapshot.scenario.broadcastProtocol.traits.goal != nil { return true }
+        return snapshot.valueStates.incomplete.isEmpty && !awaitsRequest(in: snapshot)
+    }
+
+    /// Runs to the next gap between the values of a light load. Returns false and changes nothing
+    /// if the load is not light, if a past moment is shown, or if no gap comes soon.
+    ///
+    /// Using a gap saves the commands that stop and restart the clients, which would lengthen the
+    /// shell command that repeats the run.
+    private mutating func advanceToGap(in workload: Workload) -> Bool {
+        guard workload.valueRate <= Self.maxLightValueRate, first.history.isLive else {
+            return false
+        }
+
+        var copy = self
+        guard copy.waitForValues(stepLimit: Self.maxStepsUntilGap) else { return false }
+        self = copy
+        return true
     }
 
     /// Runs in short steps until no value is spreading. Returns false if that takes more than

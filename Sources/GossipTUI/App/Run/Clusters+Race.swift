@@ -3,7 +3,8 @@ import Engine
 /// Starting the values of a race, in which several clusters spread the same values side by side.
 ///
 /// A *heat* is one value, which starts at the same node and time in all clusters. In a *lap*, each
-/// running node is the origin of one heat. `RaceCourse` keeps the results.
+/// running node is the origin of one heat. The dashboard's mode has the progress of the `race`,
+/// whose `course` chooses the origins and counts the complete laps.
 extension Clusters {
     /// Starts the next heat if one is due. If a lap has just been completed, pauses playback on its
     /// result instead, and returns a notice about that. In all other cases, returns nil.
@@ -31,6 +32,7 @@ extension Clusters {
             return Notice("every origin has raced; \(key) starts another lap", for: nil)
         }
 
+        // Start the next heat, which ends any pause on the result of a lap.
         racing.race.lapPauseTime = nil
         racing.race.latestStart = now
         startValue(at: racing.race.course.nextOrigin(in: state.run.cluster.snapshot))

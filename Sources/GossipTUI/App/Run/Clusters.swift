@@ -6,8 +6,8 @@ import Lessons
 /// The cluster on the screen, or the clusters of a race, kept at the same simulated time.
 ///
 /// `DashboardModel` moves time and applies commands through this type, so that all clusters get
-/// them together. If one cluster ends early, the others continue. If a protocol file fails in one
-/// cluster, they all stop.
+/// them together. If one cluster ends early, the others continue. If a protocol file (a protocol
+/// written in Python) fails in one cluster, they all stop.
 struct Clusters: Sendable {
     /// The only cluster, or the first cluster of a race.
     var first: ClusterRun
@@ -24,7 +24,7 @@ struct Clusters: Sendable {
         self.rivals = rivals
     }
 
-    /// Starts one or more scenes.
+    /// Starts one or more scenes of a lesson. Several scenes run side by side.
     init(_ scenes: [Chapter.Scene]) {
         self.init(ClusterRun(scenes[0]), against: scenes.dropFirst().map { ClusterRun($0) })
     }
@@ -105,20 +105,16 @@ struct Clusters: Sendable {
     /// Returns false if there was no event to step back to.
     mutating func stepBack(_ unit: StepUnit) -> Bool {
         let latest = now
-        // The index of the rival that is ahead; nil if none is ahead of the first cluster.
-        let leader = first.now < latest ? rivals.firstIndex { $0.now == latest } : nil
-
-        let isReached: Bool
-        let instant: Instant
-        if let leader {
-            isReached = rivals[leader].stepBack(unit)
-            instant = rivals[leader].now
-            first.seek(to: instant)
-        } else {
-            isReached = first.stepBack(unit)
-            instant = first.now
+        guard first.now < latest, let leader = rivals.firstIndex(where: { $0.now == latest }) else {
+            // No rival is ahead of the first cluster.
+            let isReached = first.stepBack(unit)
+            for index in rivals.indices { rivals[index].seek(to: first.now) }
+            return isReached
         }
 
+        let isReached = rivals[leader].stepBack(unit)
+        let instant = rivals[leader].now
+        first.seek(to: instant)
         for index in rivals.indices where index != leader { rivals[index].seek(to: instant) }
         return isReached
     }
@@ -188,12 +184,11 @@ struct Clusters: Sendable {
         -> [Instant]
     {
         var failureTimes: [Instant] = []
-        var index = 0
+        var remainingFiles = files[...]
         changeAll { run in
-            defer { index += 1 }
-            guard index < files.count, let file = files[index], file != run.protocolFile else {
-                return
-            }
+            guard let entry = remainingFiles.popFirst() else { return }
+            guard let file = entry, file != run.protocolFile else { return }
+
             run.replay(with: file, unless: isCancelled)
             if run.failure != nil { failureTimes.append(run.now) }
         }
@@ -208,13 +203,12 @@ struct Clusters: Sendable {
 }
 
 extension LiveCommand {
-    /// Translates a command for the first cluster, whose scenario is `own`, for a rival whose
-    /// scenario is `other`.
+    /// Translates a command for the first cluster into the command for a rival.
     ///
     /// A command may carry a whole group of settings, such as the network, although the user has
     /// changed only one of them. The rival gets only the changed settings, and keeps its others.
-    func forRival(with other: Scenario, beside own: Scenario) -> LiveCommand {
+    func forRival(with rivalScenario: Scenario, beside firstScenario: Scenario) -> LiveCommand {
         guard case .change(let change) = self else { return self }
-        return .change(change.rebased(from: own, to: other))
+        return .change(change.rebased(from: firstScenario, to: rivalScenario))
     }
 }

@@ -10,15 +10,14 @@ import Formats
 /// `Branches.replay` takes the commands from the old history, and calls `history(of:unless:)` for
 /// the new one.
 struct PortableCommands: Sendable {
-    /// A command with its time.
-    private struct Step: Sendable {
+    private struct TimedCommand: Sendable {
         let instant: Instant
         let command: LiveCommand
         /// The message that the command names by its number; nil if there is no such message.
         let message: MessageRecord?
     }
 
-    private let steps: [Step]
+    private let timedCommands: [TimedCommand]
     /// The time up to which the new run is simulated.
     private let end: Instant
 
@@ -31,20 +30,22 @@ struct PortableCommands: Sendable {
     /// Takes all commands of a saved session, although a mistake in the protocol file has ended
     /// its `history` early.
     init(_ session: Session, failedIn history: RunHistory) {
+        // A session need not state its end. Then take the time of its last command.
         let last = session.end ?? session.entries.last?.moment ?? .start
         self.init(session.entries, to: max(last.instant, history.end.instant), in: history)
     }
 
     private init(_ entries: [RunHistory.Entry], to end: Instant, in history: RunHistory) {
         var past = history
-        steps = entries.map { entry in
+        timedCommands = entries.map { entry in
             // A message's number is valid only in this history, so look the message up.
             var message: MessageRecord?
             if case .message(let command) = entry.liveCommand, let number = command.number {
                 past.seek(to: entry.moment.instant)
                 message = past.run.message(number: number)
             }
-            return Step(instant: entry.moment.instant, command: entry.liveCommand, message: message)
+            return TimedCommand(
+                instant: entry.moment.instant, command: entry.liveCommand, message: message)
         }
         self.end = end
     }
@@ -63,25 +64,25 @@ struct PortableCommands: Sendable {
             return true
         }
 
-        for step in steps {
-            guard reach(step.instant) else { return history }
-            history.apply(Self.command(of: step, in: history.run))
+        for timed in timedCommands {
+            guard reach(timed.instant) else { return history }
+            history.apply(Self.command(of: timed, in: history.run))
         }
         _ = reach(end)
         return history
     }
 
-    /// Returns the command of `step`, translated for the new `run`.
-    private static func command(of step: Step, in run: WatchedRun) -> LiveCommand {
+    /// Returns the command of `timed`, translated for the new `run`.
+    private static func command(of timed: TimedCommand, in run: WatchedRun) -> LiveCommand {
         // A command that changes the protocol's settings carries the whole protocol, including the
         // old version of the file. Put the new version in its place.
-        if case .change(.broadcastProtocol(let spreading)) = step.command {
+        if case .change(.broadcastProtocol(let spreading)) = timed.command {
             let file = run.scenario.protocolFile
             return .change(.broadcastProtocol(spreading.replacingFile(with: file)))
         }
 
-        guard case .message(let command) = step.command, let old = step.message else {
-            return step.command
+        guard case .message(let command) = timed.command, let old = timed.message else {
+            return timed.command
         }
         return .message(MessageCommand(command.effect, target(like: old, in: run)))
     }
@@ -96,7 +97,9 @@ struct PortableCommands: Sendable {
     /// Otherwise it is the next message on that link.
     private static func target(like old: MessageRecord, in run: WatchedRun) -> MessageCommand.Target
     {
-        let candidates = run.snapshot(newest: 0).messages.filter {
+        // Only the messages are needed, so the snapshot lists none of the newest values.
+        let messagesInFlight = run.snapshot(newest: 0).messages
+        let candidates = messagesInFlight.filter {
             $0.source == old.source && $0.destination == old.destination
         }
         let match =

@@ -28,18 +28,22 @@ struct RealCluster: Sendable {
     ///
     /// The first call begins the step, and later calls with the same waypoint poll it.
     mutating func run(to waypoint: Waypoint, rest: TimeSpan) -> StepProgress {
-        let hasBegun = waypoint == stepTarget
-        if hasBegun {
-            guard let hasFoundMilestone = nodes.hasReachedStep else { return .underWay }
-            return hasFoundMilestone ? .foundMilestone : .ranOut
+        guard waypoint == stepTarget else {
+            beginStep(to: waypoint, rest: rest)
+            return .underWay
         }
 
+        // The nodes have no outcome until the step is over.
+        guard let hasFoundMilestone = nodes.hasReachedStep else { return .underWay }
+        return hasFoundMilestone ? .foundMilestone : .ranOut
+    }
+
+    private mutating func beginStep(to waypoint: Waypoint, rest: TimeSpan) {
         stepTarget = waypoint
         let hasValues = nodes.recording.hasValues
-        nodes.beginStep(until: waypoint.limit, rest: rest) {
-            waypoint.milestone?.isReached(by: $0, hasValues: hasValues) ?? false
+        nodes.beginStep(until: waypoint.limit, rest: rest) { event in
+            waypoint.milestone?.isReached(by: event, hasValues: hasValues) ?? false
         }
-        return .underWay
     }
 
     /// Adds the new events of the nodes to `history`, and returns descriptions of the new mistakes

@@ -5,7 +5,7 @@ import Lessons
 ///
 /// A waypoint is a time limit, and may have a *milestone*: a kind of event that ends the step
 /// earlier. One such kind is the *wave*: the next message from which a node learns a value, with
-/// all messages that arrive at nearly the same time.
+/// all messages that arrive at nearly the same time. The history calls such a message *news*.
 ///
 /// The run advances in short *slices* of simulated time, so that the caller can stop it in time for
 /// the next frame.
@@ -13,13 +13,13 @@ struct Stepper: Sendable {
     private static let shortestSlice = TimeSpan.microseconds(50)
     private static let longestSlice = TimeSpan.milliseconds(20)
     /// The number of wave steps that are remembered.
-    private static let maxStepCount = 1_000
+    private static let maxWaveStepCount = 1_000
 
     /// The simulated time between calls of `shouldContinue`. It adapts to the cost of the cluster:
     /// it doubles while there is time left, and drops to a quarter when time has run out.
     private var slice = Self.shortestSlice
     /// The start and end times of the latest wave steps, for stepping back.
-    private var steps: [(start: Instant, end: Instant)] = []
+    private var waveSteps: [(start: Instant, end: Instant)] = []
 
     // MARK: Forward
 
@@ -56,11 +56,11 @@ struct Stepper: Sendable {
     /// Does nothing for other steps.
     mutating func noteArrival(at waypoint: Waypoint, now: Instant) {
         guard waypoint.milestone == .wave, let start = waypoint.start, start < now else { return }
-        steps = steps.suffix(Self.maxStepCount - 1) + [(start, now)]
+        waveSteps = waveSteps.suffix(Self.maxWaveStepCount - 1) + [(start, now)]
     }
 
     /// Forgets the steps. Call this after a replay, whose events have other times.
-    mutating func forgetSteps() { steps = [] }
+    mutating func forgetSteps() { waveSteps = [] }
 
     /// Runs to the next `milestone` event, to `limit` or to the next cue, whichever comes first. A
     /// *cue* is a lesson's command at a set time. Returns true if the event has occurred, or if a
@@ -117,13 +117,17 @@ struct Stepper: Sendable {
         }
     }
 
-    /// Goes back to the start of the latest step, or else to the previous wave.
+    /// Goes back to the start of the latest step, or else to the end of the previous wave:
+    ///
+    ///     ────┬──────────┬──────────────┬──────────┬────▶ simulated time
+    ///       news    + `waveSpan`      news        here
+    ///               (the result)   (the wave on the screen, which is skipped)
     private mutating func stepBackOneWave(_ history: inout RunHistory) -> Bool {
         let here = history.run.now
 
         // If a step forward has ended exactly here, undo it.
-        if let last = steps.last, last.end == here {
-            steps.removeLast()
+        if let last = waveSteps.last, last.end == here {
+            waveSteps.removeLast()
             history.seek(to: last.start)
             return true
         }
