@@ -58,7 +58,8 @@ struct Autoplay {
         case .watching, .answering: return nil
 
         case .reading:
-            // The introduction was already on the screen while the run played, so that time counts.
+            // The run has stopped, and the chapter's introduction is still shown. It was already on
+            // the screen while the run played, so that time counts.
             let remaining = readingTime(of: [chapter.introduction], in: shown) - shown.playingTime
             return max(Self.minPauseAfterPlaying, remaining)
 
@@ -70,6 +71,7 @@ struct Autoplay {
             return readingTime(of: texts, in: shown)
 
         case .answered:
+            // Autoplay ends at the last chapter, and leaves a puzzle to the user.
             guard !shown.isLast, chapter.puzzle == nil else { return nil }
             let text = chapter.explanation.isEmpty ? chapter.introduction : chapter.explanation
             return readingTime(of: [text], in: shown)

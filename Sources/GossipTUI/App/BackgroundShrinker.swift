@@ -21,7 +21,7 @@ final class BackgroundShrinker: Sendable {
     /// The state that the shrinker shares with the thread of the search. It is a separate object so
     /// that the thread does not keep the shrinker alive, whose `deinit` stops the search.
     private final class SharedState: Sendable {
-        struct Entries {
+        struct Status {
             /// False once the search should stop.
             var isWanted = true
             /// The number of runs of real nodes so far; nil for simulated nodes.
@@ -29,9 +29,9 @@ final class BackgroundShrinker: Sendable {
             var outcome: Outcome?
         }
 
-        let entries = Mutex(Entries())
+        let status = Mutex(Status())
 
-        var isWanted: Bool { entries.withLock(\.isWanted) }
+        var isWanted: Bool { status.withLock(\.isWanted) }
     }
 
     /// The time-out for shrinking a simulated run.
@@ -50,24 +50,24 @@ final class BackgroundShrinker: Sendable {
                 } else {
                     Self.shrink(simulated: run.scenario, shared)
                 }
-            shared.entries.withLock { $0.outcome = outcome }
+            shared.status.withLock { $0.outcome = outcome }
         }
     }
 
     deinit { stop() }
 
     /// The result; nil before the end.
-    var outcome: Outcome? { shared.entries.withLock(\.outcome) }
+    var outcome: Outcome? { shared.status.withLock(\.outcome) }
 
     var progress: ShrinkState.Progress {
         ShrinkState.Progress(
-            runCount: shared.entries.withLock(\.runCount),
+            runCount: shared.status.withLock(\.runCount),
             seconds: Int((ContinuousClock.now - start) / .seconds(1)))
     }
 
     /// Cancels the search, and waits until its runs have ended.
     func stop() {
-        shared.entries.withLock { $0.isWanted = false }
+        shared.status.withLock { $0.isWanted = false }
         work.wait()
     }
 
@@ -77,9 +77,9 @@ final class BackgroundShrinker: Sendable {
         do {
             // The search reports its number of runs so far, and stops once it is no longer wanted.
             var found = try realNodes.shrunk { runCount in
-                shared.entries.withLock { entries in
-                    entries.runCount = runCount
-                    return entries.isWanted
+                shared.status.withLock { status in
+                    status.runCount = runCount
+                    return status.isWanted
                 }
             }
             // Give the user a command that repeats the minimal run with the subcommand `test`.
@@ -97,6 +97,7 @@ final class BackgroundShrinker: Sendable {
         let smallest = scenario.smallestFailing(while: {
             shared.isWanted && ContinuousClock.now - start < timeout
         })
+        // The search runs only the scenario, without the faults that the user made during the run.
         guard let smallest else {
             return .nothing(
                 "no run loses values without the faults that you made, so there is none to show")
@@ -107,9 +108,9 @@ final class BackgroundShrinker: Sendable {
     /// Returns the minimal run for `scenario`, with advice and the command that shows it in the
     /// dashboard.
     static func simulated(_ scenario: Scenario) -> MinimalRun {
-        // In the fallback, `scenario.arguments` has only the differences from the library's default
-        // scenario. The dashboard would apply them to its own default scenario, which is different,
-        // so the preset selects the library's.
+        // A `Session` finds short arguments for most scenarios. For the others,
+        // `scenario.arguments` lists the differences from the library's default scenario. The
+        // dashboard has another default, so the preset selects the library's.
         let arguments =
             Session(scenario: scenario, entries: []).arguments
             ?? ["--preset", "maelstrom-grid"] + scenario.arguments

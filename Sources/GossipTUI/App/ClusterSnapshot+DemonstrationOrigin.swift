@@ -27,12 +27,9 @@ extension ClusterSnapshot {
             && neighbors.count == previous.neighbors.count
         guard isEditOfLinks, !ignoresLinks else { return nil }
 
-        let newHops = Self.eccentricities(in: scenario)
-        let oldHops = Self.eccentricities(in: previous.scenario)
-        let hopChanges: [Int] = zip(newHops, oldHops).map { new, old in abs(new - old) }
-
+        // In a large cluster there are no `hopChanges`, and only the tie-breaker decides.
+        let hopChanges = eccentricityChanges(since: previous)
         func rank(_ index: Int) -> (hopChange: Int, tieBreaker: Int) {
-            // `hopChanges` is empty in a large cluster, where only the tie-breaker decides.
             let hopChange = index < hopChanges.count ? hopChanges[index] : 0
             let hasEditedLink = neighbors[index] != previous.neighbors[index]
             return (hopChange, hasEditedLink ? 1 : 0)
@@ -41,9 +38,13 @@ extension ClusterSnapshot {
         return running.max { rank($0) < rank($1) }.map { NodeID($0) }
     }
 
-    /// Returns the eccentricity of each node; empty if the cluster is too large.
-    private static func eccentricities(in scenario: Scenario) -> [Int] {
-        scenario.nodeCount <= maxNodesForEccentricities ? FloodProfile(scenario).eccentricities : []
+    /// Returns the size of the change in each node's eccentricity since `previous`; empty if the
+    /// cluster is too large to compute that.
+    private func eccentricityChanges(since previous: ClusterSnapshot) -> [Int] {
+        guard scenario.nodeCount <= Self.maxNodesForEccentricities else { return [] }
+        let newHops = FloodProfile(scenario).eccentricities
+        let oldHops = FloodProfile(previous.scenario).eccentricities
+        return zip(newHops, oldHops).map { new, old in abs(new - old) }
     }
 
     // MARK: After a cut
@@ -59,8 +60,8 @@ extension ClusterSnapshot {
             sides[$0] == side && nodeStates[$0] == .running
         }
 
-        // The first candidate wins a tie. Rotate the list so that its middle node comes first: [a,
-        // b, c, d, e] becomes [c, d, e, a, b].
+        // The middle node should win a tie, and `max` below prefers the first. So rotate the list:
+        // [a, b, c, d, e] becomes [c, d, e, a, b].
         let middle = nodes.count / 2
         let rotated = nodes[middle...] + nodes[..<middle]
         let candidates = rotated.prefix(Self.maxOriginCandidates).map(NodeID.init)

@@ -18,10 +18,10 @@ import Text
 /// state, and it is queued in `input` for the model, whose next reports replace that copy.
 struct Dashboard: ~Copyable {
     /// The time to wait for the model before keys are handled without it.
-    private static let timeout = Duration.milliseconds(40)
+    private static let usualWaitLimit = Duration.milliseconds(40)
     /// The time to wait for a first turn that has to run the chapter of a lesson. Until then, the
     /// lesson has nothing to show.
-    private static let lessonOpeningTimeout = Duration.seconds(1)
+    private static let lessonOpeningWaitLimit = Duration.seconds(1)
     /// The polling interval for a busy model.
     private static let pollInterval = Duration.milliseconds(15)
     /// The delay before the screen reports that the model is busy, and between updates of that.
@@ -38,10 +38,11 @@ struct Dashboard: ~Copyable {
     /// The input not yet sent to the model.
     private var input = DashboardInput()
     /// The time at which the screen opened, from which frames are timed.
-    private let start: ContinuousClock.Instant
+    private let openingTime: ContinuousClock.Instant
     /// The screens of the last minute, which a key may export.
     private var replayBuffer = ReplayBuffer()
-    /// Draws the frames. Between its full redraws, it moves only the messages.
+    /// Draws the frames. Until it is invalidated, it may reuse the last frame and only move the
+    /// messages in flight.
     private var painter = ScreenPainter()
     private var crashReport: CrashReport
     /// The time to wait for the next turn of the model.
@@ -53,10 +54,10 @@ struct Dashboard: ~Copyable {
     var recorder: Recorder?
 
     init(terminal: Terminal, _ model: DashboardModel) {
-        start = clock.now
+        openingTime = clock.now
         self.terminal = terminal
         state = model.state
-        waitLimit = model.isOpeningDeferred ? Self.lessonOpeningTimeout : Self.timeout
+        waitLimit = model.isOpeningDeferred ? Self.lessonOpeningWaitLimit : Self.usualWaitLimit
         self.model = ModelThread(model)
         crashReport = CrashReport(
             command: ClusterRun.command(Array(Swift.CommandLine.arguments.dropFirst())),
@@ -112,18 +113,18 @@ struct Dashboard: ~Copyable {
         model.begin(input)
         input = DashboardInput()
 
-        let begin = clock.now
+        let turnStart = clock.now
         let turn: Turn
         if let report = model.report(waitingAtMost: waitLimit) {
             turn = .reported(report)
         } else {
-            turn = serveKeys(since: begin, sentKeys: sentKeys)
+            turn = serveKeys(since: turnStart, sentKeys: sentKeys)
         }
         guard case .reported(let report) = turn else { return turn }
 
         // After a slow turn, do not wait for the next report, but serve keys from the start.
-        let wasSlow = clock.now - begin > Self.timeout
-        waitLimit = wasSlow ? .zero : Self.timeout
+        let wasSlow = clock.now - turnStart > Self.usualWaitLimit
+        waitLimit = wasSlow ? .zero : Self.usualWaitLimit
 
         state = report.state
         protocolFileSession = report.session
@@ -134,21 +135,23 @@ struct Dashboard: ~Copyable {
         return report.hasQuit ? .ended(signal: nil) : turn
     }
 
-    /// Keeps the screen responsive until the model, which has been busy since `begin`, reports.
+    /// Keeps the screen responsive until the model, which has been busy since `turnStart`, reports.
     /// It first previews the `sentKeys`, on which the model is working, and then each new key.
-    private mutating func serveKeys(since begin: ContinuousClock.Instant, sentKeys: [Key]) -> Turn {
+    private mutating func serveKeys(since turnStart: ContinuousClock.Instant, sentKeys: [Key])
+        -> Turn
+    {
         var keys = sentKeys
         // A key that the model already has must not interrupt it, because the model may be running
         // the very chapter that this key opens.
         var mayInterrupt = false
-        var nextProgressTime = begin + Self.progressInterval
+        var nextProgressTime = turnStart + Self.progressInterval
         // The notice of the latest key, which the progress must not hide.
         var response: String?
 
         while true {
+            let noticeBeforeKeys = state.notice.text
             // With `avoidsWaiting`, a large graph whose layout is not ready is drawn as simple
             // tiles. Waiting for the layout would block this loop.
-            let noticeBeforeKeys = state.notice.text
             let hasQuit = ClusterLayout.$avoidsWaiting.withValue(true) {
                 preview(keys, mayInterrupt: mayInterrupt)
             }
@@ -156,11 +159,12 @@ struct Dashboard: ~Copyable {
             if state.notice.text != noticeBeforeKeys { response = state.notice.text }
 
             if clock.now > nextProgressTime {
-                noteProgress(after: clock.now - begin, keeping: response)
+                noteProgress(after: clock.now - turnStart, keeping: response)
                 nextProgressTime += Self.progressInterval
             }
             if !isScreenCurrent { ClusterLayout.$avoidsWaiting.withValue(true) { show() } }
 
+            // New keys stay in `input` for the model's next turn, and are previewed meanwhile.
             let oldKeyCount = input.keys.count
             if let signal = takeEvents(waitingAtMost: Self.pollInterval) {
                 return .ended(signal: signal)
@@ -184,7 +188,8 @@ struct Dashboard: ~Copyable {
         return false
     }
 
-    /// Shows how long the model has been busy, beside the `response` to the latest key.
+    /// Shows how long the model has been busy, beside the `response` to the latest key. Without a
+    /// response, a debug build adds its advice on how to get a faster build.
     private mutating func noteProgress(after time: Duration, keeping response: String?) {
         let progress = "still computing, \((time / .seconds(1)).fixed(1)) s"
         let parts = [progress, response ?? UnoptimizedBuild.advice]
@@ -223,7 +228,7 @@ struct Dashboard: ~Copyable {
     /// Draws `state` on the terminal, and records the picture.
     private mutating func show() {
         isScreenCurrent = true
-        let time = (clock.now - start) / .seconds(1)
+        let time = (clock.now - openingTime) / .seconds(1)
         let canvas = painter.picture(of: state, at: time)
         terminal.present(
             canvas, in: state.preferences.theme, usesMouse: state.preferences.usesMouse)

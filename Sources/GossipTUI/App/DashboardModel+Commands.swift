@@ -7,9 +7,9 @@ import Text
 ///
 /// The cluster may need two changes before the user's commands:
 ///
-/// * A *repair*. The dashboard may start a cluster without anti-entropy, the periodic repair of
-///   losses. This `DeferredAntiEntropy` is switched on when the commands make it necessary, as a
-///   partition does.
+/// * *Anti-entropy*, the periodic repair of losses. The dashboard may start a cluster without it,
+///   and switches this `DeferredAntiEntropy` on when the commands make it necessary, as a partition
+///   does.
 /// * A *drain*. The clients wait until the values in flight have arrived, so that no value meets
 ///   both the old and the new settings. `DrainedClusters` is a copy in that state.
 ///
@@ -36,7 +36,9 @@ extension DashboardModel {
         let demonstrationClause = demonstrate(requested, after: previous)
         notice.add(demonstrationClause)
         notice.add(preparation.paceClause)
-        if let repair = preparation.repair { notice.add(clause(announcing: repair, after: notice)) }
+        if let antiEntropy = preparation.antiEntropy {
+            notice.add(clause(announcing: antiEntropy, after: notice))
+        }
         if preparation.commands.contains(where: \.cutsLinks) {
             describeCut(by: preparation.commands, in: previous.scenario, notice: &notice)
         }
@@ -57,17 +59,17 @@ extension DashboardModel {
 
     /// The result of preparing the cluster for the user's commands.
     private struct Preparation {
-        /// The commands to apply now: the user's, adapted to the repair and the drain.
+        /// The commands to apply now: the user's, adapted to the anti-entropy and the drain.
         let commands: [LiveCommand]
         /// The anti-entropy that is switched on; nil if there is none.
-        let repair: DeferredAntiEntropy?
+        let antiEntropy: DeferredAntiEntropy?
         /// The words about a new pace, the clients' schedule for values; nil if there is none.
         let paceClause: String?
         /// True if preparing has already made a fork.
         let isFork: Bool
     }
 
-    /// Gives the cluster the repair and the drain that the `requested` commands need, if any.
+    /// Gives the cluster the anti-entropy and the drain that the `requested` commands need, if any.
     private mutating func prepare(for requested: [LiveCommand], drainedCopy: DrainedClusters?)
         -> Preparation
     {
@@ -80,19 +82,19 @@ extension DashboardModel {
         let wanted = present.applying(requested)
         var commands = requested
 
-        // The repair.
-        let repair = deferredAntiEntropy(for: requested, leadingTo: wanted)
-        if let repair {
+        // The anti-entropy. It is a setting of the protocol, so if the user sets a protocol, it
+        // must be part of that command, which would otherwise switch it off again.
+        let antiEntropy = deferredAntiEntropy(for: requested, leadingTo: wanted)
+        if let antiEntropy {
             if changesProtocol(requested) {
-                // A separate command would be overwritten by the protocol that the user sets.
-                commands = repair.merged(into: requested)
-            } else if clusters.apply(repair.command) {
+                commands = antiEntropy.merged(into: requested)
+            } else if applyToClusters([antiEntropy.command]) {
                 isFork = true
             }
         }
 
         // The drain. The caller's copy was made before the steps above, and lacks their changes.
-        let usableCopy = clientRestarts.isEmpty && repair == nil ? drainedCopy : nil
+        let usableCopy = clientRestarts.isEmpty && antiEntropy == nil ? drainedCopy : nil
         if needsDrain(before: ScenarioDifference(from: present, to: wanted)),
             let drained = usableCopy ?? DrainedClusters(clusters)
         {
@@ -107,7 +109,7 @@ extension DashboardModel {
             paceClause = SteadyLoad.clause(announcing: pace)
         }
         return Preparation(
-            commands: commands, repair: repair, paceClause: paceClause, isFork: isFork)
+            commands: commands, antiEntropy: antiEntropy, paceClause: paceClause, isFork: isFork)
     }
 
     /// Returns true if the values in flight should arrive before the settings change by this
@@ -119,7 +121,8 @@ extension DashboardModel {
         // A flood whose links change midway misses nodes, so a new topology needs a drain. But a
         // drain advances time. While playback is paused and links are only added, it is left out,
         // and the user keeps the paused picture.
-        if difference.changesTopology, !cluster.snapshot.isTopologyUnused {
+        let usesTopology = !cluster.snapshot.isTopologyUnused
+        if difference.changesTopology, usesTopology {
             let keepsPausedPicture =
                 state.run.clock.playback == .paused && difference.onlyAddsLinks
             return !keepsPausedPicture
@@ -154,14 +157,17 @@ extension DashboardModel {
 
     // MARK: The notice
 
-    /// Returns the words about `repair` to append to `notice`. They leave out the reason if the
-    /// notice would need a second line, which would cover the row of views.
-    private func clause(announcing repair: DeferredAntiEntropy, after notice: Notice) -> String {
+    /// Returns the words about `antiEntropy` to append to `notice`. They leave out the reason if
+    /// the notice would need a second line, which would cover the row of views.
+    private func clause(announcing antiEntropy: DeferredAntiEntropy, after notice: Notice) -> String
+    {
+        let withReason = antiEntropy.clause
+        let withoutReason = DeferredAntiEntropy.fact
         let separatorColumns = "; ".count
         let marginColumns = 1
         let neededColumns =
-            marginColumns + notice.text.columns + separatorColumns + repair.clause.columns
-        return neededColumns > state.columns ? DeferredAntiEntropy.fact : repair.clause
+            marginColumns + notice.text.columns + separatorColumns + withReason.columns
+        return neededColumns > state.columns ? withoutReason : withReason
     }
 
     /// Adds to `notice` what a user may not expect of the cut that `commands` have just made.
@@ -185,10 +191,11 @@ extension DashboardModel {
         let isSingleCluster = clusters.rivals.isEmpty
         guard isSingleCluster else { return "later events are gone" }
 
+        // The charts show the replaced run, unless they show the comparison of the old and the new
+        // settings in its place.
         let isCovered = state.run.cluster.comparison?.coversEarlierRun == true
         return "the earlier run stays \(isCovered ? "behind the comparison" : "in the charts")"
     }
-
 }
 
 extension DeferredAntiEntropy {
@@ -206,6 +213,7 @@ extension DeferredAntiEntropy {
 extension ScenarioDifference {
     /// True if the new topology has all links of the previous topology. O(links).
     fileprivate var onlyAddsLinks: Bool {
+        // `scenarios` is a pair: the `baseline` before the change, and the `changed` scenario.
         let lists = scenarios.map { $0.overlay.neighbors(nodeCount: $0.nodeCount) }
         return zip(lists.baseline, lists.changed).allSatisfy { oldNeighbors, newNeighbors in
             oldNeighbors.allSatisfy(newNeighbors.contains)

@@ -35,28 +35,43 @@ extension DashboardModel {
             return renamesNodes ? nil : clause(about: origin, chosenBy: topologies, in: present)
         }
 
-        // A cut or its healing: start beside the cut.
         if present.blockedLinks != previous.blockedLinks {
-            if commands.contains(where: \.cutsLinks) {
+            let isCut = commands.contains(where: \.cutsLinks)
+            if isCut {
                 startValue(at: present.nodeBesideCut, in: present)
-            } else if present.valueStates.incomplete.isEmpty {
-                startValue(at: previous.nodeBesideCut, in: present)
             } else {
-                // The values that the healed cut has held up are the demonstration.
-                followNextValue()
+                demonstrateHealing(after: previous, in: present)
             }
             return nil
         }
 
-        // Any other setting: start where the value on the map started, unless an edited link
-        // suggests a better origin. Switching anti-entropy on is not counted by `isEmpty`.
+        // `isEmpty` does not count switching anti-entropy on, which `addsRepair` reports.
         let changesSettings = !difference.isEmpty || difference.addsRepair
-        if changesSettings {
-            let usualOrigin =
-                previous.spread(of: state.run.selection.value)?.origin ?? state.run.selection.node
-            startValue(at: present.nodeMostAffected(byEditOf: previous) ?? usualOrigin, in: present)
-        }
+        if changesSettings { demonstrateSetting(after: previous, in: present) }
         return nil
+    }
+
+    /// Shows the values that a healed cut has held up, or else starts a value beside the former
+    /// cut.
+    private mutating func demonstrateHealing(
+        after previous: ClusterSnapshot, in present: ClusterSnapshot
+    ) {
+        let isAnyValueMissing = !present.valueStates.incomplete.isEmpty
+        if isAnyValueMissing {
+            followNextValue()
+        } else {
+            startValue(at: previous.nodeBesideCut, in: present)
+        }
+    }
+
+    /// Starts a value where the value on the map started, unless an edited link suggests a better
+    /// origin.
+    private mutating func demonstrateSetting(
+        after previous: ClusterSnapshot, in present: ClusterSnapshot
+    ) {
+        let usualOrigin =
+            previous.spread(of: state.run.selection.value)?.origin ?? state.run.selection.node
+        startValue(at: present.nodeMostAffected(byEditOf: previous) ?? usualOrigin, in: present)
     }
 
     /// Returns the words for a value that starts at the slower topology's *worst origin*, the node
@@ -94,6 +109,7 @@ extension DashboardModel {
         if isJudged, isSimulated {
             clusters.skipToValue(from: origin)
         }
+        // In a judged run this broadcasts nothing, and only lets the map turn to the next value.
         startValue(at: origin, in: snapshot)
     }
 
@@ -131,6 +147,7 @@ extension Clusters {
     fileprivate mutating func skipToValue(from origin: NodeID) {
         let step = TimeSpan.milliseconds(10)
         let maxStepCount = 200
+        // Values are numbered from 0, so their count is the index of the next one.
         let firstNewIndex = first.snapshot(columns: 0).valueCount
 
         for _ in 0..<maxStepCount {

@@ -6,10 +6,12 @@ import Files
 extension DashboardModel {
     /// Writes the topology to `path`, or to a new file if it is nil.
     mutating func saveTopology(to path: String?) -> Notice {
-        // `savedFiles` are the files that this session has written, which may be overwritten.
-        let receipt = TopologyExport(snapshot: state.run.cluster.snapshot, ownFiles: savedFiles)
-            .write(to: path)
-        savedFiles.formUnion(receipt.versions)
+        // The files that this session has written may be overwritten.
+        let receipt = TopologyExport(
+            snapshot: state.run.cluster.snapshot, ownFiles: savedTopologyFiles
+        )
+        .write(to: path)
+        savedTopologyFiles.formUnion(receipt.versions)
         return .medium(receipt.notice)
     }
 

@@ -26,8 +26,9 @@ extension DashboardModel {
         guard let action = state.action(for: key) else { return }
         perform(action)
 
-        // A key that has ended the intro is now bound to its usual action. For some keys, that
-        // action is performed too.
+        // The opening animation, the *intro*, is left by `.run(.play)`. The key is then bound to
+        // its usual action again. For the keys that the README suggests, that action is performed
+        // too.
         let hasEndedIntro = action == .run(.play)
         if hasEndedIntro, let usual = state.action(for: key), IntroMode.passesOn(usual) {
             perform(usual)
@@ -42,34 +43,23 @@ extension DashboardModel {
 
         // 1. Change the screen's state.
         let result = state.perform(action, at: clock.now)
-        guard var effect = result.effect else {
+        guard let requested = result.effect else {
             // The action may have changed the speed, on which the automatic pauses depend.
             pacing.plan(for: state)
             return
         }
 
-        // 2. Commands whose effect the present run cannot show start a new run instead.
-        var notice = result.response
-        var drainedCopy: DrainedClusters?
-        if case .commands(let commands) = effect {
-            switch chooseRun(for: commands) {
-            case .presentRun(let copy): drainedCopy = copy
-            case .newRun:
-                effect = .restart(prepareNewRun(for: commands, notice: &notice))
-                announce(notice)
-            }
-        }
-
-        // 3. Perform the effect. A puzzle gets it first, and may take it as a move.
-        let isTakenByPuzzle = playPuzzle(effect, from: previous)
+        // 2. Perform the effect. A puzzle gets it first, and may take it as a move.
+        let prepared = prepare(requested, notice: result.response)
+        let isTakenByPuzzle = playPuzzle(prepared.effect, from: previous)
         if !isTakenByPuzzle {
-            if isUndoable(action, with: effect, from: previous, ranSearchResult: ranSearchResult) {
-                pushRun(previous)
-            }
-            announce(execute(effect, from: previous, notice: notice, drainedCopy: drainedCopy))
+            let keepsPreviousRun = isUndoable(
+                action, with: prepared.effect, from: previous, ranSearchResult: ranSearchResult)
+            if keepsPreviousRun { pushRun(previous) }
+            announce(execute(prepared, from: previous))
         }
 
-        // 4. Update the state at once, because the next key may depend on this change.
+        // 3. Update the state at once, because the next key may depend on this change.
         if !hasQuit { updateState() }
         // The settings from the Pareto search may add a pane, such as a verdict, that leaves no
         // room for the cluster. So the layout can be checked only after the update.
@@ -78,19 +68,44 @@ extension DashboardModel {
         state.notice.restartTimer(at: clock.now)
     }
 
+    /// An effect that is ready to be executed.
+    private struct PreparedEffect {
+        let effect: Effect
+        /// The notice of the action that has led to the effect.
+        let notice: Notice
+        /// For commands, a copy of the clusters in which the values in flight have arrived, if
+        /// `chooseRun` has made one.
+        var drainedCopy: DrainedClusters?
+    }
+
+    /// Turns commands whose effect the present run cannot show into the start of a new run. Any
+    /// other `effect` stays as it is.
+    private mutating func prepare(_ effect: Effect, notice: Notice) -> PreparedEffect {
+        guard case .commands(let commands) = effect else {
+            return PreparedEffect(effect: effect, notice: notice)
+        }
+
+        switch chooseRun(for: commands) {
+        case .presentRun(let drainedCopy):
+            return PreparedEffect(effect: effect, notice: notice, drainedCopy: drainedCopy)
+        case .newRun:
+            var notice = notice
+            let scenario = prepareNewRun(for: commands, notice: &notice)
+            announce(notice)
+            return PreparedEffect(effect: .restart(scenario), notice: notice)
+        }
+    }
+
     /// Returns true if the user can return to the `previous` run after `action` and its `effect`.
     /// `ranSearchResult` is true if that run had its settings from the Pareto search.
     private func isUndoable(
         _ action: Action, with effect: Effect, from previous: RunState, ranSearchResult: Bool
     ) -> Bool {
-        if action == .pareto(.run) {
-            // While the user tries one result of the search after another, only the user's
-            // original cluster is kept on the stack.
-            guard !ranSearchResult else { return false }
-        } else {
-            guard effect.canBeUndone(in: previous.cluster) else { return false }
-        }
-        return previous.mode.behavior.isKept(after: effect)
+        // While the user tries one result of the search after another, only the user's original
+        // cluster is kept on the stack.
+        let isWorthKeeping =
+            action == .pareto(.run) ? !ranSearchResult : effect.canBeUndone(in: previous.cluster)
+        return isWorthKeeping && previous.mode.behavior.isKept(after: effect)
     }
 
     /// Ends the pause that playback makes by itself so that a result can be read, unless `action`
@@ -104,15 +119,12 @@ extension DashboardModel {
         }
     }
 
-    /// Performs `effect`; `previous` is the run before its action. Returns the notice that replaces
-    /// the action's own `notice`, if there is more to say. `drainedCopy` is for commands: it is a
-    /// copy of the clusters in which the values in flight have arrived, if `chooseRun` has made
-    /// one.
-    private mutating func execute(
-        _ effect: Effect, from previous: RunState, notice: Notice,
-        drainedCopy: DrainedClusters? = nil
-    ) -> Notice? {
-        switch effect {
+    // MARK: Executing an effect
+
+    /// Performs an effect; `previous` is the run before its action. Returns the notice that
+    /// replaces the action's own notice, if there is more to say.
+    private mutating func execute(_ prepared: PreparedEffect, from previous: RunState) -> Notice? {
+        switch prepared.effect {
         case .quit: hasQuit = true
 
         case .seek(let instant): return seek(to: instant)
@@ -121,12 +133,12 @@ extension DashboardModel {
             let hasFoundEvent = clusters.stepBack(unit)
             if !hasFoundEvent { return Notice("no \(unit.name) in the 30 s before") }
         case .advance(let waypoint):
-            // Skip the part that has already been simulated.
+            // A seek stops at the latest simulated moment, so this skips what is already known.
             clusters.seek(to: .distantFuture)
             return head(for: waypoint)
 
         case .commands(let commands):
-            return apply(commands, notice: notice, drainedCopy: drainedCopy)
+            return apply(commands, notice: prepared.notice, drainedCopy: prepared.drainedCopy)
         case .message(let effect): return execute(effect, from: previous).map { Notice($0) }
         case .hideEarlierRun: clusters.first.hideEarlierRun()
         case .closeComparison(let change): clusters.first.comparisons.facts.closedChange = change
@@ -142,7 +154,7 @@ extension DashboardModel {
         case .openLesson(let step, let atAnswer):
             openChapter(step)
             if atAnswer { skipToAnswer() }
-        // Outside a puzzle there are no moves.
+        // In a puzzle, `playPuzzle` has taken this effect. Elsewhere it means nothing.
         case .puzzle: break
         case .showMinimalRun(let run):
             guard let minimalRun else { break }
@@ -199,7 +211,7 @@ extension DashboardModel {
         let previous = state.run
         let result = state.perform(.run(.play), at: clock.now)
         guard let effect = result.effect else { return nil }
-        return execute(effect, from: previous, notice: result.response)
+        return execute(PreparedEffect(effect: effect, notice: result.response), from: previous)
     }
 
     /// Returns to the user's own run from a lesson or the minimal run.

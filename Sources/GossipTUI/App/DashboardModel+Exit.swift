@@ -77,15 +77,9 @@ extension DashboardModel {
         clusters.reachRoundTime(of: state)
         updateState()
 
-        // A command that is too long for a line refers to a session file, which `command(in:)`
-        // writes. A run without user commands is not worth such a file.
-        let challenge = state.preferences.challenge
-        let command: SharedCommand
-        if hasUserCommands {
-            command = try clusters.first.command(in: challenge)
-        } else {
-            guard let text = clusters.first.shortCommand(in: challenge) else { return [] }
-            command = SharedCommand(text)
+        // A run without user commands is not worth a session file.
+        guard let command = try commandForRun(mayWriteSessionFile: hasUserCommands) else {
+            return []
         }
 
         // Only the clusters of a race have names.
@@ -93,16 +87,32 @@ extension DashboardModel {
             "# That is \(name) without its \(clusters.rivals.count == 1 ? "rival" : "rivals")."
         }
         let lines = [command.text, command.remark, raceRemark].compactMap(\.self)
+        return lines + saveLastScreenshot(with: command.text)
+    }
 
-        // The screenshot goes into the program's folder for the user's state.
-        guard let folder = UserFolder.state.path() else { return lines }
+    /// Returns the command that repeats the first cluster's run. A run that is too long for a line
+    /// is written to a session file, to which the command refers. Returns nil if that is not
+    /// allowed.
+    private mutating func commandForRun(mayWriteSessionFile: Bool) throws(SystemFailure)
+        -> SharedCommand?
+    {
+        // A challenge is an exercise of the Gossip Glomers series, by which the run is judged.
+        let challenge = state.preferences.challenge
+        if mayWriteSessionFile { return try clusters.first.command(in: challenge) }
+        return clusters.first.shortCommand(in: challenge).map { SharedCommand($0) }
+    }
+
+    /// Saves a screenshot in the program's folder for the user's state. Returns a shell comment
+    /// with its path or the error; empty if there is no such folder.
+    private func saveLastScreenshot(with command: String) -> [String] {
+        guard let folder = UserFolder.state.path() else { return [] }
         do {
             try Folder.create(folder)
-            try saveScreenshot(with: command.text, at: "\(folder)/last.svg")
+            try saveScreenshot(with: command, at: "\(folder)/last.svg")
         } catch {
-            return lines + ["# No screenshot was saved: \(error)"]
+            return ["# No screenshot was saved: \(error)"]
         }
-        return lines + ["# Screenshot: \(folder)/last.svg"]
+        return ["# Screenshot: \(folder)/last.svg"]
     }
 
     /// Saves the screen as an SVG file, without a notice or a popup, and with its `command`.

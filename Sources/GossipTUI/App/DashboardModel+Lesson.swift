@@ -35,14 +35,14 @@ extension DashboardModel {
         }
 
         let step = state.preferences.catalog.step(in: lesson, chapter: index)
-        guard !isDeferred else {
+        if isDeferred {
             isOpeningDeferred = true
             firstAttempt = attempt
             state.show(ChapterState(step))
-            return
+        } else {
+            openChapter(step, attempt: attempt)
+            updateState()
         }
-        openChapter(step, attempt: attempt)
-        updateState()
     }
 
     /// Opens the chapter on the screen, if it has yet to be run.
@@ -69,8 +69,12 @@ extension DashboardModel {
     /// the puzzle's present rules.
     private mutating func explainRejectedSolution(of shown: ChapterState) {
         let record = state.preferences.catalog.progress[shown.chapter, of: shown.lesson]
-        let wasSolved = record.best != nil
-        guard wasSolved, let attempts = shown.attempts, attempts.best == nil else { return }
+        guard let attempts = shown.attempts else { return }
+
+        // `attempts` has graded the saved solution again, and has kept it only if it still works.
+        let hasSavedSolution = record.best != nil
+        let isSolvedNow = attempts.best != nil
+        guard hasSavedSolution, !isSolvedNow else { return }
 
         let ruleChange = shown.lesson.earlierRule(of: shown.chapter)?.change
         announce(.long("\(ruleChange ?? "the rule has changed"); your progress is kept"))
@@ -159,6 +163,7 @@ extension DashboardModel {
     mutating func presentChapter(_ shown: ChapterState) {
         state.preferences.catalog.noteOpening(of: shown.step)
         state.input.popup = .closed
+        // Forget any save of the lesson's file that failed to load, and end an automatic pause.
         rejectedVersion = nil
         pacing.readingEnd = nil
 
@@ -166,20 +171,20 @@ extension DashboardModel {
         // selection must not carry over. Only a node that the chapter names is marked on the map.
         let namedNode = shown.chapter.selectedNode
         state.run.selection.isMarked = namedNode != nil
-        state.run.selection.node =
-            namedNode ?? NodeID(shown.chapter.scenes[0].scenario.nodeCount / 2)
+        var middleNode: NodeID { NodeID(shown.chapter.scenes[0].scenario.nodeCount / 2) }
+        state.run.selection.node = namedNode ?? middleNode
 
         playFromStart(shown)
     }
 
     /// Shows the runs of a chapter from their start.
-    mutating func playFromStart(_ chapter: ChapterState) {
-        state.show(chapter)
-        clusters = Clusters(chapter.scenes)
+    mutating func playFromStart(_ shown: ChapterState) {
+        state.show(shown)
+        clusters = Clusters(shown.scenes)
 
         // Run up to the chapter's first picture, which includes the commands at its start. If the
         // chapter could not be run to its end, even those commands may take too long.
-        let hasRunToEnd = chapter.result != nil
-        if hasRunToEnd { clusters.advance(to: chapter.start) }
+        let hasRunToEnd = shown.result != nil
+        if hasRunToEnd { clusters.advance(to: shown.start) }
     }
 }

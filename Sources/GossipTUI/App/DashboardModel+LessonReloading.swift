@@ -19,6 +19,7 @@ extension DashboardModel {
         guard needsReloading(shown.lesson) else { return }
 
         let path = shown.lesson.name
+        // Note the version before reading, so that a save during the reading is not rejected too.
         let version = FileVersions([path])
         do {
             try reopen(shown, from: path)

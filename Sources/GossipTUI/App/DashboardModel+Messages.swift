@@ -11,8 +11,8 @@ import Text
 /// selects its rows by their `event`, the number of the event that sent the message. The requests
 /// and replies of clients have an `event`, but no `number`.
 extension DashboardModel {
-    /// The simulation or recording that has the messages. `state.run` is the screen's state for it.
-    private var run: WatchedRun { clusters.first.history.run }
+    /// The simulation or recording that has the messages.
+    private var messageSource: WatchedRun { clusters.first.history.run }
 
     /// Performs `effect`; `previous` is the run before its action. Returns its notice.
     mutating func execute(_ effect: MessageEffect, from previous: RunState) -> String? {
@@ -21,9 +21,9 @@ extension DashboardModel {
         case .fetch: break
         case .move(let step): return moveSelection(by: step)
         case .selectEvent(let event):
-            if let record = run.message(event: event) { select(record) }
+            if let record = messageSource.message(event: event) { select(record) }
         case .selectNumber(let number):
-            guard let record = run.message(number: number) else {
+            guard let record = messageSource.message(number: number) else {
                 return reasonForAbsence(of: number)
             }
             select(record)
@@ -35,11 +35,11 @@ extension DashboardModel {
 
     /// Returns the notice for a message `number` of which the run has no record.
     private func reasonForAbsence(of number: Int) -> String {
-        let hasBeenSent = number < run.messageCount
+        let hasBeenSent = number < messageSource.messageCount
         if hasBeenSent { return "message \(number) is no longer kept: rewind to it" }
-        return run.messageCount == 0
+        return messageSource.messageCount == 0
             ? "no message has been sent yet"
-            : "no message \(number) yet: the newest is \(run.messageCount - 1)"
+            : "no message \(number) yet: the newest is \(messageSource.messageCount - 1)"
     }
 
     // MARK: Selection
@@ -47,22 +47,26 @@ extension DashboardModel {
     /// Selects a message and pauses, so that it can be read. The diagram scrolls as little as
     /// possible.
     private mutating func select(_ record: MessageRecord) {
-        let rows = state.run.cluster.details.messageWindow.rows
-        let rowCount = MessagesView.rowCount(in: state)
+        state.run.views.messages.firstRow = eventOfFirstRow(revealing: record)
+        state.run.views.messages.selection = record.event
+        state.run.clock.playback = .paused
+    }
 
-        // A message among the visible rows leaves them in place. A message above them becomes the
-        // first row, and a message below them becomes the last row.
-        var firstRow = record.event
-        if let top = rows.first, top.event < record.event { firstRow = top.event }
-        if let lastRow = rows.last, record.event > lastRow.event {
-            // Take a screenful of messages that ends with `record`.
-            let page = run.messages(rowCount, before: record.event + 1, state.run.messageFilter)
-            firstRow = page.first?.event ?? record.event
+    /// Returns the event with which the diagram must begin to show `record`.
+    private func eventOfFirstRow(revealing record: MessageRecord) -> Int {
+        let rows = state.run.cluster.details.messageWindow.rows
+        guard let top = rows.first, let bottom = rows.last else { return record.event }
+
+        // A message below the visible rows becomes the last row of a screenful.
+        if record.event > bottom.event {
+            let rowCount = MessagesView.rowCount(in: state)
+            let page = messageSource.messages(
+                rowCount, before: record.event + 1, state.run.messageFilter)
+            return page.first?.event ?? record.event
         }
 
-        state.run.views.messages.selection = record.event
-        state.run.views.messages.firstRow = firstRow
-        state.run.clock.playback = .paused
+        // A message above them becomes the first row. A message among them leaves them in place.
+        return min(top.event, record.event)
     }
 
     /// Moves the selection by `step` rows, upwards if it is negative. Returns a notice, or nil.
@@ -71,29 +75,34 @@ extension DashboardModel {
     /// because the diagram has then scrolled away from the old selection.
     private mutating func moveSelection(by step: Int) -> String? {
         let filter = state.run.messageFilter
-        guard let current = state.run.selectedMessage?.event, state.run.clock.playback != .playing
-        else {
-            guard let last = state.run.cluster.details.messageWindow.rows.last else {
-                return "there is no message to select"
-            }
-            select(last)
-            return nil
+        let isPlaying = state.run.clock.playback == .playing
+        guard let current = state.run.selectedMessage?.event, !isPlaying else {
+            return selectLastRow()
         }
 
         // If fewer than `step` rows are left in that direction, go to the farthest of them.
         let isUpwards = step < 0
         let next =
             isUpwards
-            ? run.messages(-step, before: current, filter).first
-            : run.messages(step, from: current + 1, filter).last
+            ? messageSource.messages(-step, before: current, filter).first
+            : messageSource.messages(step, from: current + 1, filter).last
         if let next {
             select(next)
             return nil
         }
 
-        guard isUpwards, run.hasForgottenMessages else { return nil }
+        guard isUpwards, messageSource.hasForgottenMessages else { return nil }
         let rewindKey = state.keys.label(for: .time(.skip(.seconds(-1))))
         return "to see older messages, rewind with \(rewindKey)"
+    }
+
+    /// Selects the last visible row. Returns a notice if there is none.
+    private mutating func selectLastRow() -> String? {
+        guard let last = state.run.cluster.details.messageWindow.rows.last else {
+            return "there is no message to select"
+        }
+        select(last)
+        return nil
     }
 
     // MARK: Commands
@@ -158,11 +167,13 @@ extension DashboardModel {
     private func obstacle(to command: MessageCommand) -> String? {
         guard let number = command.number else {
             // The command names a link, and so may apply to a message that is yet to be sent.
-            return run.phase == .finished ? "the run is over: no message will be sent" : nil
+            return messageSource.phase == .finished
+                ? "the run is over: no message will be sent" : nil
         }
-        guard let record = run.message(number: number) else {
+        guard let record = messageSource.message(number: number) else {
             // The record may have been forgotten while the message itself is still in flight.
-            let canStillArrive = run.isInFlight(message: number) && run.phase != .finished
+            let canStillArrive =
+                messageSource.isInFlight(message: number) && messageSource.phase != .finished
             return canStillArrive ? nil : reasonForAbsence(of: number)
         }
         guard case .dropped = record.fate else { return nil }
@@ -175,9 +186,10 @@ extension DashboardModel {
     private mutating func exportDiagram(to path: String?) -> String? {
         let filter = state.run.messageFilter
         let names = state.run.cluster.snapshot.names
+        // There is no fixed first row while the diagram scrolls with the newest messages.
         let firstRow = state.run.firstMessageRow
         let showsNewest = firstRow == nil
-        let records = run.messages(DiagramExport.maxMessages, near: firstRow, filter)
+        let records = messageSource.messages(DiagramExport.maxMessages, near: firstRow, filter)
         guard let top = records.first, let bottom = records.last else {
             return "there are no messages to export"
         }
@@ -185,16 +197,8 @@ extension DashboardModel {
         var diagram = SequenceDiagram(
             title: "Messages: \(filter.words(names))", records, names: names)
 
-        // Say if the file has only a part of the messages. Earlier messages may also be missing
-        // because the run keeps only its newest records.
-        let startsWithNodeMessage = top.number != nil
-        let mayLackForgotten =
-            run.hasForgottenMessages && filter != .inFlight && startsWithNodeMessage
-        let hasEarlier = !run.messages(1, before: top.event, filter).isEmpty || mayLackForgotten
-        let hasLater = !run.messages(1, from: bottom.event + 1, filter).isEmpty
-        var missing: [String] = []
-        if hasEarlier { missing.append("earlier") }
-        if hasLater { missing.append("later") }
+        // Say if the file has only a part of the messages.
+        let missing = omittedParts(before: top, after: bottom)
         if !missing.isEmpty {
             diagram.omission =
                 "\(diagram.extent), without \(missing.joined(separator: " and ")) ones."
@@ -205,5 +209,25 @@ extension DashboardModel {
         let receipt = export.write(to: path)
         exportedFiles.formUnion(receipt.versions)
         return receipt.notice
+    }
+
+    /// Returns the words for the messages that an export from `top` to `bottom` leaves out:
+    /// "earlier", "later", both or neither.
+    private func omittedParts(before top: MessageRecord, after bottom: MessageRecord) -> [String] {
+        let filter = state.run.messageFilter
+        let hasEarlier = !messageSource.messages(1, before: top.event, filter).isEmpty
+        let hasLater = !messageSource.messages(1, from: bottom.event + 1, filter).isEmpty
+
+        // The run keeps only its newest records, so earlier messages may also be forgotten. That is
+        // not mentioned for the messages in flight, nor if the export begins with a client's
+        // message.
+        let startsWithNodeMessage = top.number != nil
+        let mayLackForgotten =
+            messageSource.hasForgottenMessages && filter != .inFlight && startsWithNodeMessage
+
+        var parts: [String] = []
+        if hasEarlier || mayLackForgotten { parts.append("earlier") }
+        if hasLater { parts.append("later") }
+        return parts
     }
 }

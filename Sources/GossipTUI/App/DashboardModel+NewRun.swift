@@ -39,6 +39,44 @@ extension DashboardModel {
         return changesBatchesNow && needsOwnVerdict ? .newRun : .presentRun()
     }
 
+    /// True if a change needs a new run because the run ends in a verdict, which is valid for only
+    /// one setting. False while the user's own faults are active, because a new run would end them.
+    private var needsOwnVerdict: Bool {
+        // Faults may also come from the scenario. The history's `entries` are the commands given.
+        let isAnyFaultActive = !state.run.cluster.snapshot.faults.isEmpty
+        let hasOwnFaults =
+            isAnyFaultActive && clusters.first.history.entries.contains(where: \.isFault)
+        let isJudged = state.hasOutcome
+        let hasEnd = clusters.first.scenario.workload.timeLimit != nil
+        return isJudged && hasEnd && !hasOwnFaults
+    }
+
+    /// Decides whether the present run can show a new topology, by the first rule that applies.
+    private func chooseRunForTopology() -> RunChoice {
+        let present = clusters.first.scenario
+        if state.run.cluster.isOver { return .newRun }
+
+        // If the protocol does not use the topology, the change cannot disturb any value.
+        if state.run.cluster.snapshot.isTopologyUnused { return .presentRun() }
+
+        // The code of a protocol file may have stored its neighbours, and would keep using them.
+        if state.run.cluster.snapshot.runsProtocolFile { return .newRun }
+
+        // A run that ends once its value has spread has no second value to show the new topology.
+        if present.endsAtConvergence { return .newRun }
+
+        // A flood whose links change midway misses nodes, but this protocol repairs such losses.
+        if present.broadcastProtocol.repairsLosses { return .presentRun() }
+
+        // Otherwise the values in flight must arrive first. That can fail, so try it on a copy.
+        var trial = clusters
+        trial.reachRoundTime(of: state)
+        guard let drainedCopy = DrainedClusters(trial) else { return .newRun }
+        return .presentRun(drainedCopy: drainedCopy)
+    }
+
+    // MARK: Starting the new run
+
     /// Resets the screen's state for a new run with the settings of `commands`, and says so in
     /// `notice`. Returns the run's scenario, for `restart(as:after:)`.
     mutating func prepareNewRun(for commands: [LiveCommand], notice: inout Notice) -> Scenario {
@@ -46,19 +84,20 @@ extension DashboardModel {
         let difference = ScenarioDifference(from: clusters.first.scenario, to: wanted)
 
         // The new run gets anti-entropy if the commands would have switched it on.
-        let repair = deferredAntiEntropy(for: commands, leadingTo: wanted)
-        let scenario = repair?.scenario ?? wanted
+        let antiEntropy = deferredAntiEntropy(for: commands, leadingTo: wanted)
+        let scenario = antiEntropy?.scenario ?? wanted
 
-        var purpose = needsOwnVerdict ? ", for its own verdict" : ""
         if difference.changesTopology, !scenario.broadcastProtocol.usesTopology {
-            purpose = ", but the nodes do not use its links"
+            notice.add("a new run, but the nodes do not use its links")
+        } else {
+            notice.add(needsOwnVerdict ? "a new run, for its own verdict" : "a new run")
         }
-        notice.add("a new run\(purpose)")
-        notice.add(repair?.clause)
+        notice.add(antiEntropy?.clause)
         notice.add("\(state.keys.label(for: .run(.back))) goes back")
 
         // If the previous run was paused before its end, the new run is paused too.
         let staysPaused = state.run.clock.playback == .paused && !clusters.isOver
+        // A variation keeps the user's choices about the cluster.
         state.run = state.run.next(scenario, isVariation: true)
         if staysPaused { state.run.clock.playback = .paused }
         return scenario
@@ -98,8 +137,9 @@ extension DashboardModel {
         updateState()
 
         // A judged run, or a run of real nodes, must not get extra requests.
-        let acceptsExtraValues = !state.hasOutcome && state.run.cluster.realNodes == nil
-        guard state.run.clock.speed.isWatchable, acceptsExtraValues else { return }
+        let isJudged = state.hasOutcome
+        let isSimulated = state.run.cluster.realNodes == nil
+        guard state.run.clock.speed.isWatchable, !isJudged, isSimulated else { return }
 
         let earlier = previous.cluster.snapshot
         let edited = clusters.first.scenario
@@ -117,39 +157,6 @@ extension DashboardModel {
 
         // The notice about the new run stays, so the notice of the broadcast is dropped.
         _ = apply([.broadcast(at: node)], notice: Notice(""))
-    }
-
-    /// True if a change needs a new run because the run ends in a verdict, which is valid for only
-    /// one setting. False while the user's own faults are active, because a new run would end them.
-    private var needsOwnVerdict: Bool {
-        let hasOwnFaults =
-            !state.run.cluster.snapshot.faults.isEmpty
-            && clusters.first.history.entries.contains(where: \.isFault)
-        let isJudged = state.hasOutcome
-        let hasEnd = clusters.first.scenario.workload.timeLimit != nil
-        return isJudged && hasEnd && !hasOwnFaults
-    }
-
-    /// Decides whether the present run can show a new topology, by the first rule that applies.
-    private func chooseRunForTopology() -> RunChoice {
-        let present = clusters.first.scenario
-        if state.run.cluster.isOver { return .newRun }
-        if state.run.cluster.snapshot.isTopologyUnused { return .presentRun() }
-
-        // The code of a protocol file may have stored its neighbours, and would keep using them.
-        if state.run.cluster.snapshot.runsProtocolFile { return .newRun }
-
-        // A run that ends once its value has spread has no second value to show the new topology.
-        if present.endsAtConvergence { return .newRun }
-
-        // A flood whose links change midway misses nodes, but this protocol repairs such losses.
-        if present.broadcastProtocol.repairsLosses { return .presentRun() }
-
-        // Otherwise the values in flight must arrive first. That can fail, so try it on a copy.
-        var trial = clusters
-        trial.reachRoundTime(of: state)
-        guard let drainedCopy = DrainedClusters(trial) else { return .newRun }
-        return .presentRun(drainedCopy: drainedCopy)
     }
 }
 

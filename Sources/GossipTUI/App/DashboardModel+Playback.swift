@@ -46,7 +46,8 @@ extension DashboardModel {
             return fastForward(to: end)
         }
 
-        if clusters.first.isFollowingNodes {
+        let showsPacedNodesLive = clusters.first.isFollowingNodes
+        if showsPacedNodesLive {
             measureSpeedOfNodes(since: before, elapsed: elapsed)
         } else {
             play(for: elapsed)
@@ -62,8 +63,9 @@ extension DashboardModel {
         state.run.clock.actualSpeed = showsSpeed ? speedMeter.actualSpeed : nil
     }
 
-    /// Runs the clusters for a frame at the chosen speed, at most to the next `PlaybackStop` or to
-    /// the end of a replayed session.
+    /// Runs the clusters for a frame at the chosen speed, at most to the next *stop* or to the end
+    /// of a replayed session. A stop is a moment that playback must not skip, and at which it may
+    /// pause for its `readingTime`. A stop for reading a result goes before a stop of the mode.
     private mutating func play(for elapsed: Duration) {
         let start = clusters.now
         let span = clusterTime(of: min(elapsed, Self.maxFrameTime))
@@ -73,7 +75,7 @@ extension DashboardModel {
         if let end = state.run.clock.sessionEnd { limit = min(limit, end) }
 
         _ = simulate(to: Waypoint(limit: limit), within: Self.simulationBudget)
-        // In a race, it may now be time for the next value.
+        // In a race, it may now be time for the next *heat*: a value that starts in each cluster.
         announce(clusters.beginHeat(in: &state))
         pauseAtSessionEnd()
 
@@ -156,6 +158,7 @@ extension DashboardModel {
     mutating func head(for waypoint: Waypoint) -> Notice? {
         let progress =
             if clusters.first.isFollowingNodes {
+                // The screen shows the latest moment of paced nodes, so they have to run.
                 StepProgress(hasArrived: clusters.first.runNodes(to: waypoint))
             } else {
                 simulate(to: waypoint, within: stepBudget)
@@ -186,7 +189,8 @@ extension DashboardModel {
         case arrived
         case endedWithoutEvent
 
-        /// Converts the result of running clusters to a waypoint.
+        /// Converts the result of running clusters to a waypoint, which is nil while they are still
+        /// on the way.
         init(hasArrived: Bool?) {
             switch hasArrived {
             case .none: self = .unfinished

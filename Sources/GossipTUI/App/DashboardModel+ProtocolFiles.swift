@@ -50,34 +50,18 @@ extension DashboardModel {
         announce(.long(next))
     }
 
+    // MARK: Reloading
+
     /// Replays the runs whose protocol file has changed. While a file cannot be loaded, its last
     /// good version keeps running.
     mutating func reloadProtocols() {
-        let present = watchedProtocols
+        let running = watchedProtocols
+        let (latest, failure) = latestVersions(of: running)
+        showRejectedSave(failure)
 
-        // 1. Find the newest version of each file that can be loaded.
-        var rejected: ProtocolFailure?
-        var latest = present
-        for (index, file) in present.enumerated() {
-            guard let file, let result = load(file) else { continue }
-            switch result {
-            case .success(let saved):
-                let hasNewCode = saved.codeHash != file.codeHash
-                if hasNewCode { latest[index] = saved.keepingSettings(of: file) }
-            case .failure(let failure): rejected = failure
-            }
-        }
-
-        // 2. Show the error of a file that cannot be loaded, or remove an error that is fixed.
-        // Either change also ends the present notice.
-        if rejected != state.run.cluster.fileStatus.rejectedSave {
-            state.run.cluster.fileStatus.rejectedSave = rejected
-            state.notice.clear()
-        }
-
-        // 3. Replay the runs if any file has new code.
-        let changedIndex = latest.indices.first { latest[$0]?.codeHash != present[$0]?.codeHash }
-        guard let changedIndex, let file = latest[changedIndex] else { return }
+        // Both lists have an entry for each cluster. The notice names the first changed file.
+        let changed = zip(running, latest).first { old, new in old?.codeHash != new?.codeHash }
+        guard let (_, new) = changed, let file = new else { return }
         guard replay(with: latest) else { return }
 
         // The clusters are advanced next, and a race decides from `state` when to start its next
@@ -89,6 +73,33 @@ extension DashboardModel {
         let settings = file.assignments.joined(separator: " ")
         announce(
             Notice("reloaded \(file.name)" + (settings.isEmpty ? "" : ", still with \(settings)")))
+    }
+
+    /// Returns `files`, with each file that has new code replaced by its new version. If a file
+    /// cannot be loaded, it stays as it is, and `failure` is the last such error.
+    private mutating func latestVersions(of files: [ProtocolFile?])
+        -> (files: [ProtocolFile?], failure: ProtocolFailure?)
+    {
+        var latest = files
+        var lastFailure: ProtocolFailure?
+        for (index, file) in files.enumerated() {
+            guard let file, let result = load(file) else { continue }
+            switch result {
+            case .success(let saved):
+                let hasNewCode = saved.codeHash != file.codeHash
+                if hasNewCode { latest[index] = saved.keepingSettings(of: file) }
+            case .failure(let failure): lastFailure = failure
+            }
+        }
+        return (latest, lastFailure)
+    }
+
+    /// Shows the error of a file that cannot be loaded, or removes the error if `failure` is nil.
+    /// Either change also ends the present notice.
+    private mutating func showRejectedSave(_ failure: ProtocolFailure?) {
+        guard failure != state.run.cluster.fileStatus.rejectedSave else { return }
+        state.run.cluster.fileStatus.rejectedSave = failure
+        state.notice.clear()
     }
 
     /// Returns the latest save of `file`, which is loaded again only if its sources have changed.
@@ -115,13 +126,15 @@ extension DashboardModel {
             sources.add(saved.declarations?.paths ?? [])
         case .failure(let failure):
             // The file may import a module that does not exist yet. Creating that module changes
-            // the folder, so the folder is watched too.
+            // the folder, so the folder is watched too: `dir/.` for `dir/a.py`, and `.` for `a.py`.
             let folder = path.pathParts.folder + "."
             sources.add([failure.path, folder])
         }
         loadedFiles[path] = LoadedFile(sources: sources, result: result)
         return result
     }
+
+    // MARK: Replaying
 
     /// Repeats the runs with `files`, one for each cluster. Returns false, and changes nothing, if
     /// the user quits or saves again meanwhile.
@@ -157,7 +170,7 @@ extension DashboardModel {
     }
 
     /// Resets the mode after a replay with `files`. A race gets those files and forgets its
-    /// results. Any other mode becomes a new playground.
+    /// results. Any other mode starts afresh as the playground, the mode for free play.
     private mutating func resetMode(for files: [ProtocolFile?]) {
         guard case .race(var racing) = state.run.mode else {
             state.run.mode = .playground(PlaygroundMode())

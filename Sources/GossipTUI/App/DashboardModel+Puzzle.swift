@@ -8,6 +8,17 @@ import Lessons
 /// make an `Attempt`. Every move starts the run again, and the new attempt is graded at once. An
 /// attempt's `line` is its moves as text, separated by commas, which is how it is saved.
 extension DashboardModel {
+    /// Turns the current attempt into the next attempt. Throws if the puzzle forbids the move.
+    private typealias Move = @Sendable (Puzzle, Attempt) throws -> Attempt
+
+    /// The meaning of an effect in a puzzle.
+    private enum PuzzleRequest {
+        case replay
+        case undo
+        case share
+        case move(Move)
+    }
+
     /// Handles `effect` and returns true, if a puzzle was on the screen and the effect has a
     /// special meaning there. `previous` is the screen's state before the action that led to the
     /// effect.
@@ -58,16 +69,7 @@ extension DashboardModel {
         }
     }
 
-    /// Turns the current attempt into the next attempt. Throws if the puzzle forbids the move.
-    private typealias Move = @Sendable (Puzzle, Attempt) throws -> Attempt
-
-    /// The meaning of an effect in a puzzle.
-    private enum PuzzleRequest {
-        case replay
-        case undo
-        case share
-        case move(Move)
-    }
+    // MARK: From an effect to a request
 
     /// Returns the meaning of `effect` in a puzzle; nil if it has its usual meaning.
     private func request(for effect: Effect) throws -> PuzzleRequest? {
@@ -115,31 +117,37 @@ extension DashboardModel {
         return MessageCommand(command.effect, .next(from: record.source, to: record.destination))
     }
 
+    // MARK: After a move
+
     /// Shows the current attempt of a chapter, and remembers it.
-    private mutating func showAttempt(of chapter: ChapterState) {
-        let known = state.run.mode.chapter?.knownGrades ?? []
-        var shown = chapter
+    private mutating func showAttempt(of updated: ChapterState) {
+        let gradesBeforeMove = state.run.mode.chapter?.knownGrades ?? []
+        var shown = updated
         // Close the chapter's additional text, if the user had opened it.
         shown.showsMore = false
         playFromStart(shown)
         state.notice.clear()
+        saveAttempt(of: shown, reusing: gradesBeforeMove)
+    }
 
+    /// Saves the current attempt in the user's progress, and also as the best solution if it is
+    /// that. `knownGrades` are the grades of attempts that need not be simulated again.
+    private mutating func saveAttempt(of shown: ChapterState, reusing knownGrades: [Grade]) {
         guard let puzzle = shown.puzzle, let attempts = shown.attempts else { return }
+        let current = attempts.current
+        let line = current.attempt.line
 
-        // Save the attempt in the user's progress.
         updateRecord(of: shown) { record in
-            record.attempt = attempts.current.attempt.line
+            record.attempt = line
 
-            // If it is the best solution so far, and not saved yet, save it as that too.
-            guard let best = attempts.best, best == attempts.current,
-                best.attempt.line != record.best
-            else { return }
+            let isUnsavedBest = current == attempts.best && line != record.best
+            guard isUnsavedBest else { return }
 
             // Another dashboard that shares the file may have saved a better solution meanwhile.
-            let savedGrade = Grade.of(record.best, in: chapter.chapter, known: known)
-            if best.beats(savedGrade, in: puzzle) {
+            let savedGrade = Grade.of(record.best, in: shown.chapter, known: knownGrades)
+            if current.beats(savedGrade, in: puzzle) {
                 record.isDone = true
-                record.best = best.attempt.line
+                record.best = line
             }
         }
 

@@ -11,6 +11,7 @@ extension DashboardModel {
     /// nodes.
     mutating func synchronizeRealNodes() {
         let isPaced = clusters.first.isPaced
+        // `speedOfNodes` is nil during a step or a seek, which sets no speed.
         if isPaced, let speed = state.run.speedOfNodes {
             clusters.first.realCluster?.run(
                 atThousandths: speed, stopAtMistake: state.run.clock.stopsAtMistake)
@@ -21,8 +22,8 @@ extension DashboardModel {
             state.run.clock.playback == .playing && state.run.clock.speed.isAtLeastRealTime
         let mistakes = clusters.first.refresh(isFollowing: isPaced || isRealTime)
 
-        // This starts the nodes again if they have failed, and the tracing of their processes may
-        // be to blame. The screen then switches to that new run.
+        // The tester controls the nodes' clocks by tracing their processes. If that may have made
+        // them fail, `repeated` starts them again without it, and the screen switches to that run.
         if let (nodes, notice) = clusters.first.nodes?.repeated() {
             clusters = Clusters(ClusterRun(nodes))
             state.run = state.run.next(nodes.recording.scenario)
@@ -37,8 +38,8 @@ extension DashboardModel {
     /// the pane with the verdict is on the screen. Pauses playback if the nodes have stopped at a
     /// mistake.
     private mutating func respond(toMistakes mistakes: [String]) {
-        var mistake = mistakes.first
-        if mistake != nil, ScreenLayout(state).shows(.challenge) { mistake = nil }
+        var showsVerdictPane: Bool { ScreenLayout(state).shows(.challenge) }
+        let mistake = mistakes.isEmpty || showsVerdictPane ? nil : mistakes.first
 
         let hasStopped = clusters.first.nodes?.hasStopped ?? false
         if hasStopped { state.run.clock.playback = .paused }

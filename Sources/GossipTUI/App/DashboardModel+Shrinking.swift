@@ -16,13 +16,13 @@ extension DashboardModel {
             return
         }
 
-        let search = shrinker ?? BackgroundShrinker(clusters.first)
-        shrinker = search
+        let running = shrinker ?? BackgroundShrinker(clusters.first)
+        shrinker = running
 
-        switch search.outcome {
+        switch running.outcome {
         case nil:
             // The search goes on.
-            state.run.mode = .playground(PlaygroundMode(shrinking: .searching(search.progress)))
+            state.run.mode = .playground(PlaygroundMode(shrinking: .searching(running.progress)))
         case .nothing(let reason)?:
             shrinker = nil
             state.run.mode = .playground(PlaygroundMode())

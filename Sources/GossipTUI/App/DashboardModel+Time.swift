@@ -22,12 +22,6 @@ extension DashboardModel {
     private static let protocolPollInterval = Duration.milliseconds(150)
     /// The polling interval while shrinking. It is long, to leave the CPU to the search.
     private static let shrinkerPollInterval = Duration.milliseconds(200)
-    /// The wait after which the advice on speed is shown.
-    private static let adviceDelay = Duration.seconds(2)
-    /// The additional time that the user must have waited before the advice is repeated.
-    private static let adviceInterval = Duration.seconds(60)
-    /// The factor by which the waiting time shrinks more slowly than it grows.
-    private static let waitingDecayDivisor = 4
     /// The duration of the animation after a change of topology.
     private static let transitionDuration = Duration.milliseconds(700)
 
@@ -37,12 +31,14 @@ extension DashboardModel {
         let isSearchingPareto = search != nil
         // A comparison needs its control run, a hidden run with the old settings.
         let awaitsControlRun = state.run.cluster.comparison?.awaitsControl ?? false
-        let isBusy =
+        let hasWorkForEachFrame =
             isAnimating || isSearchingPareto || raceUnderLoadTest != nil || awaitsControlRun
 
-        let isIdle = !isBusy && state.run.isIdle
-        let frameInterval = isIdle ? max(frame, Self.idleFrameInterval) : frame
-        let needsFrame = isBusy || state.run.isMoving || clusters.first.hasRunningNodes
+        // A run is idle if it plays in slow motion and no value is moving. Fewer frames then do.
+        let needsFewerFrames = !hasWorkForEachFrame && state.run.isIdle
+        let frameInterval = needsFewerFrames ? max(frame, Self.idleFrameInterval) : frame
+        let needsFrame = hasWorkForEachFrame || state.run.isMoving || clusters.first.hasRunningNodes
+        let watchesNodeProgram = clusters.first.canBeRebuilt
         let watchesProtocolFile = watchedProtocols.contains { $0 != nil }
 
         // The next turn is due at the earliest of these times.
@@ -53,10 +49,12 @@ extension DashboardModel {
             autoplay?.deadline,
             watchesLessonFile ? last + Self.lessonPollInterval : nil,
             watchesProtocolFile ? last + Self.protocolPollInterval : nil,
-            clusters.first.canBeRebuilt ? last + Self.rebuildPollInterval : nil,
+            watchesNodeProgram ? last + Self.rebuildPollInterval : nil,
         ]
         return deadlines.compactMap(\.self).min()
     }
+
+    // MARK: The animation of the map
 
     /// Starts or continues the animation that moves nodes to their places in a new topology.
     /// `previous` and `nodeCount` describe the map before this turn.
@@ -82,8 +80,10 @@ extension DashboardModel {
         }
     }
 
+    // MARK: The advice on speed
+
     /// True while simulations run that are not on the map.
-    var isSearching: Bool { search != nil || shrinker != nil || raceUnderLoadTest != nil }
+    var hasHiddenRuns: Bool { search != nil || shrinker != nil || raceUnderLoadTest != nil }
 
     /// Shows `speedAdvice`, which says how to get an optimized build, once the user has waited long
     /// enough for simulations. `elapsed` is the wall time of simulating since the last call.
@@ -91,30 +91,28 @@ extension DashboardModel {
         guard let speedAdvice else { return }
 
         // The user waits if playback is slower than its speed, or if a step or a seek is under way.
+        // `actualSpeed` is nil while the simulation keeps up.
         let isPlayingTooSlowly = state.run.clock.actualSpeed != nil
         let isStepping = state.run.clock.playback != .playing
         let isBehind = state.run.isMoving && (isPlayingTooSlowly || isStepping)
-        if isBehind || isSearching {
-            waitingTime += elapsed
-        } else if waitingTime > .zero {
-            // Forget the wait only slowly. A simulation that keeps up now and then is still too
-            // slow.
-            waitingTime -= min(waitingTime, elapsed / Self.waitingDecayDivisor)
+        if isBehind || hasHiddenRuns {
+            speedAdviceTimer.noteWaiting(for: elapsed)
+        } else {
+            speedAdviceTimer.noteKeepingUp(for: elapsed)
         }
 
-        guard waitingTime >= Self.adviceDelay, state.notice.text == nil else { return }
+        guard speedAdviceTimer.isDue, state.notice.text == nil else { return }
         announce(.medium(speedAdvice))
-        // Start below zero, so that the advice is not repeated soon.
-        waitingTime = .zero - Self.adviceInterval
+        speedAdviceTimer.postponeRepetition()
     }
 
+    // MARK: An autoplaying lesson
+
     /// Advances an autoplaying lesson when its reading time is over.
-    mutating func turnPage(at now: ContinuousClock.Instant) {
-        // After turning a page, ask `isOver` again, because that call starts the timer of the new
-        // page. If the run has ended, there would be no further frame to start it.
-        while autoplay?.isOver(state.run.mode.chapter, at: now, of: state.run.cluster.snapshot.now)
-            ?? false
-        {
+    mutating func advanceAutoplay(at now: ContinuousClock.Instant) {
+        // After turning a page, poll again, which starts the timer of the new page. If the run has
+        // ended, there would be no further frame to start it.
+        while pollPageTimer(at: now) {
             // After the answer, `forward` would open the puzzle that follows the chapter. Autoplay
             // goes to the next chapter instead.
             let chapter = state.run.mode.chapter
@@ -122,6 +120,14 @@ extension DashboardModel {
             perform(.lesson(isAnswered ? .chapter(chapter?.step.nextIndex) : .forward))
         }
     }
+
+    /// Starts the timer if the lesson shows a new page. Returns true if the page's time is over.
+    private mutating func pollPageTimer(at now: ContinuousClock.Instant) -> Bool {
+        let clusterTime = state.run.cluster.snapshot.now
+        return autoplay?.isOver(state.run.mode.chapter, at: now, of: clusterTime) ?? false
+    }
+
+    // MARK: The load test of a race
 
     /// The race whose load test is on the screen and still running; nil if there is none.
     var raceUnderLoadTest: Race? {
@@ -132,16 +138,16 @@ extension DashboardModel {
     }
 
     /// Continues a race's load test while its statistics are on the screen.
-    mutating func measureRace() {
+    mutating func continueLoadTest() {
         guard var race = raceUnderLoadTest else { return }
 
         let deadline = clock.now + Self.loadTestBudget
         // The load test is taken out of `clusters` while it runs, so that it is not copied.
-        var trial = clusters.trial.take() ?? RaceTrial(race.scenarios)
-        trial.advance { [clock] in clock.now < deadline }
+        var loadTest = clusters.trial.take() ?? RaceTrial(race.scenarios)
+        loadTest.advance { [clock] in clock.now < deadline }
 
-        race.loadTests = trial.snapshots
+        race.loadTests = loadTest.snapshots
         state.run.mode = .race(RaceMode(race: race))
-        clusters.trial = trial
+        clusters.trial = loadTest
     }
 }

@@ -12,12 +12,13 @@ extension DashboardModel {
             return "to discard all changes, type \(context.typing("reset"))"
         }
 
-        // A pair of keys steps through a list of topologies, which includes the user's `own`. If
+        // A pair of keys steps through a list of topologies, which includes the user's own. If
         // one step back has the same effect as the command, suggest that key instead.
-        let previous = scenario.topology(offset: -1, own: state.run.exploration.topologies.own)
-        if command == .change(.overlay(previous)) {
+        let previousInList = scenario.topology(
+            offset: -1, own: state.run.exploration.topologies.own)
+        if command == .change(.overlay(previousInList)) {
             let key = context.keys.label(for: .cluster(.previousTopology))
-            return "\(key) goes back to \(previous.title)"
+            return "\(key) goes back to \(previousInList.title)"
         }
         return "to undo your last change, type \(context.typing(command.line(over: scenario)))"
     }

@@ -53,7 +53,7 @@ extension DashboardState {
         case .puzzle(let action): return .perform(.puzzle(action))
         case .pareto(.toggleSearch): return toggleParetoSearch()
         case .pareto(.choose(let step)): paretoSearch.choose(step)
-        case .pareto(.run): return runCombination()
+        case .pareto(.run): return applyParetoChoice()
         case .output(.export(let path)): return .perform(.export(path))
         case .output(.saveTopology(let path)): return .perform(.saveTopology(path))
         case .output(.share): return .perform(.share(nil))
@@ -61,8 +61,10 @@ extension DashboardState {
         return .done
     }
 
-    /// Closes one thing: the first, in the order below, that is open. If nothing is, the mode
-    /// decides what to close.
+    // MARK: Closing
+
+    /// Closes one thing: a popup, an unfinished link, the selected message, or else a part of the
+    /// view.
     private mutating func close() -> ActionResult {
         if input.popup.isOpen {
             input.popup = .closed
@@ -81,32 +83,46 @@ extension DashboardState {
         run.views.messages.deselect()
         if showsMessage { return .done }
 
-        let isPathChosen = run.cluster.details.path?.isChosen ?? false
-        let hasEarlierRun = run.cluster.details.earlierRun != nil
+        return closePartOfView()
+    }
 
+    /// Closes the first thing, in the order below, that is open. If nothing is, the mode decides
+    /// what to close.
+    private mutating func closePartOfView() -> ActionResult {
+        // The uplink pane, which shows a node's queue of outgoing messages.
         if run.views.mainPane == .uplink {
-            // Leave the pane with a node's queue of outgoing messages.
             run.views.current = .map
-        } else if isPathChosen, run.views.spread.followsSelection {
-            // Stop showing the path by which the value reached the selected node.
+            return .done
+        }
+
+        // The path by which the value reached the selected node.
+        let isPathChosen = run.cluster.details.path?.isChosen ?? false
+        if isPathChosen, run.views.spread.followsSelection {
             run.views.spread.followsSelection = false
-        } else if hasEarlierRun {
-            // After a change in the past, the charts also show the run that it has replaced. Hide
-            // that run, or first the comparison that is shown in its place.
+            return .done
+        }
+
+        // The run that a change in the past has replaced, and that the charts still show. If a
+        // comparison is shown in its place, that is closed first.
+        if run.cluster.details.earlierRun != nil {
             if let comparison = run.cluster.comparison, comparison.coversEarlierRun {
                 return .perform(.closeComparison(comparison.change.id))
             }
             return .perform(.hideEarlierRun)
-        } else if run.views.isZoomed {
-            run.views.isZoomed = false
-        } else {
-            return run.mode.behavior.close(in: &self)
         }
-        return .done
+
+        if run.views.isZoomed {
+            run.views.isZoomed = false
+            return .done
+        }
+        return run.mode.behavior.close(in: &self)
     }
+
+    // MARK: The view, the selection and time
 
     private mutating func changeView(_ action: ViewAction) -> ActionResult {
         let opensUplink = action == .toggleUplink && run.views.mainPane != .uplink
+        // The uplink pane is about the selected node, so highlight that node.
         if opensUplink { run.selection.isMarked = true }
         return run.views.apply(action, in: context, showsLog: ScreenLayout(self).includes(.log))
     }
@@ -129,9 +145,12 @@ extension DashboardState {
         }
 
         var result = run.clock.apply(action, in: context, &preferences)
+        // If real nodes run in real time, tell the user that the action affects only the screen.
         result.notice = result.notice ?? run.cluster.realNodes?.paceNotice(after: action)
         return result
     }
+
+    // MARK: The cluster
 
     /// Returns the result of a key that acts on the cluster, usually commands for the model.
     mutating func changeCluster(_ action: ClusterAction) -> ActionResult {
@@ -160,7 +179,8 @@ extension DashboardState {
             return clusterCommands.toggleOutage(
                 of: run.selection.node, kills: action == .killOrRestart)
         case .toggleLink: return markOrToggleLink()
-        case .addNode, .removeNode: return addOrRemoveNode(isAdded: action == .addNode)
+        case .addNode: return addNode()
+        case .removeNode: return removeNode()
         case .commands(let commands): return .perform(.commands(commands))
         }
     }
@@ -193,6 +213,8 @@ extension DashboardState {
     /// The reason why the run takes no more commands, such as that it is over; nil if it takes
     /// them. It is found by asking about an empty list of commands.
     private var refusalOfAnyCommand: String? { context.whileRunning(.commands([])).notice }
+
+    // MARK: The Pareto search and lessons
 
     /// Starts or stops the search for the settings with the best trade-off of cost and latency.
     private mutating func toggleParetoSearch() -> ActionResult {

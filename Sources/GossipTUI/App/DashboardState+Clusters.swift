@@ -50,14 +50,19 @@ extension DashboardState {
     /// newer values begin while the demonstration's value is still on the map, and would push it
     /// out of the snapshot. It is 0 if that value is no longer needed.
     private var valueCountToIncludeDemonstration: Int {
-        guard let shown = run.cluster.demonstration, let value = shown.value,
-            value == run.selection.focus || shown.isBeingRepaired
+        guard let demonstration = run.cluster.demonstration, let value = demonstration.value
         else { return 0 }
+
+        // The value is needed while the map shows it, and while the repair after a healed cut
+        // lasts.
+        let isNeeded = value == run.selection.focus || demonstration.isBeingRepaired
+        guard isNeeded else { return 0 }
 
         // The count is from the previous snapshot, so leave room for the values since then.
         let headroom = 128
-        let maxDepth = 2_048
-        return min(run.cluster.snapshot.valueCount - value.index + headroom, maxDepth)
+        let maxCount = 2_048
+        let countFromValueOn = run.cluster.snapshot.valueCount - value.index
+        return min(countFromValueOn + headroom, maxCount)
     }
 
     /// Takes the snapshots of the rivals, and the status of real nodes.
@@ -87,6 +92,7 @@ extension DashboardState {
             }
             run.mode = .race(racing)
         case .lesson(var lesson):
+            // A cluster is full when it has as many values as memory allows.
             lesson.shown.hasEnded =
                 clusters.now >= lesson.shown.end || clusters.isOver || run.cluster.isFull
             run.mode = .lesson(lesson)
@@ -158,17 +164,7 @@ extension DashboardState {
             $0.history.run.trails(times, following: value)
         }
 
-        // The new `details` lack the rivals. For each, add the value's arrivals, and the arrival
-        // that got it across a healed cut. A lesson also shows which nodes the rival's failure
-        // detector considers alive.
-        for rival in clusters.rivals {
-            let arrivals = run.selection.value.flatMap(rival.arrivals)
-            run.cluster.details.rivalArrivals.append(arrivals)
-            if run.mode.traits.isNarrated {
-                run.cluster.details.rivalMemberships.append(rival.history.run.membership)
-            }
-            run.cluster.details.crossings.append(arrivals.flatMap(rival.crossing))
-        }
+        addDetails(ofRivals: clusters.rivals)
 
         // The view of the broadcast tree needs a forecast of the finished tree, for a steady
         // layout.
@@ -176,6 +172,23 @@ extension DashboardState {
             run.views.spread.updateForecasts(from: clusters, for: run.shownValue)
         } else {
             run.views.spread.forecasts = []
+        }
+    }
+
+    /// Adds an entry for each rival to the lists in `details`, which so far describe only the first
+    /// cluster.
+    private mutating func addDetails(ofRivals rivals: [ClusterRun]) {
+        for rival in rivals {
+            let arrivals = run.selection.value.flatMap(rival.arrivals)
+            run.cluster.details.rivalArrivals.append(arrivals)
+
+            // A crossing is the arrival that got the value across a healed cut.
+            run.cluster.details.crossings.append(arrivals.flatMap(rival.crossing))
+
+            // A lesson also shows which nodes the rival's failure detector considers alive.
+            if run.mode.traits.isNarrated {
+                run.cluster.details.rivalMemberships.append(rival.history.run.membership)
+            }
         }
     }
 }

@@ -30,13 +30,13 @@ extension DashboardState {
             return try execute(line)
         } catch {
             input.reject(line)
-            return refusal(of: line, after: error)
+            return noticeWithCorrection(of: line, after: error)
         }
     }
 
     /// Returns the notice for a `line` that has thrown `error`, if possible with a similar line
     /// that works.
-    private func refusal(of line: String, after error: any Error) -> ActionResult {
+    private func noticeWithCorrection(of line: String, after error: any Error) -> ActionResult {
         // An argument is a word after the first. It may also follow `=`, as in `name=value`.
         let arguments = Command.words(of: line.replacing("=", with: " ")).dropFirst()
         let namesFile = arguments.contains {
@@ -56,6 +56,8 @@ extension DashboardState {
         return try trial.execute(line).effect != nil || trial != self
     }
 
+    // MARK: Running a line
+
     /// Runs the command `line`. Throws an error for the user if the line is wrong.
     private mutating func execute(_ line: String) throws -> ActionResult {
         let words = Command.words(of: line)
@@ -66,7 +68,7 @@ extension DashboardState {
         if let result = keepPace(ifConfirmedBy: words) { return result }
 
         // `:set` changes the settings of a protocol file, and replays the run with them.
-        if let result = try replay(setting: words) { return result }
+        if let result = try changeFileSettings(by: words) { return result }
 
         // Parsing the line would start the protocol file that it names. So refuse it now if the
         // protocol cannot be set anyway, as with real nodes.
@@ -88,18 +90,57 @@ extension DashboardState {
         let nodes = hasRealNodes ? NodeResolver(scenario, realNodes: snapshot.names) : nil
 
         // A line that tunes anti-entropy while it is still off also switches it on. Its settings
-        // then change `repair.scenario`, the present scenario with anti-entropy, as their `base`.
-        let repair = run.exploration.antiEntropy(tunedBy: words, in: context)
+        // then apply to another `base`: the present scenario with anti-entropy added.
+        let antiEntropy = run.exploration.antiEntropy(tunedBy: words, in: context)
         guard
             let action = try TypedCommand.action(
-                in: line, over: scenario, nodes: nodes, base: repair?.scenario)
+                in: line, over: scenario, nodes: nodes, base: antiEntropy?.scenario)
         else {
             return .done
         }
 
         var result = try apply(action, typed: line)
-        if repair != nil { result.add(DeferredAntiEntropy.fact) }
+        if antiEntropy != nil { result.add(DeferredAntiEntropy.fact) }
         return result
+    }
+
+    /// Applies the `action` that `line` stands for.
+    private mutating func apply(_ action: Action, typed line: String) throws -> ActionResult {
+        if case .cluster(.commands(let commands)) = action {
+            return changeRunningCluster(by: commands, typed: line)
+        }
+        if case .run(.restart(let scenario)) = action {
+            return try requestNewRun(of: scenario, typed: line)
+        }
+        return apply(action)
+    }
+
+    /// Requests `commands`. The notice repeats their `line`, with any notes about a new topology.
+    private mutating func changeRunningCluster(by commands: [LiveCommand], typed line: String)
+        -> ActionResult
+    {
+        let snapshot = run.cluster.snapshot
+        let changed = snapshot.scenario.applying(commands)
+        let notes =
+            snapshot.renamingNote(for: changed.overlay) + snapshot.topologyWarning(in: changed)
+
+        let result = clusterCommands.request(commands, notice: line + notes)
+        let isAccepted = result.effect != nil
+        if isAccepted { run.exploration.noteCommand(Command.words(of: line)) }
+        return result
+    }
+
+    /// Asks the mode for a new run of `scenario`, unless that is refused.
+    private mutating func requestNewRun(of scenario: Scenario, typed line: String) throws
+        -> ActionResult
+    {
+        // Another topology is refused where the set of nodes is fixed, as with real nodes. A new
+        // seed alone does not count as another topology.
+        let present = run.cluster.snapshot.scenario
+        let changesTopology = scenario.overlay.unseeded != present.overlay.unseeded
+        if changesTopology, let reason = context.refusal(of: .nodeCount) { return .notice(reason) }
+        if let reason = context.refusal(of: .run(.restart(scenario))) { return .notice(reason) }
+        return try run.mode.behavior.restart(as: scenario, typed: line, in: &self)
     }
 
     /// Throws if `words` name a file whose reading may block, such as a pipe. The dashboard cannot
@@ -115,6 +156,8 @@ extension DashboardState {
             }
         }
     }
+
+    // MARK: Lines that confirm a setting
 
     /// Stops the dashboard from switching anti-entropy on at the first fault, if the `words` say
     /// that it is off. Returns nil for any other words, or if the dashboard would not do that
@@ -142,37 +185,14 @@ extension DashboardState {
         return .notice("this load now stays when the batch interval changes")
     }
 
-    /// Applies the `action` that `line` stands for.
-    private mutating func apply(_ action: Action, typed line: String) throws -> ActionResult {
-        let snapshot = run.cluster.snapshot
-
-        // A change of the running cluster repeats the line as its notice.
-        if case .cluster(.commands(let typed)) = action {
-            let changed = snapshot.scenario.applying(typed)
-            let notes =
-                snapshot.renamingNote(for: changed.overlay) + snapshot.topologyWarning(in: changed)
-            let result = clusterCommands.request(typed, notice: line + notes)
-            let isAccepted = result.effect != nil
-            if isAccepted { run.exploration.noteCommand(Command.words(of: line)) }
-            return result
-        }
-
-        guard case .run(.restart(let scenario)) = action else { return apply(action) }
-
-        // The line needs a new run. Another topology is refused where the set of nodes is fixed. A
-        // new seed alone does not count as another topology.
-        let changesTopology = scenario.overlay.unseeded != snapshot.scenario.overlay.unseeded
-        if changesTopology, let reason = context.refusal(of: .nodeCount) { return .notice(reason) }
-        if let reason = context.refusal(of: action) { return .notice(reason) }
-        return try run.mode.behavior.restart(as: scenario, typed: line, in: &self)
-    }
+    // MARK: The settings of a protocol file
 
     /// Returns the replay that a line like `:set fanout=4` asks for, which changes the settings of
     /// a protocol file; nil for any other `words`, or if nothing changes. In a race, it changes
     /// each file that has the settings.
     ///
     /// Throws a `ValidationError` if no file has the settings.
-    private func replay(setting words: [String]) throws -> ActionResult? {
+    private func changeFileSettings(by words: [String]) throws -> ActionResult? {
         let setKeyword = Setting.assignments.name
         let assignments = words.filter { $0 != setKeyword }
         let isSetCommand =

@@ -41,8 +41,10 @@ extension DashboardState {
     /// The order of the cases matters. The command line takes every key. Pasted text and the mouse
     /// come next, whatever is open. The key that quits comes before the keys of each popup.
     private func boundAction(for key: Key) -> Action? {
-        // The key's meaning apart from popups, modes and views. Popups fall back on it.
+        // The key's meaning apart from popups, modes and views. Popups fall back on it. A notice
+        // may offer keys of its own while it is shown, such as 0 in "0 heals".
         let global = KeyMap.action(for: key, in: notice.offeredKeys + keys.mainScreen)
+        // A search in the help takes text, which may be pasted or contain the key that quits.
         let isSearchingHelp = input.popup.helpBrowser?.search != nil
 
         return switch (input.popup, key) {
@@ -59,7 +61,8 @@ extension DashboardState {
         }
     }
 
-    /// Returns the action of `key` on the main screen; nil if there is none.
+    /// Returns the action of `key` if neither a popup nor the mode takes it: that of the notice,
+    /// the view or the main screen, in this order. Nil if there is none.
     func usualAction(for key: Key) -> Action? {
         KeyMap.action(for: key, in: notice.offeredKeys)
             ?? run.views.current.definition.action(for: key, in: self)

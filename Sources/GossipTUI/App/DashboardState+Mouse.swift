@@ -5,8 +5,10 @@ import Lessons
 /// The meaning of clicks, drags and the wheel.
 ///
 /// A gesture arrives as a press, any number of drags, and a release. `run.selection.drag` remembers
-/// where it began, so that the release can tell a click from a drag. "The spread" is the view that
-/// shows a value's broadcast tree in place of the map.
+/// the node that was pressed, if any, and the `start` of a gesture in the cluster's picture. From
+/// these, the release can tell a click from a drag.
+///
+/// The *spread* is the view that shows a value's broadcast tree in place of the map.
 extension DashboardState {
     /// The number of lines by which one step of the wheel scrolls.
     private static let linesPerWheelStep = 3
@@ -123,10 +125,8 @@ extension DashboardState {
         let node = geometry.node(at: mouse.point)
         if let node, node == drag.node { return click(node) }
 
-        // A gesture that began outside the picture counts as not having moved.
-        let start = drag.start?.point ?? mouse.point
-        let hasMoved = start != mouse.point
-        if run.views.showsSpread, hasMoved {
+        let isDragFromPicture = drag.start != nil && !isClickInPicture
+        if run.views.showsSpread, isDragFromPicture {
             return .notice("the spread has no links to edit: drag on the map")
         }
         if let source = drag.node, let node {
@@ -135,7 +135,7 @@ extension DashboardState {
             return clusterCommands.drag(from: source, to: node)
         }
 
-        guard hasMoved else { return .done }
+        guard isDragFromPicture, let start = drag.start?.point else { return .done }
         guard run.mode.traits.cutsAcrossLinks else {
             return .notice("start and end a drag on a node")
         }

@@ -17,7 +17,7 @@ extension DashboardState {
         case .again: return again(seed: run.cluster.snapshot.scenario.seed)
         case .newSeed: return again(seed: run.cluster.snapshot.scenario.seed &+ 1)
         case .restart(let scenario): return .perform(.restart(scenario))
-        // Open the command line, where the user types the contenders.
+        // A race handles this action itself, and ends. Otherwise the user types the contenders.
         case .toggleRace: return apply(.input(.type("race ")))
         case .race(let scenarios, let names): return start(race: scenarios, names: names)
         case .intro:
@@ -76,8 +76,8 @@ extension DashboardState {
     }
 
     /// Starts a new run of one cluster, which the typed `line` asks for.
-    mutating func restart(as typed: Scenario, typed line: String) -> ActionResult {
-        run = run.next(typed, isVariation: true)
+    mutating func restart(as requested: Scenario, typed line: String) -> ActionResult {
+        run = run.next(requested, isVariation: true)
         let words = Command.words(of: line)
         run.exploration.noteCommand(words)
 
@@ -85,10 +85,11 @@ extension DashboardState {
         let isPreset = words.contains("preset")
         if preferences.hasAutomaticSpeed, isPreset { run.clock.speed = .real }
 
-        // Unless the user has chosen otherwise, the dashboard adds anti-entropy (`repair`) if the
-        // scenario needs it, and adapts the clients' load (`pace`) to batching. The notice says so.
-        let repair = run.exploration.defersAntiEntropy ? DeferredAntiEntropy(for: typed) : nil
-        var scenario = repair?.scenario ?? typed
+        // Unless the user has chosen otherwise, the dashboard adds anti-entropy if the scenario
+        // needs it, and adapts the clients' load (`pace`) to batching. The notice says so.
+        let antiEntropy =
+            run.exploration.defersAntiEntropy ? DeferredAntiEntropy(for: requested) : nil
+        var scenario = antiEntropy?.scenario ?? requested
         let pace = clusterCommands.pace(for: scenario)
         if let pace { scenario.workload.pace = pace }
 
@@ -97,7 +98,7 @@ extension DashboardState {
             .restart(scenario),
             notice: "new run: \(line)" + reductions
                 + run.cluster.snapshot.topologyWarning(in: scenario))
-        result.add(repair?.clause)
+        result.add(antiEntropy?.clause)
         result.add(pace.map(SteadyLoad.clause))
         return result
     }
@@ -119,39 +120,53 @@ extension DashboardState {
         return note
     }
 
-    /// Starts a new run with a node that is linked to the selected node, or without the selected
-    /// node.
-    mutating func addOrRemoveNode(isAdded: Bool) -> ActionResult {
+    // MARK: Adding and removing nodes
+
+    /// Starts a new run with a further node, which is linked to the selected node.
+    mutating func addNode() -> ActionResult {
         let snapshot = run.cluster.snapshot
         let node = run.selection.node
-        let edited: Scenario
         do {
-            edited =
-                try isAdded
-                ? snapshot.scenario.addingNode(linkedTo: [node])
-                : snapshot.scenario.removingNode(node)
+            let edited = try snapshot.scenario.addingNode(linkedTo: [node])
+            let added = NodeID(edited.nodeCount - 1)
+            let change =
+                "with \(edited.overlay.nodeNames[added]), linked to \(snapshot.names[node])"
+            return restart(as: edited, selecting: added, announcing: change)
         } catch {
             return .notice(snapshot.names.naming("\(error)"))
         }
+    }
 
-        let last = NodeID(edited.nodeCount - 1)
-        run = run.next(edited, isVariation: true)
-        if isAdded {
-            run.selection.mark(last)
-        } else {
+    /// Starts a new run without the selected node.
+    mutating func removeNode() -> ActionResult {
+        let snapshot = run.cluster.snapshot
+        let node = run.selection.node
+        do {
+            let edited = try snapshot.scenario.removingNode(node)
+
             // Select a neighbour of the removed node, or else the node that takes its number. The
             // nodes after the removed node move down by one: without n2, n3 becomes n2.
             let neighbor = snapshot.neighbors[node.index].first { $0 != node } ?? node
             let renumbered = neighbor > node ? NodeID(neighbor.index - 1) : neighbor
-            run.selection.mark(min(renumbered, last))
+            let last = NodeID(edited.nodeCount - 1)
+            return restart(
+                as: edited, selecting: min(renumbered, last),
+                announcing: "without \(snapshot.names[node])")
+        } catch {
+            return .notice(snapshot.names.naming("\(error)"))
         }
+    }
 
-        let name = snapshot.names[node]
-        let words =
-            isAdded
-            ? "with \(edited.overlay.nodeNames[last]), linked to \(name)" : "without \(name)"
-        let notice = "new run \(words); \(keys.label(for: .run(.back))) goes back"
-        return .perform(.restart(edited), notice: notice + snapshot.topologyWarning(in: edited))
+    /// Starts a new run of the `edited` scenario. `change` is its description, such as "without
+    /// n2".
+    private mutating func restart(
+        as edited: Scenario, selecting node: NodeID, announcing change: String
+    ) -> ActionResult {
+        let warning = run.cluster.snapshot.topologyWarning(in: edited)
+        run = run.next(edited, isVariation: true)
+        run.selection.mark(node)
+        let notice = "new run \(change); \(keys.label(for: .run(.back))) goes back"
+        return .perform(.restart(edited), notice: notice + warning)
     }
 
     // MARK: The Pareto search
@@ -159,16 +174,16 @@ extension DashboardState {
     /// Applies the combination of settings that the user has chosen from the results of the Pareto
     /// search, which looks for the best trade-off between cost and latency. The run is not
     /// restarted if that can be avoided.
-    mutating func runCombination() -> ActionResult {
+    mutating func applyParetoChoice() -> ActionResult {
         guard let choice = paretoSearch.choice else { return .done }
 
         let present = run.cluster.snapshot.scenario
-        let scenario = choice.scenario(from: present)
+        let scenario = choice.applied(to: present)
 
         // The parts of the notice. The size and the rate are mentioned only if they change.
         let rate = scenario.workload.rate
         let size = scenario.nodeCount == present.nodeCount ? "" : ", \(scenario.nodeCount) nodes"
-        let load = size + (rate == present.workload.rate ? "" : ", at \(rate.grouped) requests/s")
+        let load = rate == present.workload.rate ? "" : ", at \(rate.grouped) requests/s"
         let back = "; \(keys.label(for: .run(.back))) brings yours back"
 
         // Use the combination's short label if its full name would make the notice too wide.
@@ -183,11 +198,11 @@ extension DashboardState {
 
         paretoSearch.appliedScenario = scenario
         if !run.cluster.isOver, let changes = scenario.liveChanges(from: present) {
-            let notice = "the cluster is now \(name)\(load)\(back)"
+            let notice = "the cluster is now \(name)\(size)\(load)\(back)"
             return .perform(.commands(changes.map(LiveCommand.change)), notice: notice)
         }
         run = run.next(scenario)
-        return .perform(.restart(scenario), notice: "a new run of \(name)\(load)\(back)")
+        return .perform(.restart(scenario), notice: "a new run of \(name)\(size)\(load)\(back)")
     }
 
     /// Opens the map if the present view has no room for the cluster.
@@ -221,7 +236,8 @@ extension DashboardState {
         input.popup = .closed
         run.views.current = .map
 
-        // The speed suits the cluster in which a value is expected to take longest.
+        // The speed suits the cluster in which a value is expected to take longest. `gossipTime` is
+        // the estimate for values that spread only in rounds of gossip, and zero otherwise.
         let times = scenarios.map { max($0.expectedTime(), $0.gossipTime) }
         let race = Race(
             names: names, course: RaceCourse(scenarios), scenarios: scenarios,
@@ -239,16 +255,7 @@ extension DashboardState {
     /// Shows a chapter, or another attempt at its puzzle, from the start of its run.
     mutating func show(_ shown: ChapterState) {
         let scenarios = shown.scenes.map(\.scenario)
-
-        // The *spread* is the view of a value's broadcast tree. If the user has opened or closed it
-        // in a puzzle, that choice lasts through the further attempts at the same puzzle.
-        var hasSpread = shown.chapter.view.hasSpread || preferences.opensChaptersWithSpread
-        let isPuzzle = shown.puzzle != nil
-        if isPuzzle, case .lesson(let old) = run.mode, old.shown.lesson.id == shown.lesson.id,
-            old.shown.index == shown.index
-        {
-            hasSpread = run.views.showsSpread
-        }
+        let hasSpread = opensWithSpread(shown)
 
         run = run.next(scenarios[0], rivals: Array(scenarios.dropFirst()))
         var lesson = LessonMode(shown: shown)
@@ -259,6 +266,19 @@ extension DashboardState {
         run.views.spread.isShown = false
         run.views.open(hasSpread ? .spread : shown.viewWithoutSpread)
         run.views.messages.scope = .all
+    }
+
+    /// Returns true if a chapter opens with the *spread*, the view of a value's broadcast tree.
+    private func opensWithSpread(_ shown: ChapterState) -> Bool {
+        // If the user has opened or closed it in a puzzle, that choice lasts through the further
+        // attempts at the same puzzle.
+        let isPuzzle = shown.puzzle != nil
+        if isPuzzle, case .lesson(let old) = run.mode, old.shown.lesson.id == shown.lesson.id,
+            old.shown.index == shown.index
+        {
+            return run.views.showsSpread
+        }
+        return shown.chapter.view.hasSpread || preferences.opensChaptersWithSpread
     }
 
     /// Shows a minimal failing run, the result of shrinking, from its start and slowly.
@@ -277,8 +297,9 @@ extension DashboardState {
 }
 
 extension ParetoSearch.Combination {
-    /// Returns `present` with the cluster, the load and the protocol of the combination.
-    fileprivate func scenario(from present: Scenario) -> Scenario {
+    /// Returns `present` with the cluster, the load and the protocol of the combination's own
+    /// `scenario`.
+    fileprivate func applied(to present: Scenario) -> Scenario {
         var wanted = present
         // Faults may name nodes that a smaller cluster lacks.
         if present.nodeCount != scenario.nodeCount { wanted.faults = [] }
