@@ -20,10 +20,10 @@ struct FrameCollector {
     private let synchronizes: Bool
 
     /// The sequence before a synchronized frame.
-    private static let begin = Array("\u{1b}[?2026h".utf8)
+    private static let beginSequence = Array("\u{1b}[?2026h".utf8)
     /// The sequence after a synchronized frame. It also ends a frame that was sent only in
     /// part.
-    static let end = Array("\u{1b}[?2026l".utf8)
+    static let endSequence = Array("\u{1b}[?2026l".utf8)
 
     /// Creates a collector for the descriptor `output`; nil if the system has no place for the
     /// file.
@@ -46,7 +46,8 @@ struct FrameCollector {
         // 1. Point `output` at the file while curses draws. If that fails, draw directly.
         guard dup2(file, output) >= 0 else { return draw() }
         draw()
-        // This points `output` back at the terminal, unless a signal is ending the program.
+        // This C function points `output` back at the terminal, unless a signal that ends the
+        // program has redirected it to /dev/null, so that no write can block the exit.
         terminal_screen_return(terminal)
 
         // 2. Read the frame back. It began at offset 0, so the file's offset is its length. Rewind
@@ -59,8 +60,8 @@ struct FrameCollector {
         }
 
         // 3. Send the frame.
-        let text = Self.withoutCharacterSets(frame)
-        let bytes = synchronizes ? Self.begin + text + Self.end : text
+        let shortened = Self.withoutCharacterSets(frame)
+        let bytes = synchronizes ? Self.beginSequence + shortened + Self.endSequence : shortened
         unsafe send(bytes, bytes.count)
     }
 

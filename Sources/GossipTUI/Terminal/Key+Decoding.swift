@@ -9,9 +9,9 @@
 ///     Esc [<0;12;3M    a press of the mouse button
 extension Key {
     /// Returns the key for `inputs`, which belong together; nil if it is unknown.
-    static func key(for inputs: ArraySlice<CursesScreen.Input>) -> Key? {
+    static func decode(_ inputs: ArraySlice<CursesScreen.Input>) -> Key? {
         let rest = inputs.dropFirst()
-        if rest.isEmpty { return inputs.first.flatMap(key) }
+        if rest.isEmpty { return inputs.first.flatMap(decode(single:)) }
 
         // A mouse report. Its start, `Esc [ <`, arrives as the single input `.mouse` if curses has
         // recognized it, and otherwise as three characters.
@@ -22,7 +22,7 @@ extension Key {
 
         // Anything else begins with Esc, and is an Alt key or an escape sequence.
         let isSequence = rest.first?.opensSequence ?? false
-        guard isSequence else { return key(for: rest)?.withAlt }
+        guard isSequence else { return decode(rest)?.withAlt }
         let sequence = String(String.UnicodeScalarView(rest.compactMap(\.scalar)))
         return sequences[sequence] ?? overriddenSequences[sequence]
     }
@@ -41,25 +41,24 @@ extension Key {
         }
     }
 
-    /// Returns true if `start`, which is Esc and two more inputs, is likely to come from the
-    /// terminal as the whole or the start of a sequence, and not from a person who types.
-    static func isUsualSequence(_ start: [CursesScreen.Input]) -> Bool {
-        let opener = start[1]
-        let afterOpener = start[2]
+    /// Returns true if Esc, `opener` and `next` are likely to come from the terminal, as the whole
+    /// or the start of a sequence, and not from a person who types.
+    static func isUsualSequence(opener: CursesScreen.Input, next: CursesScreen.Input) -> Bool {
         guard opener.opensSequence else { return false }
 
-        switch afterOpener {
+        switch next {
         // Digits and `: ; <` begin the parameters of a longer sequence.
         case .character("0"..."<"): return true
         // Capital letters end a short sequence. `O` is left out, because `Esc O O` is what a person
         // sends who presses Esc and then repeats the key O.
         case .character("A"..."N"), .character("P"..."Z"): return true
-        default: return key(for: start[...]) != nil
+        // Anything else counts if it completes a known key, such as `Esc O p` of the keypad.
+        default: return decode([.escape, opener, next]) != nil
         }
     }
 
     /// Returns the key for a single input; nil if it has no meaning.
-    private static func key(for input: CursesScreen.Input) -> Key? {
+    static func decode(single input: CursesScreen.Input) -> Key? {
         switch input {
         case .key(let key): key
         case .character("\r"), .character("\n"): .enter

@@ -21,7 +21,7 @@ extension KeyReader {
         let afterEscape = inputs.dropFirst()
         guard let second = afterEscape.first else { return nil }
         if second.opensSequence { return lengthOfSequence(in: inputs) }
-        // Pasted text has no Alt keys, and a mouse report cannot be part of one.
+        // Esc stands alone in pasted text, which has no Alt keys, and before a mouse report.
         if isPasted || second == .mouse { return 1 }
         let isAltKey = second != .escape
         if isAltKey { return 2 }
@@ -65,7 +65,7 @@ extension KeyReader {
             let length = lengthOfSequence(in: inputs)
         else { return nil }
 
-        let key = Key.key(for: inputs.prefix(length))
+        let key = Key.decode(inputs.prefix(length))
         return [.left, .right, .up, .down].contains(key) ? length : nil
     }
 }

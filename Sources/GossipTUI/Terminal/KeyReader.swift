@@ -30,9 +30,9 @@ struct KeyReader {
     private var unfinished: [CursesScreen.Input] = []
     /// The time at which the latest input arrived.
     private var lastArrival: ContinuousClock.Instant?
-    /// The keys that `unfinished` stands for unless it continues: Esc, and perhaps an opener. They
-    /// are released at the `deadline`, or as soon as unrelated input arrives.
-    private var held: [Key] = []
+    /// True while `unfinished` is held: it is Esc, and perhaps an opener, which a person may have
+    /// typed. These keys are released at the `deadline`, or as soon as unrelated input arrives.
+    private var isHolding = false
     /// The text so far while a paste is in progress; otherwise nil.
     private var pasted: String.UnicodeScalarView?
 
@@ -40,7 +40,7 @@ struct KeyReader {
 
     /// The time at which `keys(in:at:)` must be called even without input; nil if no key is held.
     var deadline: ContinuousClock.Instant? {
-        held.isEmpty ? nil : lastArrival?.advanced(by: Self.holdTime)
+        isHolding ? lastArrival?.advanced(by: Self.holdTime) : nil
     }
 
     /// Returns the keys that `inputs`, which arrived at `now`, complete.
@@ -51,17 +51,17 @@ struct KeyReader {
         guard !inputs.isEmpty else { return releaseHeldKeys(ifDueAt: now) }
 
         let pause = lastArrival.map { now - $0 } ?? .zero
-        var keys: [Key] = []
-
-        // 1. If the input continues the unfinished key, the held keys were only its start, and are
-        // dropped. Otherwise a person has typed them, and they are released.
-        let isOpenerAfterHeldEscape = held == [.escape] && Self.isLoneOpener(inputs)
         let continuesKey = isContinued(by: inputs, after: pause)
+        let addsOpenerToHeldEscape =
+            continuesKey && beginning == .heldEscape && Self.isLoneOpener(inputs)
+
+        // 1. Unrelated input shows that a person has typed the held keys, so release them. An
+        // unfinished key that is not held is dropped.
+        var keys: [Key] = []
         if !continuesKey {
-            keys = held
+            keys = heldKeys
             unfinished = []
         }
-        held = []
 
         // 2. Decode all complete keys, and keep the rest for the next call.
         var rest = (unfinished + inputs)[...]
@@ -72,23 +72,24 @@ struct KeyReader {
 
         // 3. Hold the rest if a person may have typed it: a lone Esc, or Esc and an opener that
         // have arrived one by one.
-        let mayBeTyped = unfinished == [.escape] || (continuesKey && isOpenerAfterHeldEscape)
-        if !isPasting, mayBeTyped {
-            held = unfinished.compactMap { Key.key(for: [$0]) }
-        }
+        let mayBeTyped = unfinished == [.escape] || addsOpenerToHeldEscape
+        isHolding = mayBeTyped && !isPasting
         return keys
     }
 
     // MARK: Held keys
+
+    /// The held inputs, each read as a key of its own.
+    private var heldKeys: [Key] { isHolding ? unfinished.compactMap(Key.decode(single:)) : [] }
 
     private mutating func releaseHeldKeys(ifDueAt now: ContinuousClock.Instant) -> [Key] {
         guard let deadline, now >= deadline else { return [] }
 
         // A lone Esc stays in `unfinished`, because the rest of its sequence may still arrive. Esc
         // with an opener now counts as two typed keys, which nothing continues.
-        let released = held
-        held = []
-        if released.count > 1 { unfinished = [] }
+        let released = heldKeys
+        if beginning == .heldOpener { unfinished = [] }
+        isHolding = false
         return released
     }
 
@@ -96,8 +97,10 @@ struct KeyReader {
 
     /// The kinds of `unfinished` input, by who may have sent it.
     private enum Beginning {
-        /// Esc alone: a typed key, or the start of a sequence.
-        case escape
+        /// Esc alone, which is held: a typed key, or the start of a sequence.
+        case heldEscape
+        /// Esc alone, which has been released already, or is part of a paste.
+        case unheldEscape
         /// Esc and an opener that have arrived one by one, and are held: perhaps two typed keys.
         case heldOpener
         /// Esc and an opener that are not held, as when they have arrived together.
@@ -107,9 +110,12 @@ struct KeyReader {
     }
 
     private var beginning: Beginning {
-        guard unfinished.first == .escape, unfinished.count <= 2 else { return .unambiguous }
-        if unfinished == [.escape] { return .escape }
-        return held.isEmpty ? .unheldOpener : .heldOpener
+        if unfinished == [.escape] { return isHolding ? .heldEscape : .unheldEscape }
+
+        // Esc with any other second input would be complete, and thus not in `unfinished`.
+        let isEscapeAndOpener = unfinished.count == 2 && unfinished.first == .escape
+        if isEscapeAndOpener { return isHolding ? .heldOpener : .unheldOpener }
+        return .unambiguous
     }
 
     /// Returns true if `inputs`, which follow a `pause`, belong to the unfinished key.
@@ -118,13 +124,14 @@ struct KeyReader {
 
         switch beginning {
         case .unambiguous: return true
-        case .escape:
+        case .heldEscape:
             if inputs.count > 1 { return formsUsualSequence(with: inputs) }
-
-            // A lone opener continues Esc only until Esc is released. Within a paste, Esc is
-            // neither held nor released.
-            let isEscapeUnreleased = !held.isEmpty || isPasting
-            return Self.isLoneOpener(inputs) && isEscapeUnreleased
+            return Self.isLoneOpener(inputs)
+        case .unheldEscape:
+            if inputs.count > 1 { return formsUsualSequence(with: inputs) }
+            // After a released Esc, a lone opener counts as typed. In a paste, it may begin the
+            // rest of the end marker.
+            return isPasting && Self.isLoneOpener(inputs)
         case .heldOpener: return formsUsualSequence(with: inputs)
         case .unheldOpener: return pause <= Self.maxBurstGap || formsUsualSequence(with: inputs)
         }
@@ -133,7 +140,8 @@ struct KeyReader {
     /// Returns true if the unfinished key and `inputs`, together at least three inputs, begin like
     /// a sequence that terminals usually send. This is the test wherever a person may be typing.
     private func formsUsualSequence(with inputs: [CursesScreen.Input]) -> Bool {
-        Key.isUsualSequence(Array((unfinished + inputs).prefix(3)))
+        let afterEscape = Array((unfinished + inputs).dropFirst())
+        return Key.isUsualSequence(opener: afterEscape[0], next: afterEscape[1])
     }
 
     private static func isLoneOpener(_ inputs: [CursesScreen.Input]) -> Bool {
@@ -156,7 +164,7 @@ struct KeyReader {
                 keys += endPaste()
             } else if isPasting {
                 pasted?.append(contentsOf: first.compactMap(\.scalar))
-            } else if let key = Key.key(for: first) {
+            } else if let key = Key.decode(first) {
                 keys.append(key)
             }
         }
@@ -172,6 +180,7 @@ struct KeyReader {
         if pause > Paste.maxGap { return true }
         guard pause > Paste.typingGap, !inputs.elementsEqual(Paste.end) else { return false }
 
+        // A lone Esc has no length yet, but counts as a key here.
         let isSingleKey = inputs.count == 1 || Self.lengthOfFirstKey(in: inputs) == inputs.count
         return isSingleKey
     }

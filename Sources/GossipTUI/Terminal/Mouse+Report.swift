@@ -20,26 +20,26 @@ extension Mouse {
     init?(report: ArraySlice<CursesScreen.Input>) {
         let fields = String(String.UnicodeScalarView(report.dropLast().compactMap(\.scalar)))
             .split(separator: ";")
-        let isUp = report.last == .character("m")
-        let isDown = report.last == .character("M")
-        guard isUp || isDown, fields.count == 3,
+        let isRelease = report.last == .character("m")
+        let isPress = report.last == .character("M")
+        guard isRelease || isPress, fields.count == 3,
             let button = Int(fields[0]), let column = Int(fields[1]), let row = Int(fields[2])
         else { return nil }
 
         guard Self.coordinateRange.contains(column), Self.coordinateRange.contains(row),
-            let action = Self.action(ofButton: button, isUp: isUp)
+            let gesture = Self.gesture(ofButton: button, isRelease: isRelease)
         else { return nil }
-        self.init(action: action, column: column - 1, row: row - 1)
+        self.init(action: gesture, column: column - 1, row: row - 1)
     }
 
-    /// Returns the action for a report's `button` code; nil if the dashboard does not use it.
+    /// Returns the gesture for a report's `button` code; nil if the dashboard does not use it.
     ///
     /// The left button is 0, and a move with the button down adds 32. Shift, Alt and Control add to
     /// the code too, so a click with any of them is ignored.
-    private static func action(ofButton button: Int, isUp: Bool) -> Gesture? {
+    private static func gesture(ofButton button: Int, isRelease: Bool) -> Gesture? {
         switch button {
-        case 0: isUp ? .release : .press
-        case 32: isUp ? nil : .drag
+        case 0: isRelease ? .release : .press
+        case 32: isRelease ? nil : .drag
         case 64: .wheelUp
         case 65: .wheelDown
         default: nil

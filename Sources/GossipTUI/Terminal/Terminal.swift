@@ -53,13 +53,16 @@ final class Terminal {
             for name in ["COLUMNS", "LINES"] { Environment.set(name, to: nil) }
         }
 
+        try CursesScreen.loadTerminfo(typeName: typeName)
+
         // Arm the guard and open the pipe for signals before curses starts, which would otherwise
         // install its own signal handlers.
-        let restoreBytes = try CursesScreen.restoreSequence(typeName: typeName)
+        let restoreBytes = CursesScreen.restoreSequence()
         guard unsafe terminal_guard_arm(STDOUT_FILENO, restoreBytes, restoreBytes.count) == 0 else {
             throw .refused
         }
-        // Curses draws on a descriptor of its own, which the guard can cut off from the terminal.
+        // Curses draws on a descriptor of its own. When a signal ends the program, that is
+        // redirected to /dev/null, so that a terminal that accepts no output cannot block the exit.
         let output = terminal_screen_open(STDOUT_FILENO)
         signals = terminal_signals_open()
         guard output >= 0, signals >= 0 else { throw .refused }
@@ -195,20 +198,20 @@ final class Terminal {
         var wasResized = false
         // If Ctrl-Z was pressed twice, the pipe has two SIGTSTP before the SIGCONT that ends the
         // stop. The second must not stop the program again.
-        var hasStopped = false
+        var awaitsSIGCONT = false
 
         var byte: UInt8 = 0
         while unsafe read(signals, &byte, 1) == 1 {
             switch Int32(byte) {
             case SIGINT: events.append(.key(.control("c")))
-            case SIGTSTP where hasStopped: break
+            case SIGTSTP where awaitsSIGCONT: break
             case SIGTSTP:
                 leave()
-                terminal_signals_stop_self()
-                hasStopped = true
+                terminal_signals_stop_self()  // Returns once the program is continued.
+                awaitsSIGCONT = true
                 hasResumed = true
             case SIGCONT:
-                hasStopped = false
+                awaitsSIGCONT = false
                 // Another program may have used the terminal in the meantime. Leaving it makes the
                 // next frame set it up and paint it afresh.
                 leave()

@@ -40,8 +40,9 @@ enum TerminalEncoding {
         localeName.contains(".") && !localeName.contains("utf")
     }
 
-    /// True inside screen or tmux if that would garble UTF-8, which both do without a UTF-8 locale.
-    /// Tmux goes by the locale's name, and accepts a UTF-8 locale that is not installed.
+    /// True inside screen or tmux if that would garble UTF-8, given that the user's locale is C or
+    /// is not installed. Screen then does. Tmux goes by the locale's name, and so accepts a UTF-8
+    /// locale that is not installed.
     private static var isInASCIIMultiplexer: Bool {
         let isInScreen = Environment.value(of: "STY") != nil
         if isInScreen { return true }

@@ -60,11 +60,11 @@ struct MinimalRunMode: ModeBehavior, Hashable {
     func nextStop(in state: DashboardState) -> PlaybackStop? {
         let hasRaisedSpeed = state.run.clock.speed.thousandths > speed.thousandths
         if hasRaisedSpeed { return nil }
-        guard let next = run.nextStop(after: state.run.cluster.now) else { return nil }
+        guard let nextLine = timeOfNextLine(in: state) else { return nil }
 
         let evenShare = Self.maxTotalReadingTime / max(1, run.lines.count)
         return PlaybackStop(
-            instant: next, readingTime: min(Self.maxReadingTimePerLine, evenShare))
+            instant: nextLine, readingTime: min(Self.maxReadingTimePerLine, evenShare))
     }
 
     /// After the clients have stopped, playback skips to the next line's event, or else to the end.
@@ -72,11 +72,17 @@ struct MinimalRunMode: ModeBehavior, Hashable {
         let haveClientsStopped = state.run.cluster.phase == .recovering
         guard state.run.clock.playback == .playing, haveClientsStopped else { return nil }
 
-        guard let next = run.nextStop(after: state.run.cluster.now) else {
+        guard let nextLine = timeOfNextLine(in: state) else {
             return Waypoint(limit: .distantFuture, resumesPlayback: true)
         }
-        let limit = next - Self.leadTime
-        return limit > state.run.cluster.now ? Waypoint(limit: limit, resumesPlayback: true) : nil
+        let endOfSkip = nextLine - Self.leadTime
+        guard endOfSkip > state.run.cluster.now else { return nil }
+        return Waypoint(limit: endOfSkip, resumesPlayback: true)
+    }
+
+    /// Returns the time by which the next line's event has happened; nil after the last event.
+    private func timeOfNextLine(in state: DashboardState) -> Instant? {
+        run.nextStop(after: state.run.cluster.now)
     }
 }
 

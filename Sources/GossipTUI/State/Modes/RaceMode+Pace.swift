@@ -29,8 +29,8 @@ extension RaceMode {
         guard state.preferences.hasAutomaticSpeed else { return nil }
 
         let place = race.course.placeInLap
-        guard let wallTime = Self.heatDurations.last(where: { $0.fromPlace <= place })?.wallTime
-        else { return slowMotion }
+        let entry = Self.heatDurations.last { $0.fromPlace <= place }
+        guard let wallTime = entry?.wallTime else { return slowMotion }  // Place 0 or 1.
         if isFirstWin(at: state.run.cluster.now) { return slowMotion }
 
         // Choose the slowest speed at which a heat and its rest fit into that wall time.
@@ -107,6 +107,7 @@ extension RaceMode {
         // After a rewind, the latest request may lie in the future.
         guard let requestTime = race.latestStart, requestTime <= now else { return false }
 
+        // Time must pass after a request, so that the race starts no second value at that instant.
         let isJustRequested = requestTime == now
         if isJustRequested { return true }
 

@@ -19,6 +19,7 @@ extension RaceMode {
 
     /// Returns true while the load test is on the screen and still running.
     func isMeasuring(in run: RunState) -> Bool {
+        // A mistake in the user's protocol file ends the run.
         let hasProtocolFileFailed = run.cluster.fileStatus.failure != nil
         guard run.views.current == .statistics, !hasProtocolFileFailed else { return false }
 
@@ -49,11 +50,11 @@ extension RaceMode {
     /// Returns the actions that the footer may offer, most important first. The list ends with all
     /// actions of the main screen, so some occur twice.
     private func actionsByImportance(in state: DashboardState) -> [Action] {
-        var actions = FooterKeys.first
+        var actions = FooterKeys.first  // Every footer begins with these, such as quit and help.
         actions += [.time(.togglePause), .run(.toggleRace), .view(.toggleSpread)]
         if showsChart(in: state) { actions.append(Self.switchAxis) }
         actions += [.view(.toggleStatistics), .cluster(.toggleCut)]
-        actions += FooterKeys.experiments
+        actions += FooterKeys.experiments  // The next topology, a broadcast, and so on.
         actions += state.keys.mainScreen.map(\.action)
         return actions
     }
@@ -96,19 +97,27 @@ extension RaceMode {
             phrase.topic != .load && phrasesOfRivals.allSatisfy { $0.contains(phrase) }
         }
 
-        // If values spread by anti-entropy alone, in rounds of the same length in all clusters, the
-        // phrase about dissemination gives that length instead.
-        let spreadsByAntiEntropyAlone = cluster.snapshot.scenario.broadcastProtocol.rule
-            .sendsNothing
-        if spreadsByAntiEntropyAlone, let roundLength = cluster.snapshots.commonRound,
+        if let text = roundsPhrase(in: cluster),
             let index = shared.firstIndex(where: { $0.topic == .dissemination })
         {
-            shared[index].text = "\(roundLength.spaced) rounds"
+            shared[index].text = text
         }
 
         let title = ["race", "the same value in \(race.everyone)"].map {
             ScenarioPhrase(.other, $0)
         }
         return title + shared
+    }
+
+    /// Returns the text that replaces the phrase about dissemination if values spread only by
+    /// anti-entropy, the periodic exchange with random peers: the length of its rounds. Nil if
+    /// values also spread otherwise, or if the clusters have no common length.
+    private func roundsPhrase(in cluster: ClusterState) -> String? {
+        let spreadsByAntiEntropyAlone = cluster.snapshot.scenario.broadcastProtocol.rule
+            .sendsNothing
+        guard spreadsByAntiEntropyAlone, let roundLength = cluster.snapshots.commonRound else {
+            return nil
+        }
+        return "\(roundLength.spaced) rounds"
     }
 }

@@ -40,12 +40,9 @@ struct RaceMode: ModeBehavior, Hashable {
             let key = state.keys.label(for: .run(.toggleRace))
             return .notice("a race cannot be shrunk; \(key) ends it")
         case .display(.nextLatencyScale) where showsChart(in: state):
-            // Switch the chart between the nodes that have the value and those that lack it.
-            var next = self
-            next.race.measure = race.measure.other
-            state.run.mode = .race(next)
-            return .done
-        // If the user has marked a node, the key for a broadcast starts a value there, as usual.
+            return switchChartMeasure(in: &state)
+        // Two keys start the next value early: the key for a broadcast, unless the user has marked
+        // a node as its origin, and the step key. Nil means that no node or unit is named.
         case .cluster(.broadcast(at: nil)) where !state.run.selection.isMarked:
             return startNextValue(in: &state)
         case .time(.step(nil)) where isBetweenHeats: return startNextValue(in: &state)
@@ -92,6 +89,15 @@ struct RaceMode: ModeBehavior, Hashable {
 
         let previous = state.run.cluster.snapshots.map(\.scenario)
         return start(scenarios, race.names(changing: previous, to: scenarios), in: &state)
+    }
+
+    /// Switches the chart between the nodes that have the value and those that lack it. This uses
+    /// the key that elsewhere switches the latency axis.
+    private func switchChartMeasure(in state: inout DashboardState) -> ActionResult {
+        var next = self
+        next.race.measure = race.measure.other
+        state.run.mode = .race(next)
+        return .done
     }
 
     private func again(seed: UInt64, in state: inout DashboardState) -> ActionResult {

@@ -97,7 +97,8 @@ struct ClusterState: Hashable {
     var isSingleSimulation: Bool { isSimulated && rivals.isEmpty }
 
     /// True if clients read values back. The reads yield *stable latencies*, the times until a
-    /// value appears in all later reads.
+    /// value appears in all later reads. Simulated clients count only if they are *concurrent*:
+    /// they send requests at a rate, without waiting for earlier values to spread.
     var hasReads: Bool { !isSimulated || snapshot.scenario.workload.isConcurrent }
 
     /// True if simulated nodes keep member lists and detect failures.
@@ -123,11 +124,11 @@ struct ClusterState: Hashable {
         let scenario = snapshot.scenario
         // A Maelstrom challenge limits the messages per client operation, so it needs that count.
         guard isSimulated, !ChallengeLimits.areMeant(for: scenario) else { return false }
-        if showsHopTimes || scenario.workload.hasSeparateValues { return true }
 
-        let protocolRepairsRecentValues =
-            scenario.broadcastProtocol.partialRepair?.scope == .recentValues
-        return protocolRepairsRecentValues
+        // Three kinds of run count per delivery: those whose senders take time for each value,
+        // whose values are far enough apart to watch, or whose protocol repairs recent values.
+        return showsHopTimes || scenario.workload.hasSeparateValues
+            || scenario.broadcastProtocol.partialRepair?.scope == .recentValues
     }
 
     /// The settings of the clusters' protocol files with their present values, such as `fanout=3`.

@@ -7,9 +7,10 @@ import Formats
 /// a choice about them:
 ///
 /// * *Anti-entropy*, the periodic exchange with random peers that repairs losses, is *deferred*: it
-///   starts off, and is switched on by the first fault that loses values. If it were on from the
+///   is off at first, and the first fault that loses values switches it on. If it were on from the
 ///   start, its short cuts between random nodes would hide how the topologies differ.
-/// * The *pace* at which clients send values becomes a `SteadyLoad` when nodes send batches.
+/// * The *pace* at which clients send values changes from bursts to a steady flow (`SteadyLoad`)
+///   when the user chooses a new batch interval, because batches pay only if values keep coming.
 ///
 /// The `words` of a typed command, such as `["gossip-mode", "push"]`, show whether the user has
 /// made such a choice.
@@ -69,17 +70,17 @@ struct DeferredAntiEntropy {
     /// The scenario with anti-entropy.
     @Indirect private(set) var scenario: Scenario
 
-    /// Adds anti-entropy to `plain` if a command or a setting calls for it. Returns nil otherwise,
-    /// and also if `plain` repairs losses already, or does not accept anti-entropy.
+    /// Adds anti-entropy to `base` if a command or a setting calls for it. Returns nil otherwise,
+    /// and also if `base` repairs losses already, or does not accept anti-entropy.
     ///
     /// - Parameter isNeeded: True if a command calls for anti-entropy, such as a cut.
-    init?(for plain: Scenario, isNeeded: Bool = false) {
-        // `needsAntiEntropy` is true if a setting calls for it, such as a loss of messages.
-        guard isNeeded || plain.needsAntiEntropy else { return nil }
-        guard plain.acceptsDeferredAntiEntropy, !plain.broadcastProtocol.repairsLosses else {
+    init?(for base: Scenario, isNeeded: Bool = false) {
+        // Some settings call for it too, such as a loss of messages.
+        guard isNeeded || base.needsAntiEntropy else { return nil }
+        guard base.acceptsDeferredAntiEntropy, !base.broadcastProtocol.repairsLosses else {
             return nil
         }
-        scenario = plain.withAntiEntropy
+        scenario = base.withAntiEntropy
     }
 
     /// The announcement with its reason: "anti-entropy is now on, to repair losses".

@@ -6,6 +6,9 @@ import Engine
 /// advances the clusters as `playback` and `speed` say, and performs the seeks and steps that the
 /// methods return as effects. *Real nodes* are the user's own programs, which may run in place of a
 /// simulated cluster.
+///
+/// Effects that simulate further go through `context.whileRunning`, which refuses them with a
+/// notice once the run is over.
 struct PlaybackClock: Hashable {
     enum Playback: Hashable {
         case playing
@@ -101,8 +104,10 @@ struct PlaybackClock: Hashable {
     private var jumpTarget: Instant? {
         guard case .heading(let waypoint) = playback else { return nil }
 
-        let endsAtEvent = waypoint.milestone != nil
-        return endsAtEvent || waypoint.resumesPlayback ? nil : waypoint.limit
+        // A jump to an event, its `milestone`, may end at any time before its `limit`.
+        let endsAtKnownTime = waypoint.milestone == nil
+        let pausesAtEnd = !waypoint.resumesPlayback
+        return endsAtKnownTime && pausesAtEnd ? waypoint.limit : nil
     }
 
     // MARK: Steps through an uplink
@@ -148,6 +153,7 @@ struct PlaybackClock: Hashable {
     private mutating func keepUp(with realNodes: RealNodes?) {
         guard let realNodes else { return }
 
+        // A recording can be replayed at any speed, and the clock of *paced* nodes follows `speed`.
         let canSlowDown = realNodes.isRecording || realNodes.isPaced
         let isSlowerThanRealTime = !speed.isAtLeastRealTime
         if !canSlowDown && isSlowerThanRealTime { speed = .real }

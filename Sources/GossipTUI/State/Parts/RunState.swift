@@ -32,6 +32,7 @@ struct RunState: Hashable {
 
     /// The progress of the value on the map.
     var shownValue: ShownValue { ShownValue(cluster: cluster, selection: selection) }
+    /// The failure detector's picture: which nodes are suspected or declared dead. Nil for none.
     var suspicionView: SuspicionView? { SuspicionView(cluster, selection, in: mode) }
 
     /// True if time passes by itself: playback is on, the run is not over, and the mode does not
@@ -104,6 +105,7 @@ struct RunState: Hashable {
 
     /// The selected message; nil if there is none, or if it has not been sent by the moment shown.
     var selectedMessage: MessageRecord? {
+        // `views` has the user's choice, and `details` the record that the model has looked up.
         let hasSelection = views.messages.selection != nil
         return hasSelection ? cluster.details.messageWindow.selected : nil
     }

@@ -58,12 +58,10 @@ struct Selection: Hashable {
 
         switch action {
         case .move(let direction):
-            mark(neighbor(node, direction))
-            views.spread.followsSelection = true
+            select(neighbor(node, direction), &views)
             return .done
         case .node(let node):
-            mark(node)
-            views.spread.followsSelection = true
+            select(node, &views)
             return .notice("\(snapshot.names[node]) is selected")
         case .toggleValue:
             if followedValue != nil {
@@ -92,6 +90,12 @@ struct Selection: Hashable {
     mutating func mark(_ node: NodeID) {
         self.node = node
         isMarked = true
+    }
+
+    /// Marks `node`, and makes the spread view, which draws a value's broadcast tree, follow it.
+    private mutating func select(_ node: NodeID, _ views: inout ViewState) {
+        mark(node)
+        views.spread.followsSelection = true
     }
 
     /// The preview of the link that is being drawn, with the mouse or with keys; nil if none is.
@@ -167,23 +171,23 @@ struct Selection: Hashable {
 
         // 2. A demonstration's value has priority.
         if let demonstration = cluster.demonstration,
-            let spread = cluster.snapshot.spread(of: demonstration.value)
+            let progress = cluster.snapshot.spread(of: demonstration.value)
         {
             // It holds the focus for as long as the cluster repairs a partition.
             if demonstration.isBeingRepaired {
-                focus = spread.value
+                focus = progress.value
                 return
             }
 
             // Otherwise it takes the focus only while it is recent. It displaces another value
-            // only in an update in which the demonstration has changed.
-            let begunAt = max(demonstration.start, spread.acceptedAt)
+            // only when the demonstration has just changed, so that step 3 can later move on.
+            let begunAt = max(demonstration.start, progress.acceptedAt)
             let isRecent = cluster.snapshot.now - begunAt < Demonstration.timeout
-            let hasChanged = demonstration != previous
-            if isRecent && (focus == nil || hasChanged) { focus = spread.value }
+            let mayTakeFocus = focus == nil || demonstration != previous
+            if isRecent && mayTakeFocus { focus = progress.value }
         }
 
-        // 3. The usual rule applies to whichever value is now in focus.
+        // 3. Whichever value is now in focus gives way to a newer one once it is complete or stuck.
         moveOnIfDue(in: cluster, at: speed)
     }
 

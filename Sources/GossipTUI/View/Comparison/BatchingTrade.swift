@@ -113,11 +113,14 @@ struct BatchingTrade {
     }
 
     /// The sides' maximum latencies, rounded to whole milliseconds. Nil until both are known, and
-    /// nil if they would not show the effect of the batches, as when a fault has disturbed a side.
+    /// nil if they would not show the effect of the batches.
     private var maxima: Pair<TimeSpan>? {
-        guard let sides = comparison.sides, !hasOtherChanges, !haveBurstsEnded, !sides.isDisturbed,
-            let maxima = sides.maxima(measure, in: snapshot)
-        else { return nil }
+        guard let sides = comparison.sides, !hasOtherChanges, !haveBurstsEnded else { return nil }
+
+        // A side is *disturbed* if some delivery will be late, or will never happen.
+        guard !sides.isDisturbed, let maxima = sides.maxima(measure, in: snapshot) else {
+            return nil
+        }
         return maxima.map { .milliseconds(Int64($0.inMilliseconds.rounded())) }
     }
 

@@ -36,16 +36,15 @@ extension ChangeSummary {
         of comparison: Comparison, _ trade: BatchingTrade, in scenario: Scenario
     ) -> Pair<Bar>? {
         // The costs come from the control run, which repeats the same values with the old interval.
-        let isComparisonFair = comparison.sides != nil
-        guard isComparisonFair, let controlRun = comparison.result, !trade.haveBurstsEnded else {
-            return nil
-        }
+        guard comparison.hasFairSides, let control = comparison.controlResult else { return nil }
+        // Once the clients send single values instead of bursts, the costs say nothing of batches.
+        guard !trade.haveBurstsEnded else { return nil }
 
         let names = comparison.change.difference.names.map(\.short)
-        let pair = Self.costBars(controlRun.costs, named: names, in: scenario)
+        let pair = Self.costBars(control.costs, named: names, in: scenario)
         bars = pair.both
         headings = Self.costHeadings(in: scenario)
-        let areCostsKnown = controlRun.costs != nil
+        let areCostsKnown = control.costs != nil
         if areCostsKnown { result = (pair.changed.number, "messages, not \(pair.baseline.number)") }
         return pair
     }
@@ -87,7 +86,7 @@ extension ChangeSummary {
                 return Bar(label: names[side], length: 0, number: "pending")
             }
             let count = isChallenge ? cost.messagesPerOperation : cost.messagesPerValue
-            let roundsBelowTen = count < 9.95
+            let roundsBelowTen = count < 9.95  // 9.94 shows as "9.9", and 9.96 as "10".
             let number = isChallenge || roundsBelowTen ? count.withOneDecimal : count.whole
             let style: Style = side == .baseline ? .faint : .bar
             return Bar(label: names[side], length: count, number: number, style: style)

@@ -24,6 +24,7 @@ extension ChangeSummary {
             // Some values from before the healing have not reached every node.
             titles = ["healed \((snapshot.now - healedAt).inSeconds.withOneDecimal) s ago"]
             reason = Self.fate(of: healing.pending)
+            // The snapshot has advice if values have stopped, and another setting would help.
             let needsUsersHelp = snapshot.repairAdvice != nil
             consequence = needsUsersHelp ? Self.gossipAdvice(in: context) : story
         } else if let end = healing.latestCompletion {
@@ -72,18 +73,30 @@ extension ChangeSummary {
         // The first bar is left out if a setting has changed since the cut. The bars would then
         // differ because of that setting too, and not only because of the cut.
         let hasSameSettings = comparison.change.difference.isEmpty
-        if hasSameSettings, let usual = sides.baseline.timely(.lastNode).maximum {
-            let time = snapshot.shownTime(usual, .lastNode, of: sides.baseline)
-            bars = [Self.bar("before cut", time, style: .faint)]
+        if hasSameSettings, let bar = Self.barBeforeCut(sides.baseline, at: snapshot) {
+            bars = [bar]
         }
+        bars.append(Self.barSinceCut(sides.changed, of: healing, at: snapshot))
+    }
 
+    /// Returns the bar of the slowest of those `values` that were *timely*: they met no fault. Nil
+    /// if there is none. `shownTime` removes the jitter where it can, so that 603 ms show as 600.
+    private static func barBeforeCut(_ values: ComparedValues, at snapshot: ClusterSnapshot) -> Bar?
+    {
+        guard let longest = values.timely(.lastNode).maximum else { return nil }
+        return bar("before cut", snapshot.shownTime(longest, .lastNode, of: values), style: .faint)
+    }
+
+    /// Returns the bar of the slowest of all `values` since the cut, timely or not.
+    private static func barSinceCut(
+        _ values: ComparedValues, of healing: LatestChange.Healing, at snapshot: ClusterSnapshot
+    ) -> Bar {
         let label = "since cut"
-        let longest = sides.changed.period.propagation.maximum ?? .zero
+        let timesToLastNode = values.period.propagation
+        let longest = timesToLastNode.maximum ?? .zero
         guard let oldestPendingStart = healing.waitingSince else {
             // No value is pending any more, so the maximum is final.
-            let time = snapshot.shownTime(longest, .lastNode, of: sides.changed)
-            bars.append(Self.bar(label, time, style: .lagging))
-            return
+            return bar(label, snapshot.shownTime(longest, .lastNode, of: values), style: .lagging)
         }
 
         // A pending value will take longer than it has waited so far, so the bar grows with its
@@ -91,7 +104,7 @@ extension ChangeSummary {
         let age = max(longest, snapshot.now - oldestPendingStart)
         let isLost = healing.pending.incomplete.contains(where: \.state.hasStopped)
         let number = isLost ? "never" : "> \(age.wholeMilliseconds) ms"
-        bars.append(Bar(label: label, length: age.inSeconds, number: number, style: .lagging))
+        return Bar(label: label, length: age.inSeconds, number: number, style: .lagging)
     }
 
     private static func bar(_ label: String, _ time: TimeSpan, style: Style) -> Bar {
@@ -105,9 +118,9 @@ extension ChangeSummary {
     private static func gossipRemark(
         on crossing: ValueArrivals.Arrival?, in snapshot: ClusterSnapshot
     ) -> [String] {
-        guard let crossing, let source = crossing.source, snapshot.followsTopology else {
-            return []
-        }
+        // The remark makes sense only if values usually travel over the topology's links.
+        guard snapshot.followsTopology else { return [] }
+        guard let crossing, let source = crossing.source else { return [] }
         guard repair(behind: crossing, in: snapshot) == .antiEntropy else { return [] }
 
         let areLinked = snapshot.neighbors[source.index].contains(crossing.node)

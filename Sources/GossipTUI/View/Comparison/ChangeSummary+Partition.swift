@@ -27,15 +27,22 @@ extension ChangeSummary {
         let sides = PartitionSides(snapshot, map: map, origin: spread?.origin ?? NodeID(0))
         reason = Self.effectOfCut(between: sides, in: snapshot)
 
-        // A remedy is needed if a delivery will be late or will never happen, or if a value is
-        // *stranded*: the protocol's ordinary dissemination has failed to bring it to some node.
-        let needsRemedy =
-            valuesSinceCut.backlog.isDisturbed
-            || snapshot.valueStates.incomplete.contains(where: \.state.isStranded)
-        if needsRemedy { consequence = Self.remedy(in: context) }
+        if Self.needsRemedy(valuesSinceCut, in: snapshot) { consequence = Self.remedy(in: context) }
 
-        // Each bar is the share of a side's live nodes that have the value.
         guard let spread else { return }
+        addHolderBars(of: spread, on: sides, in: snapshot)
+
+        // If the bars would surprise the user, the first sentence explains them instead of the cut.
+        let cutTime = comparison.change.id.start
+        if let surprise = Self.explainSurprise(in: spread, on: sides, cutAt: cutTime, of: shown) {
+            reason = surprise
+        }
+    }
+
+    /// Adds a bar for each side: the share of its live nodes that have the value of `spread`.
+    private mutating func addHolderBars(
+        of spread: ValueSpread, on sides: PartitionSides, in snapshot: ClusterSnapshot
+    ) {
         headings = ["nodes that have value \(spread.value)"]
         result = (spread.holderCount.grouped, "of \(snapshot.liveCount.grouped) nodes")
         fullLength = 1
@@ -45,12 +52,6 @@ extension ChangeSummary {
                 label: side.name, length: Double(count) / Double(max(1, side.nodes.count)),
                 number: count.grouped, unit: "of \(side.nodes.count.grouped)")
         }
-
-        // If the bars would surprise the user, the first sentence explains them instead of the cut.
-        let cutTime = comparison.change.id.start
-        if let surprise = Self.explainSurprise(in: spread, on: sides, cutAt: cutTime, of: shown) {
-            reason = surprise
-        }
     }
 
     /// Returns the sentence that says which messages the cut drops.
@@ -59,7 +60,9 @@ extension ChangeSummary {
     {
         if let open = snapshot.openDirection {
             // A one-way cut drops the messages that go against its open direction.
-            let direction = "from \(sides.both[open.to].name) to \(sides.both[open.from].name)"
+            let blockedSender = sides.both[open.to]
+            let blockedReceiver = sides.both[open.from]
+            let direction = "from \(blockedSender.name) to \(blockedReceiver.name)"
             return ["The cut drops messages only \(direction).", "Cut only \(direction)."]
         }
 
@@ -92,13 +95,15 @@ extension ChangeSummary {
         let progress = snapshot.valueStates.incomplete.first { $0.value == spread.value }
         let reached = spread.holders.union(progress?.receivers ?? NodeSet())
 
-        // 1. The value has reached the far side, because it did not start after the cut.
+        // 1. The value has reached the far side, because it did not start after the cut. A value
+        // from the very instant of the cut may fall under either case, and this one has priority.
         let hasReachedFarSide = !sides.far.nodes.intersection(reached).isEmpty
         if spread.acceptedAt <= cutTime, hasReachedFarSide {
             return explainCrossing(of: spread.value, to: sides.far, cutAt: cutTime, of: shown)
         }
 
         // 2. A flood has missed nodes on the origin's own side, and only the cut can be to blame.
+        // A value is *stranded* once the protocol's ordinary dissemination has missed some node.
         let isStranded = progress?.state.isStranded ?? false
         let hasFloodFailed = isStranded && snapshot.scenario.broadcastProtocol.rule.floods
         let isCutTheOnlyFault = snapshot.faults.count == 1 && snapshot.scenario.network.loss == 0
@@ -145,10 +150,20 @@ extension ChangeSummary {
 
     // MARK: The remedy
 
+    /// Returns true if a delivery of the values since the cut will be late or will never happen,
+    /// or if any value is stranded.
+    private static func needsRemedy(_ valuesSinceCut: ComparedValues, in snapshot: ClusterSnapshot)
+        -> Bool
+    {
+        valuesSinceCut.backlog.isDisturbed
+            || snapshot.valueStates.incomplete.contains(where: \.state.isStranded)
+    }
+
     /// Returns the sentence on what will become of the missing values after the healing; empty if
     /// that is not known for this protocol.
     private static func remedy(in context: ActionContext) -> [String] {
         let broadcastProtocol = context.cluster.snapshot.scenario.broadcastProtocol
+        // This is unknown for a user's protocol file, which may repair losses in its own code.
         guard let survives = broadcastProtocol.survivesPartitions else { return [] }
         guard survives, let repair = broadcastProtocol.repair else {
             return gossipAdvice(in: context)

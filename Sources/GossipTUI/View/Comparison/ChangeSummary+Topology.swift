@@ -33,8 +33,8 @@ extension ChangeSummary {
         var pair = Pair { Self.bar(of: sides[$0], names[$0], measure, in: snapshot) }
         pair.baseline.style = .faint
 
-        // 2. If a side's values have missed some nodes, its time is not shown. That time covers
-        // only the nodes that were reached, and would make the side look fast.
+        // 2. A side is *disturbed* if some delivery will be late, or will never happen. Its time is
+        // not shown: it covers only the nodes that were reached, and would make the side look fast.
         guard !sides.isDisturbed else {
             reportMissedNodes(of: sides, in: pair)
             reason = explanation.missedNodes(of: sides)
@@ -73,6 +73,7 @@ extension ChangeSummary {
         var pair = pair
         for side in failing {
             let hasLostValues = sides[side].backlog.missing.values > 0
+            // The `heldUpWord` is "blocked", "overdue" or "unfinished".
             let word = hasLostValues ? "never" : sides[side].heldUpWord
             pair[side] = Bar(
                 label: pair[side].label, length: failureLength, number: word, style: .lagging)
@@ -99,7 +100,8 @@ extension ChangeSummary {
         return ["\(names[winner]) beats \(names[winner.opposite])", "\(names[winner]) wins"]
     }
 
-    /// Returns the bar of a side's maximum latency; an empty bar while there is no maximum.
+    /// Returns the bar of a side's maximum latency; an empty bar while there is no maximum. That
+    /// bar says "pending" until enough values have finished spreading, and has a dash afterwards.
     private static func bar(
         of side: ComparedValues, _ label: String, _ measure: LatencyMeasure,
         in snapshot: ClusterSnapshot
@@ -108,6 +110,7 @@ extension ChangeSummary {
             return Bar(label: label, length: 0, number: side.hasFinishedValue ? "–" : "pending")
         }
 
+        // `shownTime` removes the jitter where it can, so that 603 ms show as 600.
         let time = snapshot.shownTime(maximum, measure, of: side)
         return Bar(label: label, length: time.inSeconds, number: time.wholeMilliseconds, unit: "ms")
     }

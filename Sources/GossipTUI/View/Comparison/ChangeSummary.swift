@@ -67,25 +67,30 @@ extension ChangeSummary {
 }
 
 extension Comparison {
+    /// True if there are measurements without the change and with it that can be compared fairly.
+    var hasFairSides: Bool { sides != nil }
+
+    /// The outcome so far of the *control run*, a second simulation that repeats the same values
+    /// with the old setting; nil if the change has no such run.
+    var controlResult: ControlledResult? { result }
+
     /// Returns the sentence that tells the user what to do to get a comparison, such as "End the
     /// pause with :resume to compare them." Empty if nothing is needed, or nothing helps.
     ///
     /// `purposes` are the endings of that sentence, longest first, such as "compare them".
     func requiredStep(to purposes: [String], with commands: ClusterCommands) -> [String] {
-        // `result` comes from the control run, which repeats values with the old setting. A new
-        // value helps only if there is such a run, and it has not reached its limit.
-        let isCompared = sides != nil
-        let acceptsMoreValues = result.map { !$0.isFull } ?? false
-        guard !isCompared, acceptsMoreValues, let step = commands.stepToComparison else {
-            return []
-        }
+        // A new value helps only if a control run repeats it, which has a limit on its values.
+        guard !hasFairSides, let controlResult, !controlResult.isFull else { return [] }
+        guard let step = commands.stepToComparison else { return [] }
 
         let sentences = purposes.map { "\(step) to \($0)." }
-        guard commands.toggleHeals else { return sentences }
+        let isStepToHealCut = commands.toggleHeals
+        guard isStepToHealCut else { return sentences }
 
         // After a cut has healed, the dashboard first shows the repair, and only then the
         // comparison. The longest sentence says so.
-        return ["\(step) to \(purposes[0]) after the repair."] + sentences
+        let longestPurpose = purposes[0]
+        return ["\(step) to \(longestPurpose) after the repair."] + sentences
     }
 }
 
@@ -96,7 +101,8 @@ extension ClusterCommands {
     fileprivate var stepToComparison: String? {
         guard !context.cluster.isOver else { return nil }
 
-        // Faults of links. `toggleHeals` is true if the key for cuts would now heal a cut.
+        // Faults of links: a cut that the key for cuts would heal, another fault that `:heal` ends,
+        // or one that `:heal` does not end.
         if toggleHeals {
             return "Heal the cut with \(context.keys.label(for: .cluster(.toggleCut)))"
         }
