@@ -37,7 +37,7 @@ struct TextRun {
 
     /// Appends a character and returns true, or returns false if it cannot join the run. Characters
     /// must come in reading order. If `allowsGap` is true, ASCII text may continue after a few
-    /// blank cells.
+    /// blank cells. Underlined text allows no gap, because the gap would be underlined too.
     mutating func append(_ glyph: Unicode.Scalar, at place: Point, allowsGap: Bool) -> Bool {
         guard place.row == start.row else { return false }
 

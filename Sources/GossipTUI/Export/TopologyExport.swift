@@ -50,6 +50,7 @@ struct TopologyExport {
         if graph.names.isEmpty { graph.names = snapshot.names.list }
 
         do throws(SystemFailure) {
+            // The empty list names the kinds of file that may be replaced besides `ownFiles`.
             var file = try AtomicFile(path: path, inPlaceOf: [], or: ownFiles)
             try file.write(Self.isDOT(path) ? graph.dotText : graph.jsonText)
             try file.finish()

@@ -11,12 +11,12 @@ enum Intro {
     /// The time at which the animation ends.
     static let end = Instant.zero + .seconds(16)
 
-    // The times of the cues, from the start. At `gossip`, anti-entropy is switched on.
-    private static let firstValue = TimeSpan.milliseconds(800)
-    private static let split = TimeSpan.milliseconds(4_500)
-    private static let secondValue = TimeSpan.milliseconds(5_000)
-    private static let heal = TimeSpan.milliseconds(8_000)
-    private static let gossip = TimeSpan.milliseconds(9_800)
+    // The times of the cues, from the start.
+    private static let firstValueTime = TimeSpan.milliseconds(800)
+    private static let partitionTime = TimeSpan.milliseconds(4_500)
+    private static let secondValueTime = TimeSpan.milliseconds(5_000)
+    private static let healingTime = TimeSpan.milliseconds(8_000)
+    private static let antiEntropyTime = TimeSpan.milliseconds(9_800)
 
     /// The cluster and the cues of the animation.
     static let scene: Chapter.Scene = {
@@ -32,11 +32,12 @@ enum Intro {
         return Chapter.Scene(
             name: "opening", scenario: scenario,
             cues: [
-                .broadcast(at: middle, after: firstValue),
-                partition(after: split),
-                .broadcast(at: leftOfPartition, after: secondValue),
-                Chapter.Cue(time: heal, command: .heal),
-                Chapter.Cue(time: gossip, command: .change(.broadcastProtocol(withAntiEntropy))),
+                .broadcast(at: middle, after: firstValueTime),
+                partition(after: partitionTime),
+                .broadcast(at: leftOfPartition, after: secondValueTime),
+                Chapter.Cue(time: healingTime, command: .heal),
+                Chapter.Cue(
+                    time: antiEntropyTime, command: .change(.broadcastProtocol(withAntiEntropy))),
             ])
     }()
 
@@ -49,6 +50,8 @@ enum Intro {
             partition(after: .seconds(6)),
             Chapter.Cue(time: .seconds(14), command: .heal),
         ])
+
+    // MARK: The grid
 
     /// The number of nodes in a row of the square grid, which is numbered row by row.
     private static let side = 32
@@ -70,6 +73,8 @@ enum Intro {
         return Chapter.Cue(time: time, command: .strike(.cut(links)))
     }
 
+    // MARK: The caption
+
     /// Returns the sentence below the picture.
     static func caption(for run: ClusterSnapshot) -> String {
         let now = run.now.sinceStart
@@ -77,19 +82,19 @@ enum Intro {
         // The number of nodes that have the newest value; 0 before the first value.
         let holderCount = run.recentValues.last?.holderCount ?? 0
         let progress = "\(holderCount.grouped) \(holderCount == 1 ? "has" : "have") it."
-        // The time that a value took to reach every node; empty until one has.
+        // The longest time that a value took to reach every node; empty until one has.
         let latency = run.statistics.propagation.maximum.map { $0.inSeconds.withOneDecimal } ?? ""
 
         switch now {
-        case ..<firstValue:
+        case ..<firstValueTime:
             return "\(nodeCount.grouped) nodes. Each talks only to its neighbours."
-        case ..<split:
+        case ..<partitionTime:
             return holderCount < nodeCount
                 ? "One node gets a value, which floods the cluster. \(progress)"
                 : "After \(latency) seconds, every node has it."
-        case ..<secondValue: return "Now a partition splits the network."
-        case ..<heal: return "The next value spreads on one side only. \(progress)"
-        case ..<gossip:
+        case ..<secondValueTime: return "Now a partition splits the network."
+        case ..<healingTime: return "The next value spreads on one side only. \(progress)"
+        case ..<antiEntropyTime:
             let missedCount = nodeCount - holderCount
             return "The partition has healed, but \(missedCount.grouped) missed the value."
         default:

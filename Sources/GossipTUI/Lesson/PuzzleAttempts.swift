@@ -24,7 +24,8 @@ struct PuzzleAttempts: Hashable {
     /// puzzle.
     ///
     /// - Parameters:
-    ///   - result: The results of running the chapter in advance.
+    ///   - result: The results of running the chapter in advance. For a puzzle, they have the
+    ///     grades without any move (`start`) and of the author's solution (`sample`).
     ///   - given: The attempt to begin with; nil for the attempt in `record`.
     ///   - record: The user's stored progress, with the last attempt and the best solution.
     ///   - known: Grades whose moves need not be run again.
@@ -33,7 +34,6 @@ struct PuzzleAttempts: Hashable {
         at chapter: Chapter, _ result: ChapterResult, from given: Attempt?,
         _ record: LearnerProgress.Record, known: [Grade], within budget: WorkBudget
     ) {
-        // Only the result of a puzzle has a grade for the start, before any move.
         guard let gradeWithoutMoves = result.start else { return nil }
         let known = known + [gradeWithoutMoves, result.sample].compactMap(\.self)
 
@@ -47,13 +47,14 @@ struct PuzzleAttempts: Hashable {
         self.init(grades.attempt ?? gradeWithoutMoves, best: isStillSolution ? grades.best : nil)
     }
 
-    /// Applies `grade` to two lines of moves in parallel, or only once if they are the same.
+    /// Applies `grading` to two lines of moves in parallel, or only once if they are the same.
     private static func grades(
-        ofAttempt attempt: String?, best: String?, by grade: @Sendable (String?) -> Grade?
+        ofAttempt attempt: String?, best: String?, by grading: @Sendable (String?) -> Grade?
     ) -> (attempt: Grade?, best: Grade?) {
         let lines: [String?] = attempt == best ? [attempt] : [attempt, best]
-        let grades = lines.concurrentMap(chunkSize: 1) { grade($0) }
-        return (attempt: grades[0], best: attempt == best ? grades[0] : grades[1])
+        let results = lines.concurrentMap(chunkSize: 1) { grading($0) }
+        // With a single line, the first result is also the last.
+        return (attempt: results[0], best: results[results.count - 1])
     }
 
     /// Makes `grade` the current attempt, and keeps the previous attempt for `undo`.

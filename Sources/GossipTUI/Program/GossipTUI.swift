@@ -57,9 +57,38 @@ struct GossipTUI: ParsableCommand {
     @OptionGroup(title: "Output without a terminal")
     var output: PrintOptions
 
+    // MARK: Choosing the command
+
+    /// Advice for users who have not written a node yet.
+    private static let testIntroduction = """
+        A node is a program that reads a JSON message per line from standard input, and prints its replies.
+        This one of 30 lines works; change it, or write your own in any language:
+          gossip-tui test --challenge 3b --bin docs/examples/node.py
+        """
+
+    /// Runs the `FirstWordCommand` that the first argument names, or else this command.
+    static func main() {
+        var words = Swift.CommandLine.arguments.dropFirst()
+        // `help race` means `race --help`.
+        if words.first == "help", words.count > 1 { words = words.dropFirst() + ["--help"] }
+
+        let isTestWithoutOptions = words == [LeadingCommands.tester.command.word]
+        if isTestWithoutOptions {
+            StandardError.writeLine(testIntroduction)
+            exit(withError: ExitCode.usageError)
+        }
+
+        if let command = LeadingCommands.commands.first(where: { $0.word == words.first }) {
+            command.runAndExit(Array(words.dropFirst()))
+        }
+        runAndExit()
+    }
+
+    // MARK: Reading the options
+
     mutating func validate() throws {
-        // `words` are the arguments without an option's name, such as `heap`. If the first is a
-        // command, then options came before it, or `main` would have run that command.
+        // `words` are the arguments without an option's name, such as `heap`. A command such as
+        // `race` gets here only if options came before it: otherwise `main` has run it.
         if let word = sessionOptions.words.first,
             LeadingCommands.commands.contains(where: { $0.word == word })
         {
@@ -114,12 +143,14 @@ struct GossipTUI: ParsableCommand {
 
     /// Opens the default scenario, changed by the options.
     private func openScenario(_ configuration: Configuration) throws {
+        // `opening` describes the scenario to start from, which the configuration file may choose.
         let opening = configuration.scenario ?? .standard
         let scenario = try opening.scenario(with: options)
         // For a large cluster, a debug build may replace itself here with an optimized build.
         UnoptimizedBuild.handOver(ifLarge: [scenario])
 
-        // Deferred anti-entropy is off at the start; the dashboard switches it on at a fault.
+        // Anti-entropy, the periodic repair of lost values, may be *deferred*: the run then starts
+        // without it, and the dashboard switches it on at the first fault.
         let defersAntiEntropy = opening.defersAntiEntropy(in: scenario, with: options)
         let run = ClusterRun(defersAntiEntropy ? scenario.withoutAntiEntropy : scenario)
 
@@ -141,6 +172,7 @@ struct GossipTUI: ParsableCommand {
         try screen.openDashboard(on: run, speed: speed, configuration) { model in
             if let warning = warnings.last { model.announce(Notice(warning)) }
             model.state.run.exploration.defersAntiEntropy = defersAntiEntropy
+            // The dashboard may change how often clients broadcast, unless the user has chosen it.
             model.state.run.exploration.hasChosenPace = scenario.hasChosenPace(with: options)
             // Remember these settings for `:reset`.
             model.noteOpening()
@@ -166,30 +198,4 @@ struct GossipTUI: ParsableCommand {
         }
     }
 
-    // MARK: Choosing the command
-
-    /// Advice for users who have not written a node yet.
-    private static let testIntroduction = """
-        A node is a program that reads a JSON message per line from standard input, and prints its replies.
-        This one of 30 lines works; change it, or write your own in any language:
-          gossip-tui test --challenge 3b --bin docs/examples/node.py
-        """
-
-    /// Runs the `FirstWordCommand` that the first argument names, or else this command.
-    static func main() {
-        var words = Swift.CommandLine.arguments.dropFirst()
-        // `help race` means `race --help`.
-        if words.first == "help", words.count > 1 { words = words.dropFirst() + ["--help"] }
-
-        let isTestWithoutOptions = words == [LeadingCommands.tester.command.word]
-        if isTestWithoutOptions {
-            StandardError.writeLine(testIntroduction)
-            exit(withError: ExitCode.usageError)
-        }
-
-        if let command = LeadingCommands.commands.first(where: { $0.word == words.first }) {
-            command.runAndExit(Array(words.dropFirst()))
-        }
-        runAndExit()
-    }
 }

@@ -75,6 +75,7 @@ private struct LessonPlayer {
     /// `requestedEnd`, it also stops at the chapter's question.
     mutating func play(_ receive: FrameReceiver) {
         guard case .lesson(var mode) = model.state.run.mode else { return }
+        // `mode.shown` is the state of the chapter on the screen.
         skipWaits(in: &mode.shown)
         model.state.run.mode = .lesson(mode)
 
@@ -84,8 +85,10 @@ private struct LessonPlayer {
         emit(receive)
         while model.clusters.now < end, !model.clusters.isOver {
             model.clusters.advance(to: min(end, model.clusters.now + step))
-            // An update may need a hidden *control run*, for a comparison. Nil lets it finish.
-            model.updateState(runningControlFor: nil)
+            // To show the effect of a change, the dashboard also simulates the cluster without it.
+            // That *control run* may take as long as it needs here.
+            let noTimeLimit: Duration? = nil
+            model.updateState(runningControlFor: noTimeLimit)
             emit(receive)
         }
     }

@@ -11,6 +11,7 @@ extension PrintOptions {
     ) throws -> Bool {
         guard let size = print else { return false }
 
+        // `forRace` silences the clients, because the race starts all values itself.
         let runs = scenarios.map { ClusterRun($0.forRace) }
         var state = configuration.state(
             showing: runs[0], size: (size.columns, size.rows),
@@ -28,8 +29,8 @@ extension PrintOptions {
         return true
     }
 
-    /// Runs the race's load test, a `RaceTrial`, to its end, and stores the results. The statistics
-    /// view shows that test, and not the race itself.
+    /// Runs the race's load test, a `RaceTrial`, to its end, and stores the results. That is a
+    /// separate run of each scenario under load, from which the statistics view is drawn.
     private static func runLoadTest(for state: inout DashboardState, _ clusters: inout Clusters) {
         guard case .race(var racing) = state.run.mode else { return }
 

@@ -58,6 +58,8 @@ struct PrintOptions: ParsableArguments {
     /// True if `--print` was given.
     var isRequested: Bool { print != nil }
 
+    // MARK: Printing a run
+
     /// The default of `--at`, unless a run has an end.
     static let usualMoment = Instant.zero + .seconds(5)
 
@@ -83,10 +85,10 @@ struct PrintOptions: ParsableArguments {
         }
 
         // Playback begins with a copy of the run that is rewound to time 0.
-        var start = run
-        start.seek(to: .zero)
+        var rewound = run
+        rewound.seek(to: .zero)
         var state = configuration.state(
-            showing: start, size: (size.columns, size.rows),
+            showing: rewound, size: (size.columns, size.rows),
             glyphs: configuration.glyphs ?? .braille, speed: speed)
         prepare(&state)
 
@@ -94,7 +96,7 @@ struct PrintOptions: ParsableArguments {
         let text = encode(
             in: state.preferences.theme, still: { player.screen(following: run) },
             recording: { rate, receive in
-                player.forEachScreen(from: start, to: run, rate: rate, receive)
+                player.forEachScreen(from: rewound, to: run, rate: rate, receive)
             })
 
         for warning in run.history.run.warnings { StandardError.writeLine(warning) }
@@ -108,6 +110,8 @@ struct PrintOptions: ParsableArguments {
         try StandardOutput.writeData(text)
         if let failure { throw InputFailure("\(failure)") }
     }
+
+    // MARK: Formats
 
     // The frames per second of the formats `cast` and `animation`.
     private static let castRate: Int64 = 15
@@ -129,6 +133,7 @@ struct PrintOptions: ParsableArguments {
         case .text: return still().text
         case .svg: return ScreenSVG(still(), in: theme).text
         case .animation:
+            // The first screen creates the picture, and later screens are added to it.
             var picture: ScreenSVG?
             recording(Self.animationRate) { screen, time in
                 if picture == nil {
@@ -146,25 +151,5 @@ struct PrintOptions: ParsableArguments {
             }
             return lines.joined(separator: "\n")
         }
-    }
-}
-
-/// A size in character cells, for `--print`.
-struct FrameSize: Hashable {
-    let columns: Int
-    let rows: Int
-
-    /// Reads a size such as `120x40`; both numbers are in 1...1000.
-    init(text: String) throws {
-        let parts = text.split(separator: "x", omittingEmptySubsequences: false)
-        let numbers = parts.map(Int.init(digits:))
-        let validRange = 1...1_000
-        guard numbers.count == 2, let columns = numbers[0], let rows = numbers[1],
-            validRange.contains(columns), validRange.contains(rows)
-        else {
-            throw ValidationError("it must be columns x rows, each from 1 to 1000, such as 120x40")
-        }
-        self.columns = columns
-        self.rows = rows
     }
 }

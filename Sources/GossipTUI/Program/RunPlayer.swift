@@ -39,12 +39,13 @@ struct RunPlayer {
             }
         }
 
+        // Without a closure, `updateState` lets any control run finish.
         state.updateState(from: Clusters(run))
         return render(state)
     }
 
-    /// Calls `body` with each screen from `start` to `last`, at `rate` frames a second, and with
-    /// its time in seconds.
+    /// Calls `body` with each screen of a run, at `rate` frames a second, and with its time in
+    /// seconds. `start` is the run at time 0, and `last` is the same run at the final screen.
     func forEachScreen(
         from start: ClusterRun, to last: ClusterRun, rate: Int64,
         _ body: (_ screen: Canvas, _ time: Double) -> Void
@@ -96,19 +97,23 @@ struct RunPlayer {
         var clusters = clusters
         state.updateState(from: clusters)
 
+        // The position in the recording, in frames, and the number of frames passed to `body`.
         var elapsedFrames = 0.0
-        var nextFrame = 0.0
+        var shownFrameCount = 0
         for step in Int64(0)... {
             let now = min(end, simulatedTime(ofFrame: step, rate: rate))
             advanceRace(&clusters, &state, to: now)
 
-            let isLast = now == end || !state.run.isMoving
-            if elapsedFrames >= nextFrame || isLast {
+            let hasStopped = !state.run.isMoving
+            let isLast = now == end || hasStopped
+            let isFrameDue = elapsedFrames >= Double(shownFrameCount)
+            if isFrameDue || isLast {
                 body(state, elapsedFrames / Double(rate))
-                nextFrame += 1
+                shownFrameCount += 1
             }
             if isLast { break }
 
+            // At twice the initial speed, for example, the next step takes half a frame.
             let currentSpeed = state.run.clock.speed
             elapsedFrames += Double(initialSpeed.thousandths) / Double(currentSpeed.thousandths)
         }
@@ -121,8 +126,8 @@ struct RunPlayer {
         _ clusters: inout Clusters, _ state: inout DashboardState, to now: Instant
     ) {
         clusters.advance(to: now)
-        // `beginHeat` starts the next value if it is due. At the end of a lap, it pauses the race
-        // and returns a notice.
+        // A *heat* is the race of one value. At the end of a lap, no heat begins: the race pauses
+        // instead, with a notice.
         if let notice = clusters.beginHeat(in: &state) { state.notice.show(notice, at: .now) }
         state.updateState(from: clusters)
         if let automaticSpeed = state.run.mode.behavior.speed(in: state) {

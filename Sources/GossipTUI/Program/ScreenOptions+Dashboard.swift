@@ -44,6 +44,7 @@ extension ScreenOptions {
         if let folder = UserFolder.state.path() {
             model.keepProgress(at: "\(folder)/progress.ndjson")
         }
+        // If the user has to wait for the simulation, a debug build advises an optimized build.
         model.speedAdvice = UnoptimizedBuild.advice
         prepare(&model)
         if projector, !LargeText.fits(state) {
@@ -120,8 +121,8 @@ extension ScreenOptions {
     private func stopModel(
         of dashboard: borrowing Dashboard, closing terminal: Terminal, hasUserQuit: Bool
     ) -> [String] {
-        // `stop` ends the user's node programs, if any run, and returns the results of their test.
-        // `lastLines` first waits for the model, and turns an error into a line.
+        // End the user's node programs, if any run. The lines are the results of their test, or an
+        // error.
         let results = dashboard.lastLines { model in try model.stop() }
         // Once the terminal is closed, Ctrl-C ends the program.
         terminal.close()

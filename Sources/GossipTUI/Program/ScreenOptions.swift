@@ -97,6 +97,8 @@ struct ScreenOptions: ParsableArguments {
         configuration.theme = theme ?? configuration.theme
         configuration.speed = speed ?? configuration.speed
         configuration.framesPerSecond = fps ?? configuration.framesPerSecond
+
+        // These two come only from the command line.
         configuration.isForProjector = projector
         configuration.view = view
         return configuration

@@ -41,14 +41,20 @@ struct AutomaticSpeed {
         return PlaybackStop(instant: next - Self.leadTime)
     }
 
-    /// True just before a client's request, and until a node has accepted it.
+    /// True from just before a value is sent until a node has accepted it.
     private var isValueStarting: Bool {
-        if let next = cluster.details.nextValueTime, next - cluster.now <= Self.leadTime {
-            return true
-        }
-        let isUserValueUnaccepted = cluster.awaitedValue != nil
-        if isUserValueUnaccepted { return true }
+        isClientAboutToSend || isUserValueUnaccepted || isClientValueUnaccepted
+    }
 
+    private var isClientAboutToSend: Bool {
+        guard let next = cluster.details.nextValueTime else { return false }
+        return next - cluster.now <= Self.leadTime
+    }
+
+    /// True if a command of the user has broadcast a value, which its node has yet to accept.
+    private var isUserValueUnaccepted: Bool { cluster.awaitedValue != nil }
+
+    private var isClientValueUnaccepted: Bool {
         // `valueCount` counts a value as soon as a client sends it. `recentValues` has it only once
         // a node has accepted it, and values are numbered from 0.
         let acceptedCount = snapshot.recentValues.last.map { $0.value.index + 1 } ?? 0

@@ -3,8 +3,8 @@ import Text
 /// The line that the user types after `:`, with a small editor: the keys of a shell, a history,
 /// and completion with Tab. `TypedCommand` parses the finished line.
 ///
-/// `action(for:)` decides what a key means, and `edit(with:)` applies the keys that edit. `Footer`
-/// draws the line, with the `candidates` for completion or an `example` of a value.
+/// `action(for:)` decides what a key means, and `edit(with:)` applies the keys that edit.
+/// `CommandLine+Suggestions.swift` finds the `candidates` for completion. `Footer` draws the line.
 struct CommandLine: Hashable {
     /// The longest text that can be pasted, in characters; commands are much shorter.
     private static let maxPasteLength = 2_000
@@ -25,7 +25,7 @@ struct CommandLine: Hashable {
     private(set) var isSelected: Bool
     /// The settings of a protocol written in Python, with their present values, such as `fanout=3`.
     /// The command `set` changes them.
-    private let assignments: [String]
+    let assignments: [String]
 
     init(
         _ text: String = "", isSelected: Bool = false, history: [String] = [],
@@ -35,8 +35,10 @@ struct CommandLine: Hashable {
         self.history = history
         self.assignments = assignments
         historyIndex = history.count
-        set(text)
+        replaceAll(with: text)
     }
+
+    // MARK: Keys
 
     /// A terminal sends Tab as Ctrl-I.
     private static let tab = Key.control("i")
@@ -57,7 +59,7 @@ struct CommandLine: Hashable {
     mutating func edit(with key: Key) {
         if isSelected {
             isSelected = false
-            if replacesSelectedText(key) { set("") }
+            if replacesSelectedText(key) { replaceAll(with: "") }
         }
 
         switch key {
@@ -73,7 +75,7 @@ struct CommandLine: Hashable {
         case .control("w"): replace(last: distanceToWordStart, with: "")
         case .alt("d"): text = textBeforeCursor + textAfterCursor.dropFirst(distanceToWordEnd)
         case .control("k"): text = textBeforeCursor
-        case .control("u"): set("")
+        case .control("u"): replaceAll(with: "")
 
         // Moving the cursor.
         case .left: cursor = max(0, cursor - 1)
@@ -102,17 +104,6 @@ struct CommandLine: Hashable {
         return TypedCommand.named(firstWord) == nil
     }
 
-    // The number of characters from the cursor back to the start of a word, and on to the end of a
-    // word.
-    private var distanceToWordStart: Int { Self.countThroughWord(in: textBeforeCursor.reversed()) }
-    private var distanceToWordEnd: Int { Self.countThroughWord(in: textAfterCursor) }
-
-    /// Returns the number of characters in any leading blanks and in the word after them.
-    private static func countThroughWord(in characters: some Collection<Character>) -> Int {
-        let rest = characters.drop { $0 == " " }.drop { $0 != " " }
-        return characters.count - rest.count
-    }
-
     /// Returns true for printable ASCII, and for other letters that are one cell wide, which names
     /// of nodes may have.
     private static func accepts(_ character: Character) -> Bool {
@@ -128,52 +119,27 @@ struct CommandLine: Hashable {
             .split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }
 
-    /// The possible completions of the word at the cursor.
-    var candidates: [String] {
-        if offersCommonWords { return TypedCommand.commonWords }
-        guard let word = assignmentAtCursor else {
-            return TypedCommand.candidates(after: textBeforeCursor)
-        }
+    // MARK: The text around the cursor
 
-        // For `fanout=3`, the candidate is `fanout=`.
-        let names = assignments.map { assignment in "\(assignment.prefix { $0 != "=" })=" }
-        return names.filter { $0.hasPrefix(word) && $0 != word }
-    }
-
-    /// The word being typed after `set`, such as `fan` or `fanout=`. Nil on other lines, and if
-    /// there are no `assignments`.
-    private var assignmentAtCursor: String? {
-        guard !assignments.isEmpty, textBeforeCursor.hasPrefix("set ") else { return nil }
-        return wordBeforeCursor
-    }
-
-    /// True if only the most common commands are offered. That is so on an empty line, where the
-    /// first Tab explains those commands, and the second Tab lists all commands.
-    var offersCommonWords: Bool { text.isEmpty && tabCount < 2 }
-
-    /// True if the footer offers only the usual rival for the command `race`, which compares the
-    /// cluster with another cluster. Tab then lists the other rivals.
-    var offersUsualRace: Bool { text == "race " && tabCount == 0 }
-
-    /// An example of the value expected at the cursor, such as `50ms`; nil if there are candidates
-    /// or nothing is expected.
-    var example: String? {
-        guard let word = assignmentAtCursor else {
-            return TypedCommand.example(after: textBeforeCursor)
-        }
-
-        // After `set fanout=`, show the present value: `now 3`.
-        guard word.hasSuffix("="), let assignment = assignments.first(where: { $0.hasPrefix(word) })
-        else { return nil }
-        return "now \(assignment.dropFirst(word.count))"
-    }
-
-    private var textBeforeCursor: String { String(text.prefix(cursor)) }
+    var textBeforeCursor: String { String(text.prefix(cursor)) }
     private var textAfterCursor: String { String(text.dropFirst(cursor)) }
     /// The text between the last blank before the cursor, and the cursor.
-    private var wordBeforeCursor: String {
+    var wordBeforeCursor: String {
         String(textBeforeCursor.reversed().prefix { $0 != " " }.reversed())
     }
+
+    // The number of characters from the cursor back to the start of a word, and on to the end of a
+    // word.
+    private var distanceToWordStart: Int { Self.countThroughWord(in: textBeforeCursor.reversed()) }
+    private var distanceToWordEnd: Int { Self.countThroughWord(in: textAfterCursor) }
+
+    /// Returns the number of characters in any leading blanks and in the word after them.
+    private static func countThroughWord(in characters: some Collection<Character>) -> Int {
+        let rest = characters.drop { $0 == " " }.drop { $0 != " " }
+        return characters.count - rest.count
+    }
+
+    // MARK: Changing the text
 
     /// Extends the word at the cursor as far as all candidates agree.
     private mutating func complete() {
@@ -200,7 +166,7 @@ struct CommandLine: Hashable {
     }
 
     /// Replaces the whole text, and puts the cursor at its end.
-    private mutating func set(_ line: String) {
+    private mutating func replaceAll(with line: String) {
         text = line
         cursor = line.count
     }
@@ -210,6 +176,6 @@ struct CommandLine: Hashable {
         guard next != historyIndex, (0...history.count).contains(next) else { return }
         if historyIndex == history.count { draft = text }
         historyIndex = next
-        set(next == history.count ? draft : history[next])
+        replaceAll(with: next == history.count ? draft : history[next])
     }
 }

@@ -12,6 +12,13 @@ import Engine
 ///     it has not        backlog.pending    it is under way
 ///                       backlog.heldUp     a fault holds it up, so it will be late
 ///                       backlog.missing    it will never happen
+///
+/// The screen says "held up" for more than `backlog.heldUp`: it includes the late and the missing
+/// deliveries. `isHeldUp` and `heldUpCount` use the word in that wider sense.
+///
+/// A `LatencyMeasure` chooses the samples of a histogram. `.delivery` has one for each delivery.
+/// `.lastNode` (the period's `propagation`) has one for each value, the time until every live node
+/// has it. `.stable` also has one for each value, the time until no client's read misses it.
 struct ComparedValues: Hashable {
     /// The values of a period that are compared.
     enum Selection {
@@ -52,6 +59,8 @@ struct ComparedValues: Hashable {
 
     /// True if enough values have finished spreading for a maximum latency to be shown. While the
     /// first value is still on its way, the longest latency so far would be too low.
+    ///
+    /// `backlog.spreadingCount` counts the values that are still on their way to some node.
     var hasFinishedValue: Bool {
         switch selection {
         case .paired:
@@ -75,8 +84,8 @@ struct ComparedValues: Hashable {
 
     /// Returns the latencies that are not late.
     ///
-    /// `.lastNode` and `.stable` have one sample for each value that was timely at every node. Such
-    /// a value has met no fault, so these samples need no selecting, and come from the period.
+    /// `period.timely` has only the values that were timely at every node. Such a value has met no
+    /// fault, so its sample serves for any `selection`.
     func timely(_ measure: LatencyMeasure) -> LatencyHistogram {
         switch measure {
         case .delivery: deliveries
@@ -100,8 +109,7 @@ struct ComparedValues: Hashable {
         return completeValueCount - period.timely.propagation.count
     }
 
-    /// Returns the number of samples that are late, held up or missing. The screen calls all three
-    /// groups together "held up".
+    /// Returns the number of samples that are late, held up or missing.
     func heldUpCount(_ measure: LatencyMeasure) -> Int {
         lateCount(measure) + backlog.heldUp[measure] + backlog.missing[measure]
     }

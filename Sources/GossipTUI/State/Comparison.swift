@@ -15,7 +15,7 @@ struct Comparison: Hashable {
     let change: LatestChange
     /// The measurements without the change and with it; nil while there is no fair comparison.
     @Indirect private(set) var sides: Pair<ComparedValues>?
-    /// The result from which the sides were taken; nil if the change has no control run.
+    /// The control run's result, which has the sides; nil if the change has no control run.
     @Indirect private(set) var result: ControlledResult?
 
     /// True if the screen shows this comparison in place of the `EarlierRun`.

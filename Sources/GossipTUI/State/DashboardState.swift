@@ -60,6 +60,7 @@ struct DashboardState: Hashable {
     /// screen, unless the user has chosen another step length.
     var stepsThroughUplink: Bool {
         let showsUplink = run.views.mainPane == .uplink && run.cluster.hasUplinks
+        // The default step, `.wave`, goes to the next message from which a node learns a value.
         let hasDefaultStep = preferences.stepUnit == .wave
         return showsUplink && hasDefaultStep
     }
@@ -74,7 +75,8 @@ struct DashboardState: Hashable {
         let chosen = preferences.challenge
 
         // The challenges 3d and 3e differ only in their limits for latency and messages. If the
-        // user has chosen either, and the scenario suits them, show both, as if none were chosen.
+        // user has chosen either, and the scenario has their cluster and load, show both. `judging`
+        // returns both for such a scenario when it is given no choice.
         let choseChallengeWithLimits = chosen?.limits != nil
         if choseChallengeWithLimits, ChallengeLimits.areMeant(for: scenario) {
             return BroadcastChallenge.judging(scenario, chosen: nil)

@@ -42,8 +42,8 @@ struct FloodProfile: Hashable {
         hops = graph.hopStatistics(
             stepLimit: maxWork, sampleLimit: Self.sampleLimit(nodeCount: scenario.nodeCount))
 
-        // Take the breadth-first search from each origin. Make sure that the search with the
-        // longest path is among them, exactly once.
+        // `hops` has a breadth-first search from each origin. Its `longest` search is one of those,
+        // or an extra search from outside the sample. Include it exactly once in either case.
         var searches: [BreadthFirstSearch.Reach] = []
         if let hops {
             searches = hops.searches.filter { $0.origin != hops.longest.origin } + [hops.longest]
@@ -72,11 +72,15 @@ struct FloodProfile: Hashable {
 
 /// The time of each hop of a flood: the mean latency, and the longest wait for a batch.
 private struct FloodTimes {
+    private enum Hops {
+        /// Every hop takes this time.
+        case equal(TimeSpan)
+        /// Entry [i][k] is the time from node i to `neighbors[i][k]`.
+        case perLink(microseconds: [[Int64]])
+    }
+
     private let neighbors: [[NodeID]]
-    /// The time of every hop; nil if the links differ.
-    private let uniformHopTime: TimeSpan?
-    /// Entry [i][k] is the time from node i to `neighbors[i][k]`; empty if all hops are equal.
-    private let hopMicroseconds: [[Int64]]
+    private let hops: Hops
 
     init(over neighbors: [[NodeID]], in scenario: Scenario) {
         let network = scenario.network
@@ -89,24 +93,27 @@ private struct FloodTimes {
         self.neighbors = neighbors
         if network.hasEqualLinks {
             // All links are equal, so any pair of nodes gives their time.
-            uniformHopTime = hopTime(from: NodeID(0), to: NodeID(0))
-            hopMicroseconds = []
+            hops = .equal(hopTime(from: NodeID(0), to: NodeID(0)))
         } else {
-            uniformHopTime = nil
-            hopMicroseconds = neighbors.enumerated().map { source, destinations in
+            let microseconds = neighbors.enumerated().map { source, destinations in
                 destinations.map { hopTime(from: NodeID(source), to: $0).microseconds }
             }
+            hops = .perLink(microseconds: microseconds)
         }
     }
 
     /// Returns the flood from `origin`, whose farthest node is `hopCount` hops away.
     func flood(from origin: NodeID, hopCount: Int) -> FloodProfile.Flood {
-        let time = uniformHopTime.map { $0 * Int64(hopCount) } ?? longestTime(from: origin)
+        let time =
+            switch hops {
+            case .equal(let hopTime): hopTime * Int64(hopCount)
+            case .perLink(let microseconds): longestTime(from: origin, over: microseconds)
+            }
         return FloodProfile.Flood(origin: origin, hopCount: hopCount, time: time)
     }
 
     /// Returns the time of the quickest path to the farthest node, by Dijkstra's algorithm.
-    private func longestTime(from origin: NodeID) -> TimeSpan {
+    private func longestTime(from origin: NodeID, over hopMicroseconds: [[Int64]]) -> TimeSpan {
         let times = RouteCache.times(from: origin, nodeCount: neighbors.count) { node, relax in
             for (next, time) in zip(neighbors[node.index], hopMicroseconds[node.index]) {
                 relax(next, time)

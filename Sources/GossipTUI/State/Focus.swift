@@ -28,15 +28,9 @@ struct Focus {
         let lastActivity = max(lastArrival ?? spread.acceptedAt, asked ?? .zero)
         let idleTime = snapshot.now - lastActivity
 
-        // A value that is under way is *stranded* if the protocol has missed some nodes, so that it
-        // waits for a repair. The map waits with it only if the value was asked for.
-        let state = snapshot.valueStates.state(of: value)
-        let wasAskedFor = asked != nil
-        let isWorthWaitingFor = state.isUnderWay && (!state.isStranded || wasAskedFor)
-
         // Stay with the value until it is complete or stuck.
         let isComplete = spread.holderCount >= snapshot.liveCount
-        let isStuck = !isWorthWaitingFor && idleTime >= Self.stuckTimeout
+        let isStuck = !isWorthWaiting(for: value) && idleTime >= Self.stuckTimeout
         guard isComplete || isStuck else { return value }
 
         // If clients pause after each value, stay until the next value starts, and follow that from
@@ -50,7 +44,19 @@ struct Focus {
         }
 
         // Otherwise show a complete value for a while, and then skip to the newest value.
-        let isResting = isComplete && idleTime < rest
-        return isResting ? value : newest.value
+        let isStillBeingRead = isComplete && idleTime < rest
+        return isStillBeingRead ? value : newest.value
+    }
+
+    /// Returns true if `value` does not count as stuck, however long it reaches no further node.
+    private func isWorthWaiting(for value: ValueID) -> Bool {
+        // A value is *under way* while it is in flight, or waits for something such as its batch.
+        let state = snapshot.valueStates.state(of: value)
+        guard state.isUnderWay else { return false }
+
+        // It is *stranded* if the protocol has missed some nodes, so that it waits for a repair.
+        // The map waits for that only with a value that was asked for.
+        let wasAskedFor = asked != nil
+        return !state.isStranded || wasAskedFor
     }
 }

@@ -16,6 +16,8 @@ struct FooterKeys {
     ///     nil          the key is left out
     var words: [Action: String?] = [:]
 
+    // MARK: Lists of actions for the footers
+
     /// The actions that every footer begins with.
     static let first: [Action] = [.quit, .help(.toggle), .run(.back), .run(.shrink)]
 
@@ -43,6 +45,8 @@ struct FooterKeys {
         .output(.export(nil)),
     ]
 
+    // MARK: Changing words
+
     /// Returns the footer with `word` for the key of `action`; nil leaves the key out.
     func calling(_ action: Action, _ word: String?) -> FooterKeys {
         var footer = self
@@ -62,6 +66,8 @@ struct FooterKeys {
             return named
         }
     }
+
+    // MARK: The footer of a view
 
     /// Returns the footer of the current view and protocol.
     static func usual(in state: DashboardState) -> FooterKeys {
@@ -86,8 +92,14 @@ struct FooterKeys {
             let pauseAndMenu: [Action] = [.time(.togglePause), .menu(.open)]
             footer.actions += KeyTable.ofViews.map(\.action) + pauseAndMenu + common
         }
+        return footer.adjustingWords(to: run)
+    }
 
-        // Rename the keys whose effect depends on the state.
+    /// Returns the footer with words that suit the state of `run`, and without useless keys.
+    private func adjustingWords(to run: RunState) -> FooterKeys {
+        var footer = self
+
+        // While the tree of a value's spread replaces the map, its key leads back to the map.
         if run.views.showsSpread { footer = footer.calling(.view(.toggleSpread), "map") }
         if run.cluster.hasPreviousRun { footer = footer.calling(.run(.back), "undo") }
 

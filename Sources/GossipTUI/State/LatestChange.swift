@@ -34,6 +34,7 @@ struct LatestChange: Hashable {
         let crossing: ValueArrivals.Arrival?
     }
 
+    /// The identity of the change: its time, and its position among the user's commands.
     let id: ChangeID
     @Indirect private(set) var kind: Kind
     /// The settings without the change and with it. For a partition, they differ only if a setting

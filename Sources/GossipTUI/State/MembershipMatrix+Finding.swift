@@ -37,17 +37,24 @@ extension MembershipMatrix {
             return ("\(suspects.count.grouped) nodes are suspected.", .lagging)
         }
         if let node = suspects.first {
-            // Some nodes may still suspect the node while others have already declared it dead.
+            // If the node is really down, some may have declared it dead while others suspect it.
             let status: MemberStatus = doubts.dead.contains(node) ? .dead : .suspect
             return (sentence(about: node, status, in: snapshot), .lagging)
         }
 
+        return findingAboutDownNodes(in: snapshot)
+    }
+
+    /// Returns the finding if no node is suspected or wrongly declared dead: how far the nodes that
+    /// are down have been detected.
+    private func findingAboutDownNodes(in snapshot: ClusterSnapshot) -> (text: String, style: Style)
+    {
         let down = Array(snapshot.downNodes)
         guard let first = down.first else { return ("All nodes consider each other alive.", .pass) }
         if down.count == 1 { return (sentence(about: first, .dead, in: snapshot), .label) }
 
         // A failure is detected once every live node has declared the node dead.
-        let detected = down.count { node in count(.dead, of: node) == snapshot.liveCount }
+        let detected = down.count { node in self.count(.dead, of: node) == snapshot.liveCount }
         let text =
             "\(down.count.grouped) nodes are down; "
             + "all have declared \(detected.grouped) of them dead."
@@ -62,6 +69,7 @@ extension MembershipMatrix {
         let state = snapshot.nodeStates[node.index]
         let truth =
             if state == .down { "down" } else if state == .paused { "paused" } else { "alive" }
+        // `liveCount` includes the node itself, unless that is down.
         let otherLiveCount = snapshot.liveCount - (state == .down ? 0 : 1)
         let share = "\(count(status, of: node).grouped) of \(otherLiveCount.grouped)"
         return "\(snapshot.names[node]) is \(truth); \(share) consider it \(status)."

@@ -51,13 +51,16 @@ package struct Outcome: Hashable, Sendable {
     /// than a verdict, unless its faults or its load already rule the challenge out.
     init(of snapshot: ClusterSnapshot, in challenge: BroadcastChallenge) {
         let result = challenge.result(of: [ChallengeEvidence(snapshot)])
+        // The *gaps* are the reasons why the run cannot be judged. A run that has already failed,
+        // such as by exceeding a limit, has none, and so gets its verdict at once.
         let gaps = result.verdict.gaps
-        let isRunning = gaps.contains(.unfinished) && snapshot.phase != .finished
+        let awaitsEnd = gaps.contains(.unfinished) && snapshot.phase != .finished
         let hasLimits = challenge.limits != nil
         let hasWrongLoad = hasLimits && !ChallengeLimits.areMeant(for: snapshot.scenario)
         let isRuledOut = gaps.contains(.faults) || hasWrongLoad
+        let showsVerdict = !awaitsEnd || isRuledOut
 
-        if !isRunning || isRuledOut {
+        if showsVerdict {
             self.init(result)
         } else if !hasLimits {
             self.init("\(challenge.name) RUNNING", "the final reads decide", .unmeasured)

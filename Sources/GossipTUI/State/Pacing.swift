@@ -3,9 +3,9 @@ import Engine
 
 /// The two exceptions to the playback speed. They change only the wall time, and never the run.
 ///
-/// - Playback *auto-pauses* when a `Demonstration` has finished spreading. That is the value that
-///   shows the effect of the user's latest command. Without the pause, the next value would replace
-///   its picture before the user has read it.
+/// - Playback *auto-pauses for reading* when a `Demonstration` has finished spreading. That is the
+///   value that shows the effect of the user's latest command. Without the pause, the next value
+///   would replace its picture before the user has read it.
 /// - Playback *fast-forwards* after a cut has healed, while the values that some nodes have missed
 ///   only wait for the next repair, so that there is nothing to see.
 ///
@@ -33,18 +33,7 @@ struct Pacing {
 
     /// Plans the next pause and the next fast-forward for what `state` shows.
     mutating func plan(for state: DashboardState) {
-        // Fast-forward only out of a slow motion that the dashboard has chosen. A speed that the
-        // user has chosen is left alone.
-        let isSlowerThanRealTime = !state.run.clock.speed.isAtLeastRealTime
-        let isAutomaticSlowMotion = state.preferences.hasAutomaticSpeed && isSlowerThanRealTime
-        let followsRepair = state.run.cluster.demonstration?.isBeingRepaired ?? false
-        if isAutomaticSlowMotion, followsRepair {
-            let healing = state.run.cluster.comparison?.change.healing
-            newestUnrepairedValue = healing?.pending.incomplete.last?.value
-        } else {
-            newestUnrepairedValue = nil
-        }
-
+        newestUnrepairedValue = Self.newestUnrepairedValue(in: state)
         readingStop = Self.readingStop(in: state.run)
     }
 
@@ -54,6 +43,15 @@ struct Pacing {
         return now < readingEnd
     }
 
+    /// Returns the exception that the screen names at the wall time `now`.
+    func status(of run: RunState, at now: ContinuousClock.Instant) -> Status {
+        guard case .playground = run.mode, run.clock.playback == .playing else { return .usual }
+        if isAutoPaused(at: now) { return .autoPaused }
+        return awaitsRepair(in: run.cluster.snapshot) ? .fastForward : .usual
+    }
+
+    // MARK: Fast-forwarding to a repair
+
     /// Returns true if playback should fast-forward: all values that the repair has yet to deliver
     /// are *stranded*, which means that they have stopped, are blocked, or wait for the repair.
     func awaitsRepair(in snapshot: ClusterSnapshot) -> Bool {
@@ -62,14 +60,20 @@ struct Pacing {
         return !pending.isEmpty && pending.allSatisfy(\.state.isStranded)
     }
 
-    /// Returns the exception that the screen names at the wall time `now`.
-    func status(of run: RunState, at now: ContinuousClock.Instant) -> Status {
-        guard case .playground = run.mode, run.clock.playback == .playing else { return .usual }
-        if isAutoPaused(at: now) { return .autoPaused }
-        return awaitsRepair(in: run.cluster.snapshot) ? .fastForward : .usual
+    private static func newestUnrepairedValue(in state: DashboardState) -> ValueID? {
+        // Fast-forward only out of a slow motion that the dashboard has chosen. A speed that the
+        // user has chosen is left alone.
+        let isSlowerThanRealTime = !state.run.clock.speed.isAtLeastRealTime
+        let isAutomaticSlowMotion = state.preferences.hasAutomaticSpeed && isSlowerThanRealTime
+        let followsRepair = state.run.cluster.demonstration?.isBeingRepaired ?? false
+        guard isAutomaticSlowMotion, followsRepair else { return nil }
+
+        // These are the values from before the healing that some live node lacks, oldest first.
+        let unrepaired = state.run.cluster.comparison?.change.healing?.pending.incomplete
+        return unrepaired?.last?.value
     }
 
-    // MARK: Pausing at a result
+    // MARK: Pausing for reading
 
     /// Returns the pause for the finished picture of the demonstration; nil if none is ahead.
     private static func readingStop(in run: RunState) -> PlaybackStop? {
@@ -79,28 +83,38 @@ struct Pacing {
         guard case .playground = run.mode, !run.cluster.isPast, !isReplayingSession
         else { return nil }
 
-        guard let shown = run.cluster.demonstration, let readingTime = shown.readingTime,
-            let settlingTime = run.cluster.snapshot.settlingTime,
-            let end = end(of: shown, in: run)
+        // A demonstration without a reading time asks for no pause.
+        guard let demonstration = run.cluster.demonstration,
+            let readingTime = demonstration.readingTime
         else { return nil }
 
-        let instant = end + settlingTime
+        // The pause comes a little after the picture is finished, while the clients still rest.
+        guard let settlingTime = run.cluster.snapshot.settlingTime,
+            let finishTime = finishTime(of: demonstration, in: run)
+        else { return nil }
+
+        let instant = finishTime + settlingTime
         guard run.cluster.snapshot.now < instant else { return nil }
-        return PlaybackStop(instant: instant, readingTime: .microseconds(readingTime.microseconds))
+
+        let wallTime = Duration.microseconds(readingTime.microseconds)
+        return PlaybackStop(instant: instant, readingTime: wallTime)
     }
 
     /// Returns the time at which the picture of a demonstration was finished; nil before. After a
     /// healing, that is when all nodes agree. Otherwise it is the value's last arrival, once it has
     /// reached every node or a cut has stopped it.
-    private static func end(of shown: Demonstration, in run: RunState) -> Instant? {
+    private static func finishTime(of demonstration: Demonstration, in run: RunState) -> Instant? {
         let isAfterHealing = run.cluster.comparison?.change.healing != nil
-        if isAfterHealing { return shown.agreement }
-        guard let path = run.cluster.details.arrivals, path.value == shown.value else { return nil }
+        if isAfterHealing { return demonstration.agreement }
 
-        let valueState = run.cluster.snapshot.valueStates.state(of: path.value)
-        let isStoppedByCut = shown.hasFilledItsSide && !valueState.isMoving
+        // The cluster's details have the arrivals of a single value, which may be another one.
+        guard let history = run.cluster.details.arrivals, history.value == demonstration.value
+        else { return nil }
+
+        let valueState = run.cluster.snapshot.valueStates.state(of: history.value)
+        let isStoppedByCut = demonstration.hasFilledItsSide && !valueState.isMoving
         guard valueState == .complete || isStoppedByCut else { return nil }
-        return path.arrivals.last?.at
+        return history.arrivals.last?.at
     }
 }
 
