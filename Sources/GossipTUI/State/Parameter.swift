@@ -42,13 +42,23 @@ struct Parameter: Hashable {
         let topologyFirst =
             steppable.filter { $0.name == "topology" } + steppable.filter { $0.name != "topology" }
 
-        // `Setting.all` is in the order in which settings are saved, where newer settings follow
-        // the seed, whatever their group. Move each of those up to the end of its group.
-        let seedIndex = topologyFirst.firstIndex { $0.name == "seed" } ?? topologyFirst.count
-        var ordered = Array(topologyFirst.prefix(seedIndex + 1))
-        for newer in topologyFirst.dropFirst(seedIndex + 1) {
-            let lastOfGroup = ordered.lastIndex { $0.group == newer.group } ?? ordered.count - 1
-            ordered.insert(newer, at: lastOfGroup + 1)
+        return regroupingThoseAfterSeed(topologyFirst)
+    }
+
+    /// Moves each setting that follows the seed to the end of its group. That is needed because
+    /// `Setting.all` is in the order in which settings are saved, where newer settings follow the
+    /// seed, whatever their group.
+    private static func regroupingThoseAfterSeed(_ settings: [Setting]) -> [Setting] {
+        guard let seedIndex = settings.firstIndex(where: { $0.name == "seed" }) else {
+            return settings
+        }
+        var ordered = Array(settings[...seedIndex])
+        for newer in settings[(seedIndex + 1)...] {
+            if let lastOfGroup = ordered.lastIndex(where: { $0.group == newer.group }) {
+                ordered.insert(newer, at: lastOfGroup + 1)
+            } else {
+                ordered.append(newer)
+            }
         }
         return ordered
     }
@@ -75,23 +85,30 @@ struct Parameter: Hashable {
         return value == "on" ? name : "no-\(name)"
     }
 
-    /// Returns the value `step` places after `value`; nil if there is none.
-    func value(_ step: Int, after value: String) -> String? {
-        // The seed has no steps, and simply counts up or down.
-        if name == "seed" {
-            guard let seed = UInt64(value) else { return nil }
-            let (next, overflows) =
-                step > 0 ? seed.addingReportingOverflow(1) : seed.subtractingReportingOverflow(1)
-            return overflows ? nil : "\(next)"
-        }
+    // MARK: Stepping through values
 
-        if let index = steps.firstIndex(of: value) {
-            return steps.indices.contains(index + step) ? steps[index + step] : nil
-        }
+    /// Returns the next (`offset` 1) or the previous (-1) value; nil if there is none.
+    func value(_ offset: Int, after value: String) -> String? {
+        if name == "seed" { return Self.seed(nextTo: value, isUpward: offset > 0) }
 
-        // A value that is not among the steps moves to the nearest step in that direction.
+        guard let index = steps.firstIndex(of: value) else {
+            return nearestStep(to: value, isUpward: offset > 0)
+        }
+        return steps.indices.contains(index + offset) ? steps[index + offset] : nil
+    }
+
+    /// Counts the seed, which has no `steps`, up or down by one; nil at the end of its range.
+    private static func seed(nextTo value: String, isUpward: Bool) -> String? {
+        guard let seed = UInt64(value) else { return nil }
+        if isUpward { return seed < .max ? "\(seed + 1)" : nil }
+        return seed > 0 ? "\(seed - 1)" : nil
+    }
+
+    /// Returns the step above or below a `value` that is not among the `steps`, such as a typed
+    /// `33ms`. If the value is not a number, the result is the first step.
+    private func nearestStep(to value: String, isUpward: Bool) -> String? {
         guard let number = Self.number(value) else { return steps.first }
-        if step > 0 { return steps.first { magnitude(ofStep: $0) > number } }
+        if isUpward { return steps.first { magnitude(ofStep: $0) > number } }
         return steps.last { magnitude(ofStep: $0) < number }
     }
 
@@ -112,39 +129,6 @@ struct Parameter: Hashable {
         return Double(text.trimmingPrefix("x"))
     }
 
-    // MARK: Text
-
-    /// The name that the menu shows: the usual spelling of `name`. Commands and options accept it.
-    var label: String { Setting.usualName(of: name) }
-
-    /// Returns `value` as the menu shows it, with its unit: `2 requests/s`, `0 %`.
-    func phrase(for value: String) -> String {
-        switch (name, value) {
-        case ("topology", _): return Overlay.named(value)?.title ?? value
-        // The arrow is a hint: the right arrow key steps to the preset of the challenge.
-        case ("preset", "none"): return "none (→ the challenge)"
-        case ("rate", "0"), ("nemesis", "none"), ("gossip-mode", "none"): return "none"
-        case ("rate", _): return "\(value) requests/s"
-        case ("rest", "none"): return "none (random arrivals)"
-        case ("rest", _): return "\(value.spaced) between values"
-        case ("latency", _) where Int(value) != nil: return "\(value) ms"
-        case ("loss", _), ("gossip-factor", _), ("silent-nodes", _):
-            guard let share = Double(value) else { return value }
-            let percentWithTwoDecimals = (share * 10_000).rounded() / 100
-            return percentWithTwoDecimals.plain + " %"
-        case ("batch-interval", "0ms"): return "0 ms (no batching)"
-        case ("dissemination", "flood"): return "flood (all neighbours)"
-        case ("mcache-len", _), ("mcache-gossip", _): return Int(value)?.of("heartbeat") ?? value
-        case ("gossip-fanout", "1"), ("dissemination-fanout", "1"): return "1 node"
-        case ("gossip-fanout", _), ("dissemination-fanout", _): return "\(value) nodes"
-        case ("nemesis-interval", _): return "\(value) s"
-        case ("flood-publish-limit", "0"): return "none"
-        case ("value-size", _), ("idontwant-threshold", _), ("flood-publish-limit", _):
-            return Int(value).map { "\($0) bytes" } ?? value
-        case ("bandwidth", "none"), ("link-bandwidth", "none"): return "unlimited"
-        default: return value.spaced
-        }
-    }
 }
 
 extension Parameter {
@@ -152,6 +136,57 @@ extension Parameter {
         self.init(
             name: setting.name, group: setting.group.rawValue, steps: setting.steps,
             restartsRun: !setting.isLive)
+    }
+}
+
+// MARK: Text
+
+/// The text of a row in the menu of settings. A parameter's value is kept as the user would type
+/// it, such as `50ms` or `0.1`. The menu shows it as a phrase, such as `50 ms` or `10 %`.
+extension Parameter {
+    /// The name that the menu shows: the usual spelling of `name`. Commands and options accept it.
+    var label: String { Setting.usualName(of: name) }
+
+    /// Returns `value` as the menu shows it.
+    func phrase(for value: String) -> String {
+        specialPhrase(for: value) ?? addingUnit(to: value)
+    }
+
+    /// Returns the phrase for a value that has a special meaning; nil for an ordinary value.
+    private func specialPhrase(for value: String) -> String? {
+        switch (name, value) {
+        case ("topology", _): Overlay.named(value)?.title ?? value
+        // The arrow is a hint: the right arrow key steps to the preset of the challenge.
+        case ("preset", "none"): "none (→ the challenge)"
+        case ("rate", "0"), ("flood-publish-limit", "0"): "none"
+        case ("rest", "none"): "none (random arrivals)"
+        case ("batch-interval", "0ms"): "0 ms (no batching)"
+        case ("dissemination", "flood"): "flood (all neighbours)"
+        case ("bandwidth", "none"), ("link-bandwidth", "none"): "unlimited"
+        default: nil
+        }
+    }
+
+    /// Returns `value` with the parameter's unit, if it has one: `2 requests/s`, `3 nodes`.
+    private func addingUnit(to value: String) -> String {
+        switch name {
+        case "rate": "\(value) requests/s"
+        case "rest": "\(value.spaced) between values"
+        case "latency" where Int(value) != nil: "\(value) ms"
+        case "nemesis-interval": "\(value) s"
+        case "loss", "gossip-factor", "silent-nodes": Double(value).map(Self.percentage) ?? value
+        case "mcache-len", "mcache-gossip": Int(value)?.of("heartbeat") ?? value
+        case "gossip-fanout", "dissemination-fanout": value == "1" ? "1 node" : "\(value) nodes"
+        case "value-size", "idontwant-threshold", "flood-publish-limit":
+            Int(value).map { "\($0) bytes" } ?? value
+        default: value.spaced
+        }
+    }
+
+    /// Returns `share` in per cent, to at most two decimals: 0.125 gives `12.5 %`.
+    private static func percentage(_ share: Double) -> String {
+        let hundredthsOfPercent = (share * 10_000).rounded()
+        return (hundredthsOfPercent / 100).plain + " %"
     }
 }
 

@@ -49,11 +49,11 @@ struct ParameterMenu {
         }
     }
 
-    /// Returns the row that is `step` places below the selected row, or the nearest row to that.
-    func row(after step: Int) -> Parameter {
+    /// Returns the row that is `offset` places below the selected row, or the nearest row to that.
+    func row(after offset: Int) -> Parameter {
         let rows = rows
         let index = rows.firstIndex(of: selected) ?? 0
-        return rows[min(max(0, index + step), rows.count - 1)]
+        return rows[min(max(0, index + offset), rows.count - 1)]
     }
 
     /// Returns the present value of `parameter`, as the user would type it.
@@ -72,26 +72,32 @@ struct ParameterMenu {
 
     /// Returns the value of `parameter` as the menu shows it.
     func phrase(of parameter: Parameter) -> String {
+        phraseFromOtherSettings(of: parameter) ?? parameter.phrase(for: value(of: parameter))
+    }
+
+    /// Returns the phrase for a row whose own value does not describe what happens, because other
+    /// settings override or refine it; nil for any other row.
+    private func phraseFromOtherSettings(of parameter: Parameter) -> String? {
         let workload = scenario.workload
-
-        // Paced clients follow a schedule rather than the rate, so the row shows the schedule.
-        if parameter.name == "rate", workload.isPaced {
-            if let interval = workload.valueInterval { return "one every \(interval.spaced)" }
-            // If nodes collect values in batches, the clients send a burst of values each time.
-            let sendsAtOnce = scenario.broadcastProtocol.batching == .eager
-            return sendsAtOnce ? "one at a time" : "\(Workload.burstSize) at a time"
-        }
-
-        // Clients that send at a fixed interval ignore the rest between values.
-        if parameter.name == "rest", workload.valueInterval != nil { return "none" }
-
+        switch parameter.name {
+        // Paced clients broadcast by a schedule, and not at the rate.
+        case "rate" where workload.isPaced: return schedulePhrase
+        // The rest is the clients' break between values. Those with a fixed interval ignore it.
+        case "rest" where workload.valueInterval != nil: return "none"
         // Name a protocol from the user's file by that file, and pure gossip as textbooks do:
         // `push`, `pull` or `push-pull`.
-        if parameter.name == "dissemination" {
-            if let file = scenario.protocolFile { return file.name }
-            if let name = scenario.textbookGossipName { return name }
+        case "dissemination": return scenario.protocolFile?.name ?? scenario.textbookGossipName
+        default: return nil
         }
-        return parameter.phrase(for: value(of: parameter))
+    }
+
+    /// The schedule of paced clients in words, such as `one at a time`.
+    private var schedulePhrase: String {
+        if let interval = scenario.workload.valueInterval { return "one every \(interval.spaced)" }
+
+        // If nodes collect values in batches, the clients send a burst of values each time.
+        let hasBatches = scenario.broadcastProtocol.batching != .eager
+        return hasBatches ? "\(Workload.burstSize) at a time" : "one at a time"
     }
 
     /// Returns the reason why `parameter` currently has no effect; nil if it has an effect.

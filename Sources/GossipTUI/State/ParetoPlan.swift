@@ -34,8 +34,10 @@ struct ParetoPlan: Hashable {
     /// The fewest requests per second that a search needs.
     private static let minRate = 1.0
 
-    /// True if the combinations are those for the challenges.
+    /// True if this is the `challenge` plan, which is recognized by its lack of `axes`.
     var isForChallenge: Bool { axes.isEmpty }
+
+    // MARK: The plan for a scenario
 
     /// Returns the reason why there can be no search for `scenario`; nil if there can.
     static func obstacle(for scenario: Scenario) -> String? {
@@ -87,7 +89,8 @@ struct ParetoPlan: Hashable {
     /// Returns true if `scenario` gets the `challenge` plan.
     ///
     /// That plan tries sending without batches, so the protocol must be able to do that. It also
-    /// runs on the default network. On another network, other combinations would be best.
+    /// runs on the default network and with the default value size of 0. On another network, other
+    /// combinations would be best.
     static func isChallenge(_ scenario: Scenario) -> Bool {
         if scenario.broadcastProtocol.traits.sending.alwaysBatches { return false }
         guard ChallengeLimits.areMeant(for: scenario) else { return false }
@@ -112,13 +115,13 @@ struct ParetoPlan: Hashable {
         }
     }
 
-    /// Returns the `phrase` for each axis and its value in `scenario`, joined by commas.
+    /// Returns the `phrase` for each axis and its value in `scenario`, joined by commas. If only
+    /// the topology and the batch interval vary, they need no phrases: `tree4, 50 ms`.
     private func words(for scenario: Scenario, _ phrase: (Axis, String) -> String) -> String {
         let traits = scenario.broadcastProtocol.traits
         let usesGivenTopology = traits.routing == .given
-        let hasOwnSettings = !traits.tuning.settings.isEmpty
-        // A topology and a time need no names: `tree4, 50 ms`.
-        let variesOnlyTopologyAndTime = usesGivenTopology && !hasOwnSettings
+        let hasOwnSettingsToTune = !traits.tuning.settings.isEmpty
+        let variesOnlyTopologyAndTime = usesGivenTopology && !hasOwnSettingsToTune
         if isForChallenge || variesOnlyTopologyAndTime { return scenario.combinationName }
 
         return axes.compactMap { axis in
@@ -167,7 +170,8 @@ extension Scenario {
     /// given topology has its own name in place of the topology: `direct, 50 ms`.
     var combinationName: String {
         let spreading = broadcastProtocol
-        let way = spreading.traits.routing == .given ? overlay.title : spreading.rule.name
-        return "\(way), \(spreading.batching.interval?.spaced ?? "0 ms")"
+        let topologyOrProtocol =
+            spreading.traits.routing == .given ? overlay.title : spreading.rule.name
+        return "\(topologyOrProtocol), \(spreading.batching.interval?.spaced ?? "0 ms")"
     }
 }

@@ -22,8 +22,8 @@ struct Race: Hashable {
     var latestStart: Instant?
     /// The time that the slowest cluster is expected to need for a value.
     var expectedTime = TimeSpan.zero
-    /// The number of complete laps, as counted before the latest value. When the course has more,
-    /// a lap has just ended.
+    /// The number of complete laps when a value was last due to start. If `course` counts more laps
+    /// when the next value is due, a lap has just ended, and the race pauses on its result.
     var lapCount = 0
     /// The time at which the race has paused on the result of a lap; nil if it has not.
     var lapPauseTime: Instant?
@@ -90,7 +90,8 @@ struct Race: Hashable {
         scenario.phrases(isBrief: true).map { phrase in
             // Some protocols bring their own way to repair lost values. The protocol's name implies
             // that repair, so it is treated as no repair, and does not lengthen the cluster's name.
-            (phrase.topic == .ownRepair ? .noRepair : phrase).text
+            let shown = phrase.topic == .ownRepair ? .noRepair : phrase
+            return shown.text
         }
     }
 
@@ -110,42 +111,5 @@ struct Race: Hashable {
     /// Returns the names in a phrase: `grid against heap`, `grid, heap and ring`.
     static func title(of names: [String]) -> String {
         names.count > 2 ? names.conjoined : names.joined(separator: " against ")
-    }
-}
-
-extension [ClusterSnapshot] {
-    /// The length of a round; nil unless all clusters spread values in the same rounds.
-    var commonRound: TimeSpan? {
-        let intervals: [TimeSpan?] = map { cluster in
-            let spreading = cluster.scenario.broadcastProtocol
-            // The nodes begin their rounds together if the protocol itself works in rounds, or if
-            // their anti-entropy runs on a common clock.
-            let isSynchronous =
-                spreading.rule.roundInterval != nil || spreading.antiEntropy?.clock == .synchronous
-            return isSynchronous ? spreading.roundInterval : nil
-        }
-        let first = intervals[0]
-        return intervals.allSatisfy { $0 == first } ? first : nil
-    }
-}
-
-extension ClusterSnapshot {
-    /// Returns the number of rounds until the latest arrival of `path`; nil unless values spread in
-    /// rounds that all nodes begin together.
-    func roundCount(of path: ValueArrivals) -> Int? {
-        guard let length = [self].commonRound, let last = path.arrivals.last else { return nil }
-        return path.round(at: last.at, length: length)
-    }
-}
-
-extension Scenario {
-    /// The approximate time in which gossip alone reaches all n nodes, which is 2 log2 n rounds;
-    /// zero unless values spread only in rounds.
-    var gossipTime: TimeSpan {
-        guard let roundLength = broadcastProtocol.roundInterval else { return .zero }
-
-        // The number of binary digits of n is about log2 n.
-        let binaryDigitCount = Int.bitWidth - nodeCount.leadingZeroBitCount
-        return roundLength * Int64(2 * binaryDigitCount)
     }
 }

@@ -22,7 +22,8 @@ extension RaceCourse {
             runs = Array(repeating: Run(), count: clusterCount)
         }
 
-        /// True if the value has finished in every cluster.
+        /// True if the value has finished in every cluster. A heat with a stopped run is not over,
+        /// because the value may go on when a fault ends.
         var isOver: Bool { runs.allSatisfy(\.isFinished) }
 
         /// True if a fault began or ended while the value spread. The result would then depend on
@@ -35,14 +36,20 @@ extension RaceCourse {
         /// The time of the latest arrival in any cluster.
         var latest: Instant { start + runs.map(\.timeToLatestArrival).reduce(.zero, max) }
 
-        /// Returns true unless the heat was over before `now`. After a rewind, a heat that is over
-        /// may have arrivals later than `now`, and must be measured again.
+        /// Returns true if the heat must be measured again: it is not over, or its latest arrival
+        /// is not yet in the past, as after a rewind.
         func mayChange(at now: Instant) -> Bool { !isOver || latest >= now }
     }
 }
 
 // MARK: Following the clusters
 
+/// A fault *interrupts* a heat if it changes the conditions while the value is spreading:
+///
+///     the heat                      ├──────────────┤
+///     a fault that begins in it            ├──────────────┤    interrupts at its start
+///     a fault that ends in it   ├──────────┤                   interrupts at its end
+///     a fault that outlasts it  ├─────────────────────────┤    does not interrupt
 extension RaceCourse.Heat {
     /// The later events of the race that limit which faults can interrupt a heat. Each is
     /// `distantFuture` until it has happened.
@@ -106,8 +113,8 @@ extension RaceCourse.Heat {
         return faultsAtStart.map(\.end).filter { isOpen(at: $0, within: horizon) }
     }
 
-    /// Returns true if the heat had started before `time`, was not over before it, and its lap had
-    /// not ended.
+    /// Returns true if `time` is after the start of the heat, and not after its last arrival. A
+    /// heat that is not over stays open until its lap ends, when all results become final.
     private func isOpen(at time: Instant, within horizon: Horizon) -> Bool {
         guard start < time, time < horizon.lapEnd else { return false }
         return !isOver || time <= latest

@@ -51,8 +51,8 @@ extension RaceCourse {
     /// The stride is a little over two fifths of the node count, so that successive origins are far
     /// apart. It is coprime to the node count, so that it visits every node before it repeats any.
     private static func stride(nodeCount: Int) -> Int {
-        let thousandthsOfCluster = 414
-        var stride = nodeCount * thousandthsOfCluster / 1_000 + 1
+        // With 25 nodes, 41.4 % are 10 nodes, so the search begins at 11.
+        var stride = nodeCount * 414 / 1_000 + 1
         while stride > 1 && gcd(of: stride, nodeCount) > 1 { stride += 1 }
         return stride
     }

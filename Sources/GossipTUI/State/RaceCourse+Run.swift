@@ -49,10 +49,10 @@ extension RaceCourse.Run {
 
         // Count the live nodes and the holders, and find the last arrival at a live node.
         var lastArrival = (at: path.acceptedAt, hop: 0)
+        // Entry i is the latest arrival at node i with its number of hops; nil if there is none.
         let arrivalsByNode = path.latest(nodeCount: cluster.nodeStates.count)
         for (entry, state) in zip(arrivalsByNode, cluster.nodeStates) where state != .down {
             run.nodeCount += 1
-            // A node that the value has not reached has no entry.
             guard let (arrival, hop) = entry else { continue }
             run.holderCount += 1
             run.hopCount = max(run.hopCount, hop)
@@ -66,20 +66,28 @@ extension RaceCourse.Run {
             // nodes now hold it. Without a new arrival, that does not count as finishing.
             let hasNewArrival = run.timeToLatestArrival > previous.timeToLatestArrival
             if previous.hasStopped, !hasNewArrival { return previous }
+
+            // The nominal time leaves out the jitter: six hops of 100 ms count as 600, not 603.
             run.time = cluster.scenario.nominalTime(run.timeToLatestArrival, hops: lastArrival.hop)
         } else {
-            let state = cluster.valueStates.state(of: value)
-            if state == .unknown {
-                run.hasStopped = cluster.now >= lastArrival.at + RaceCourse.timeout
-            } else {
-                run.hasStopped = !state.isUnderWay
-            }
+            run.hasStopped = isStopped(value, in: cluster, lastArrival: lastArrival.at)
         }
 
         // The count of messages is frozen once the run has finished.
         let hadFinished = previous.isFinished && run.isFinished
         run.messageCount = hadFinished ? previous.messageCount : path.messageCount
         return run
+    }
+
+    /// Returns true if `value` is no longer on its way to the nodes that lack it.
+    private static func isStopped(
+        _ value: ValueID, in cluster: ClusterSnapshot, lastArrival: Instant
+    ) -> Bool {
+        let state = cluster.valueStates.state(of: value)
+        if state != .unknown { return !state.isUnderWay }
+
+        // The engine cannot foresee the value's fate, as with a protocol file that has timers.
+        return cluster.now >= lastArrival + RaceCourse.timeout
     }
 }
 

@@ -40,29 +40,33 @@ struct RaceCourse: Hashable {
     /// that lead to every node.
     private(set) var worstCase: WorstCase?
 
-    /// The times at which laps have ended. The results of a finished lap are final: a later fault
-    /// does not interrupt its heats.
+    /// The times at which laps have ended, which `Clusters.beginHeat` records. The results of a
+    /// finished lap are final: a later fault does not interrupt its heats.
     var lapEnds: [Instant] = []
 
     /// Creates the course of a race between `scenarios`.
     init(_ scenarios: [Scenario] = []) {
-        var slowest = (time: TimeSpan.zero, hopCount: 0)
-        for (side, scenario) in scenarios.enumerated() {
-            // The graph predicts the worst origin only if values travel over all of its links.
-            let spreading = scenario.broadcastProtocol
-            let usesGivenLinks =
-                spreading.routing == .given && scenario.protocolFile == nil
-                && !spreading.traits.sending.hasMesh
-            guard usesGivenLinks else { continue }
+        var slowest = (time: TimeSpan.zero, diameter: 0)
+        for (side, scenario) in scenarios.enumerated() where Self.usesAllLinks(scenario) {
+            // The profile predicts a flood, in which each node forwards a value to its neighbours.
+            let profile = FloodProfile(scenario)
+            guard let hops = profile.hops, let time = profile.worstLatency else { continue }
 
             // The slowest flood is the worst case. Between equal times, the diameter decides.
-            let profile = FloodProfile(scenario)
-            guard let hops = profile.hops, let time = profile.worstLatency,
-                (time, hops.diameter) > slowest
-            else { continue }
-            slowest = (time, hops.diameter)
-            worstCase = WorstCase(side: side, origin: hops.longest.origin)
+            if (time, hops.diameter) > slowest {
+                slowest = (time, hops.diameter)
+                worstCase = WorstCase(side: side, origin: hops.longest.origin)
+            }
         }
+    }
+
+    /// Returns true if values travel over all links of the topology, so that it predicts the worst
+    /// origin. Other protocols choose their own peers, or use a *mesh*, a subset of the links. For
+    /// a protocol from the user's file, it is not known.
+    private static func usesAllLinks(_ scenario: Scenario) -> Bool {
+        let spreading = scenario.broadcastProtocol
+        return spreading.routing == .given && !spreading.traits.sending.hasMesh
+            && scenario.protocolFile == nil
     }
 
     // MARK: Following the clusters
@@ -80,8 +84,8 @@ struct RaceCourse: Hashable {
 
         // Add a heat for each new value. Its origin and its start are those in the first cluster.
         let firstNew = heats.last.map { $0.value.index + 1 } ?? 0
-        let newIndices = firstNew..<max(firstNew, valueCount)
-        for value in newIndices.map(ValueID.init) {
+        for index in firstNew..<valueCount {
+            let value = ValueID(index)
             guard let path = arrivals(0, value) else { continue }
             heats.append(Heat(of: value, along: path, clusterCount: clusters.count))
         }
@@ -93,6 +97,7 @@ struct RaceCourse: Hashable {
         }
     }
 
+    /// Returns the later events that limit which faults can interrupt a heat.
     private func horizon(ofHeat index: Int) -> Heat.Horizon {
         let start = heats[index].start
         return Heat.Horizon(

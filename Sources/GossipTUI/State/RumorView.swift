@@ -11,8 +11,9 @@ import Text
 struct RumorView {
     let rumor: FailureRumor
     let snapshot: ClusterSnapshot
-    /// The furthest stage that the rumour has reached at any live node: `suspect`, then `dead`, or
-    /// `alive` after a refutation, unless the node is down. Nil if it has reached none of these.
+    /// The furthest stage that the rumour has reached at any live node: `suspect`, then `dead`,
+    /// then `alive` by a refutation. A refutation does not count if the node is down by now. Nil if
+    /// the rumour has reached none of these stages.
     let status: MemberStatus?
 
     init(_ rumor: FailureRumor, in snapshot: ClusterSnapshot) {
@@ -71,6 +72,7 @@ struct RumorView {
             }
             return .label("All know that ") + .metric(name) + .label(" is dead after ")
                 + .metric("\(time) s") + .label(".")
+        // The node is not down. `declaredDeadCount` counts all live nodes that are declared dead.
         case .dead where snapshot.declaredDeadCount > 1:
             return StyledText(
                 "\(snapshot.declaredDeadCount.grouped) live nodes are declared dead", .fail)

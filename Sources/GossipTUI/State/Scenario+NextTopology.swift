@@ -51,15 +51,15 @@ extension Scenario {
     /// grid in the order. A graph that is not based on any topology in the order comes first.
     func topology(offset: Int, own: Overlay? = nil) -> Overlay {
         var order = Self.topologyOrder.filter { $0.nodeCounts.contains(nodeCount) }
-        // The order lists plain topologies, so look a topology up without its edits and its seed.
-        let current = overlay.base.unseeded
-        guard let own, own.nodeCounts.contains(nodeCount) else {
-            return order.element(offset, after: current)
-        }
 
-        let ownBase = own.base.unseeded
-        if !order.contains(ownBase) { order.insert(ownBase, at: 0) }
-        let next = order.element(offset, after: current)
-        return next == ownBase ? own : next
+        // The order lists plain topologies, without edits and without a seed. So `own` is listed in
+        // its plain form, and is substituted when the step lands there.
+        let usableOwn = own?.nodeCounts.contains(nodeCount) == true ? own : nil
+        let plainOwn = usableOwn?.base.unseeded
+        if let plainOwn, !order.contains(plainOwn) { order.insert(plainOwn, at: 0) }
+
+        let next = order.element(offset, after: overlay.base.unseeded)
+        if let usableOwn, next == plainOwn { return usableOwn }
+        return next
     }
 }

@@ -50,11 +50,13 @@ struct TopologyTable: Hashable {
     private var tried: [Overlay] = []
     /// The conditions under which `rows` were computed; nil before the first update.
     private var conditions: Conditions?
-    /// The `path` of the latest update, kept to notice when nothing has changed.
+    /// The run's topologies at the latest update, kept to notice when nothing has changed.
     private var lastPath: [Overlay] = []
 
     /// True if there is something to compare.
     var isShown: Bool { rows.count > 1 }
+
+    // MARK: Updating the rows
 
     /// Adds the topologies of the run up to the moment that `history` shows.
     ///
@@ -94,9 +96,10 @@ struct TopologyTable: Hashable {
         current = rows.firstIndex { $0.overlay == scenario.overlay }
     }
 
-    /// Sets `own` to the latest graph in `path` that the user has loaded or edited. A later return
-    /// to that graph without its edits, such as from an edited grid to the plain grid, counts as an
-    /// edit too.
+    /// Sets `own` to the latest graph in `path` that the user has loaded or edited.
+    ///
+    /// If the user goes from an edited grid back to the plain grid, that becomes `own`. Otherwise
+    /// the key for the next topology would bring the edits back in place of the grid.
     private mutating func updateOwnGraph(along path: [Overlay]) {
         // A random topology carries its scenario's seed, which must not affect the comparisons.
         for overlay in path.map(\.unseeded) {

@@ -51,12 +51,45 @@ extension TypedCommand {
         if let action = try command.parse(arguments) { return action }
 
         do {
-            let effect = try CommandEffect(of: line, in: scenario, nodes: nodes)
-            return try action(with: effect, over: scenario, base: base ?? scenario, typed: words)
+            switch try CommandEffect(of: line, in: scenario, nodes: nodes) {
+            case .commands(let commands): return commandAction(applying: commands)
+            case .edit(let edited):
+                return try changeAction(from: scenario, to: edited, typed: words)
+            case .settings(let settings):
+                let changed = try (base ?? scenario).changed(by: settings)
+                return try changeAction(from: scenario, to: changed, typed: words)
+            }
         } catch {
             throw timeError(in: line) ?? error
         }
     }
+
+    /// Returns the action that applies `commands`. A line that broadcasts or alters a message has
+    /// an action of its own.
+    private static func commandAction(applying commands: [LiveCommand]) -> Action {
+        switch commands.first {
+        case .broadcast(let node)?: .cluster(.broadcast(at: node))
+        case .message(let command)?: .message(.alter(command.effect, command.target))
+        default: .cluster(.commands(commands))
+        }
+    }
+
+    /// Returns the action that leads from `scenario` to `changed`, or throws `NoChange`.
+    private static func changeAction(
+        from scenario: Scenario, to changed: Scenario, typed words: [String]
+    ) throws -> Action {
+        guard changed != scenario else { throw NoChange(words: words) }
+
+        // The commands of a run are recorded for replay, and they cannot name a protocol file. So
+        // another file needs a new run, as does a setting that a running cluster cannot adopt.
+        let keepsProtocolFile = changed.protocolFile == scenario.protocolFile
+        guard keepsProtocolFile, let changes = changed.liveChanges(from: scenario) else {
+            return .run(.restart(changed))
+        }
+        return .cluster(.commands(changes.map(LiveCommand.change)))
+    }
+
+    // MARK: Errors
 
     /// Returns the error for a line with a time, such as `kill n3 at 5s`; nil if it has none.
     ///
@@ -71,45 +104,6 @@ extension TypedCommand {
         let advice = name.suggestion(
             among: all.map(\.name) + Overlay.choices, or: ": press : and Tab for a list")
         return ValidationError("there is no command '\(name)'" + advice)
-    }
-
-    /// Returns the action that has `effect`: in the running cluster if possible, or by a new run.
-    private static func action(
-        with effect: CommandEffect, over scenario: Scenario, base: Scenario, typed words: [String]
-    ) throws -> Action {
-        switch effect {
-        case .commands(let commands): action(applying: commands)
-        case .edit(let edited): try action(changing: scenario, to: edited, typed: words)
-        case .settings(let arguments):
-            try action(changing: scenario, to: base.changed(by: arguments), typed: words)
-        }
-    }
-
-    /// Returns the action that applies `commands`. A line that broadcasts or alters a message has
-    /// an action of its own.
-    private static func action(applying commands: [LiveCommand]) -> Action {
-        switch commands.first {
-        case .broadcast(let node)?: .cluster(.broadcast(at: node))
-        case .message(let command)?: .message(.alter(command.effect, command.target))
-        default: .cluster(.commands(commands))
-        }
-    }
-
-    /// Returns the action that leads from `scenario` to `changed`, or throws `NoChange`.
-    private static func action(
-        changing scenario: Scenario, to changed: Scenario, typed words: [String]
-    )
-        throws -> Action
-    {
-        guard changed != scenario else { throw NoChange(words: words) }
-
-        // The commands of a run are recorded for replay, and they cannot name a protocol file. So
-        // another file needs a new run, as does a setting that a running cluster cannot adopt.
-        let keepsProtocolFile = changed.protocolFile == scenario.protocolFile
-        guard keepsProtocolFile, let changes = changed.liveChanges(from: scenario) else {
-            return .run(.restart(changed))
-        }
-        return .cluster(.commands(changes.map(LiveCommand.change)))
     }
 }
 

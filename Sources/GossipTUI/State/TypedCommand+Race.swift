@@ -27,34 +27,47 @@ extension TypedCommand {
     static func race(of present: Scenario, against words: [String]) throws -> Action {
         let words = words.isEmpty ? [present.usualRival.word] : words
 
-        // Words that begin with a setting describe a single rival.
         let beginsWithSetting = named(words[0]).map { $0.kind != .command } ?? false
-        if beginsWithSetting {
-            let scenarios = [present, try present.changed(by: words).seeded(present.seed)]
-            try checkRivals(in: scenarios, called: [words.joined(separator: " ")])
-            return .run(.race(scenarios, names: Race.names(of: scenarios, given: [nil, nil])))
-        }
+        if beginsWithSetting { return try race(of: present, againstSettings: words) }
+        return try race(of: present, againstBareWords: words)
+    }
 
-        // Otherwise each word is a rival. The present cluster takes part anyway, so on a grid,
-        // `race grid heap` means `race heap`.
+    /// Returns the action that races `present` against a copy with the settings in `words`.
+    private static func race(of present: Scenario, againstSettings words: [String]) throws -> Action
+    {
+        let scenarios = [present, try present.changed(by: words).seeded(present.seed)]
+        try checkRivals(in: scenarios, called: [words.joined(separator: " ")])
+
+        // Neither cluster is given a name, so `Race.names` names both by their differences.
+        return .run(.race(scenarios, names: Race.names(of: scenarios, given: [nil, nil])))
+    }
+
+    /// Returns the action that races `present` against one rival for each of `words`.
+    private static func race(
+        of present: Scenario, againstBareWords words: [String]
+    ) throws -> Action {
+        // The present cluster takes part anyway, so on a grid, `race grid heap` means `race heap`.
+        // But the only rival is never removed.
         var rivals = try words.map { try rival(of: present, called: $0) }
         if rivals.count > 1, let index = rivals.firstIndex(where: { $0.scenario == present }) {
             rivals.remove(at: index)
         }
-        guard rivals.count < Contenders.maxCount else {
+        let maxRivalCount = Contenders.maxCount - 1
+        guard rivals.count <= maxRivalCount else {
             throw ValidationError(
                 "a race has at most \(Contenders.maxCount) clusters, this one included: "
-                    + "name up to \(Contenders.maxCount - 1) rivals")
+                    + "name up to \(maxRivalCount) rivals")
         }
 
         let scenarios = [present] + rivals.map(\.scenario)
         try checkRivals(in: scenarios, called: rivals.map(\.word))
 
-        // `Race.names` derives a name for each cluster whose given name is nil.
         let presentName = name(of: present, among: scenarios, against: words)
         let given: [String?] = [presentName] + rivals.map { $0.name }
         return .run(.race(scenarios, names: Race.names(of: scenarios, given: given)))
     }
+
+    // MARK: The rivals
 
     /// Returns `present` with the preset, kind of gossip, protocol or topology called `word`.
     private static func rival(of present: Scenario, called word: String) throws -> Rival {

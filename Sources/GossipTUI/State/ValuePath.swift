@@ -76,30 +76,12 @@ extension ValuePath.Hop {
             isPushed: arrival.kind == .dissemination,
             earlierCopyCount: arrival.transmission.earlierCopyCount)
 
-        // The first candidate for `fault` is one that blocked the hop while the value waited at the
-        // sender.
-        let sentAt = arrival.sentAt ?? arrival.at
-        let waitStart = sentAt - max(.zero, times[.waiting])
-        let blockage = run.faultLog.obstacle(
-            from: source, to: destination, during: waitStart...sentAt)
-
-        // The second is the receiver's latest crash or pause that ended between the start of the
-        // value and its arrival here.
+        // The receiver's latest crash or pause that ended while the value was on its way.
         let outage = run.faultLog.outages(of: destination).last {
             (allArrivals.acceptedAt...arrival.at).contains($0.end)
         }
 
-        if let blockage {
-            fault = blockage.period
-            faultyNode = blockage.node
-        } else {
-            // Even a short crash can lose the node's values, and the messages on their way to it.
-            // So if a repair had to bring the value, the crash is the explanation.
-            let isRepairAfterCrash = outage?.obstacle == .crash && !isPushed
-            fault = isRepairAfterCrash ? outage : nil
-            faultyNode = destination
-        }
-
+        findFault(delaying: arrival, receiverOutage: outage, in: run)
         if fault?.obstacle == .crash {
             isRecovery = allArrivals.arrivals.contains { earlier in
                 earlier.node == arrival.node && earlier.at < arrival.at
@@ -113,5 +95,27 @@ extension ValuePath.Hop {
             let latency = run.currentScenario.network.latency(from: source, to: destination)
             self.times.countPause(beyond: latency.mean)
         }
+    }
+
+    /// Sets `fault` and `faultyNode` to the explanation for a late `arrival`, if there is one.
+    private mutating func findFault(
+        delaying arrival: ValueArrivals.Arrival, receiverOutage: FaultLog.Period?,
+        in run: WatchedRun
+    ) {
+        // The first choice is a fault that blocked the hop while the value waited at the sender.
+        let sentAt = arrival.sentAt ?? arrival.at
+        let waitAtSender = (sentAt - max(.zero, times[.waiting]))...sentAt
+        if let blockage = run.faultLog.obstacle(from: source, to: destination, during: waitAtSender)
+        {
+            fault = blockage.period
+            faultyNode = blockage.node
+            return
+        }
+
+        // Even a short crash can lose the receiver's values, and the messages on their way to it.
+        // So if a repair had to bring the value, the crash is the explanation.
+        let isRepairAfterCrash = receiverOutage?.obstacle == .crash && !isPushed
+        fault = isRepairAfterCrash ? receiverOutage : nil
+        faultyNode = destination
     }
 }

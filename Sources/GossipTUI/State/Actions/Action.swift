@@ -34,6 +34,8 @@ enum Action: Hashable {
     case output(OutputAction)
 }
 
+// MARK: The screen
+
 /// A request about the help.
 enum HelpAction: Hashable {
     case toggle
@@ -119,6 +121,8 @@ enum SelectionAction: Hashable {
     case newerValue
 }
 
+// MARK: The run
+
 /// A request about playback.
 enum TimeAction: Hashable {
     case togglePause
@@ -196,6 +200,8 @@ enum RunAction: Hashable {
     /// shows the run that it has found.
     case shrink
 }
+
+// MARK: Lessons, the search for settings, and files
 
 /// A request about lessons. A lesson, which the screen calls a course, is a series of chapters. A
 /// `LessonStep` is a chapter, or the puzzle that follows a chapter.

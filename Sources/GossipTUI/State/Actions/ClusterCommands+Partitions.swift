@@ -58,6 +58,7 @@ extension ClusterCommands {
     private static let digitsHint = "1-5 pick another partition"
 
     /// True if `toggleCut` would heal: some links are cut, and there is a fault that it can end.
+    /// That is a fault that `.heal` ends (`isHealable`), or else a partition.
     var toggleHeals: Bool {
         let hasCutLinks = !snapshot.blockedLinks.isEmpty
         return hasCutLinks && (snapshot.isHealable || !commandsToHealPartitions.isEmpty)
@@ -76,16 +77,21 @@ extension ClusterCommands {
     private func healByToggle() -> ActionResult {
         let commands = commandsToHealPartitions.isEmpty ? [.heal] : commandsToHealPartitions
 
-        // `commands` is one `.heal`, or else one `.healLinks` for each fault that it ends.
-        let healsEverything = commands == [.heal]
-        let linkFaultCount = snapshot.faults.count(where: \.isOfLinks)
-        let leavesFaults = !healsEverything && linkFaultCount > commands.count
+        let leavesFaults = leavesLinkFaults(commands)
 
         let words =
             leavesFaults
             ? "partition healed: 0 heals the other links" : "healed: \(toggleKey) partitions again"
         let result = request(commands, notice: "\(words), \(Self.digitsHint)")
         return offeringDigits(with: result, includingHeal: leavesFaults)
+    }
+
+    /// Returns true if `commands` heal only certain links, and other links keep their faults.
+    private func leavesLinkFaults(_ commands: [LiveCommand]) -> Bool {
+        if commands == [.heal] { return false }
+
+        // Each command is a `.healLinks`, which ends one fault.
+        return snapshot.faults.count(where: \.isOfLinks) > commands.count
     }
 
     /// Returns `result` with the keys 1 to 5 of the partition menu, and with 0 if `includingHeal`

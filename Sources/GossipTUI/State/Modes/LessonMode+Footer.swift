@@ -104,7 +104,8 @@ extension LessonMode {
 
     // MARK: A puzzle
 
-    /// Returns the entries for the moves that `puzzle` allows, such as `a or drag: link`.
+    /// Returns the entries for the moves that `puzzle` allows, such as `a or drag: link`. The
+    /// footer shows each word after its key, which is why a word may begin with "or".
     private func moveEntries(of puzzle: Puzzle, in state: DashboardState) -> [Entry] {
         var entries: [Entry] = []
         func offer(_ action: Action, _ word: String) {
@@ -169,11 +170,10 @@ extension LessonMode {
     private func spreadEntry(in state: DashboardState) -> Entry? {
         guard let key = boundKey(for: .view(.toggleSpread), in: state) else { return nil }
 
-        // The user may have bound the spread to a key that means something else in a lesson, so ask
-        // what the key does here. That test fails while the help is open, where a key only closes
-        // the help, so the entry is then kept.
-        let isAvailable = action(for: key, in: state) == .view(.toggleSpread) || shown.showsHelp
-        guard isAvailable else { return nil }
+        // The user may have bound the spread to a key that means something else in a lesson.
+        let keepsMeaning = action(for: key, in: state) == .view(.toggleSpread)
+        // While the help is open, the key only closes the help, but its entry should stay.
+        guard keepsMeaning || shown.showsHelp else { return nil }
         return Entry(key, state.run.views.showsSpread ? "map" : "spread")
     }
 

@@ -1,7 +1,7 @@
 import Engine
 import Lessons
 
-/// The keys of a chapter, of a puzzle and of the list of courses.
+/// The keys of a chapter and of a puzzle.
 ///
 /// A lesson has fixed keys of its own. Only the key for the spread view and a puzzle's moves come
 /// from the main screen's key bindings, `state.keys.mainScreen`. (The *spread* is a
@@ -33,13 +33,6 @@ extension LessonMode {
         let stage = shown.stage(at: state.run.cluster.now)
         let isPuzzle = shown.attempts != nil
 
-        // These are all `.chapter`, which starts the chapter at an index. Without an index, it
-        // leaves the lesson. Going back from the first chapter starts that chapter again.
-        let nextChapter: Action? = shown.step.nextIndex.map { .lesson(.chapter($0)) }
-        let previousChapter = Action.lesson(.chapter(shown.previousIndex ?? 0))
-        let restartChapter = Action.lesson(.chapter(shown.step.index))
-        let leaveWithCluster = Action.lesson(.chapter(nil))
-
         // A key may occur twice. Its case with a condition then comes first.
         switch key {
         case "?": return .lesson(.toggleHelp)
@@ -48,7 +41,7 @@ extension LessonMode {
         // Moving between the chapter's still frames: its text, its question and its answer.
         case .enter where isPuzzle:
             let isPuzzleSolved = shown.attempts?.current.isSolved ?? false
-            return isPuzzleSolved ? nextChapter : nil
+            return isPuzzleSolved ? nextChapterAction : nil
         case " " where !stage.isStill: return .time(.togglePause)
         case .right, .enter, " ": return .lesson(.forward)
         case .left: return backwardAction
@@ -57,12 +50,12 @@ extension LessonMode {
         case .pageUp where state.preferences.isForProjector: return backwardAction
 
         // Moving between chapters, and leaving.
-        case .backspace, .pageUp, "p": return previousChapter
-        case .pageDown, "n": return nextChapter
+        case .backspace, .pageUp, "p": return previousChapterAction
+        case .pageDown, "n": return nextChapterAction
         case .escape, "u": return .run(.back)
-        case "R": return restartChapter
-        case "L": return leaveWithCluster
-        case "c": return .lesson(.showContents(thisLesson(in: state)))
+        case "R": return .lesson(.chapter(shown.step.index))  // Starts the chapter again.
+        case "L": return .lesson(.chapter(nil))  // Leaves the lesson, and keeps its cluster.
+        case "c": return .lesson(.showContents(selectionOfThisLesson(in: state)))
 
         // `m` switches to the chapter's other text, and `y` to the other measure of its curves.
         case "m" where stage == .answered && !shown.chapter.more.isEmpty:
@@ -70,15 +63,9 @@ extension LessonMode {
         case "m" where stage == .asking: return .lesson(.toggleMore)
         case "y" where shown.chapter.view.hasCurves: return .display(.nextLatencyScale)
 
-        // A digit answers the question. While the text is still shown, it opens the question first.
-        case .character(let character) where stage == .reading && character.isWholeNumber:
-            let hasQuestion = shown.chapter.question != nil
-            return hasQuestion ? .lesson(.forward) : nil
-        case .character(let character) where stage == .asking && character.isWholeNumber:
-            guard let digit = character.wholeNumberValue, let question = shown.chapter.question
-            else { return nil }
-            let index = digit - 1
-            return question.choices.indices.contains(index) ? .lesson(.answer(index)) : nil
+        case .character(let digit)
+        where digit.isWholeNumber && [.reading, .asking].contains(stage):
+            return answerAction(for: digit, at: stage)
 
         default:
             let usual = KeyMap.action(for: key, in: state.keys.mainScreen)
@@ -86,8 +73,25 @@ extension LessonMode {
         }
     }
 
+    /// Returns the action of a digit, which answers the chapter's question. While the text is still
+    /// shown, it opens the question first.
+    private func answerAction(for digit: Character, at stage: ChapterState.Stage) -> Action? {
+        guard let question = shown.chapter.question else { return nil }
+        if stage == .reading { return .lesson(.forward) }
+
+        guard let number = digit.wholeNumberValue else { return nil }
+        let index = number - 1
+        return question.choices.indices.contains(index) ? .lesson(.answer(index)) : nil
+    }
+
+    /// The action that starts the next chapter; nil in the last chapter.
+    private var nextChapterAction: Action? { shown.step.nextIndex.map { .lesson(.chapter($0)) } }
+
+    /// The action that starts the previous chapter, or starts the first chapter again.
+    private var previousChapterAction: Action { .lesson(.chapter(shown.previousIndex ?? 0)) }
+
     /// Returns this lesson's place in the list of courses, or the top if it is not listed.
-    private func thisLesson(in state: DashboardState) -> ContentsSelection {
+    private func selectionOfThisLesson(in state: DashboardState) -> ContentsSelection {
         let index = state.preferences.catalog.lessons.firstIndex { $0.id == shown.step.lesson.id }
         return ContentsSelection(lesson: index ?? 0)
     }
@@ -108,7 +112,7 @@ extension LessonMode {
         if key == .left || key == .right, !shown.selectsWithArrows { return nil }
 
         let usual = KeyMap.action(for: key, in: state.keys.mainScreen)
-        if let usual, let move = move(for: usual, at: puzzle, in: state) { return move }
+        if let usual, let action = meaning(of: usual, in: puzzle, state) { return action }
 
         let hasSelection = isChoosingLink(in: state) || state.run.selectedMessage != nil
         let hasProofOrHint = puzzle.proof != nil || !shown.chapter.more.isEmpty
@@ -129,7 +133,7 @@ extension LessonMode {
     }
 
     /// Returns the meaning of an action of the main screen in a puzzle; nil if it has none.
-    private func move(for action: Action, at puzzle: Puzzle, in state: DashboardState) -> Action? {
+    private func meaning(of action: Action, in puzzle: Puzzle, _ state: DashboardState) -> Action? {
         // `.toggleLink` picks the selected node as one of a pair. With the second node, it adds or
         // removes their link or, if `puzzle.dragsDrop` is true, drops a message between them.
         let pickNode = Action.cluster(.toggleLink)
@@ -154,45 +158,6 @@ extension LessonMode {
             .cluster, .run, .lesson, .puzzle, .pareto, .output:
             return nil
         }
-    }
-
-    // MARK: The list of courses
-
-    /// Returns the action of `key` in the list of courses. Up and down choose a lesson while
-    /// `selection.step` is nil, and otherwise a step of that lesson: a chapter or its puzzle.
-    private func contentsAction(
-        for key: Key, at selection: ContentsSelection, in state: DashboardState
-    )
-        -> Action?
-    {
-        let lessons = state.preferences.catalog.lessons
-        let lesson = lessons[selection.lesson]
-        var next = selection
-        switch key {
-        case .escape, "c": return .lesson(.showContents(nil))
-        case .enter, " ": return opening(selection, in: state)
-        case .left, "h": next.step = nil
-        case .right, "l", .control("i"):
-            // Enter the lesson's steps at the chapter where the user left off. Ctrl-I is Tab.
-            let index = state.preferences.catalog.progress.resumption(of: lesson)
-            next.step = selection.step ?? lesson.steps.firstIndex { $0.index == index }
-        case .up, "k", .down, "j":
-            let offset = (key == .up || key == "k") ? -1 : 1
-            if let step = selection.step {
-                next.step = min(max(0, step + offset), lesson.steps.count - 1)
-            } else {
-                next.lesson = min(max(0, selection.lesson + offset), lessons.count - 1)
-            }
-        default: return nil
-        }
-        return .lesson(.showContents(next))
-    }
-
-    /// Returns the action that opens the selected step, or else resumes the selected lesson.
-    func opening(_ selection: ContentsSelection, in state: DashboardState) -> Action {
-        let lesson = state.preferences.catalog.lessons[selection.lesson]
-        guard let step = selection.step else { return .lesson(.open(lesson, chapter: nil)) }
-        return .lesson(.step(lesson.steps[step]))
     }
 
     // MARK: Leaving a chapter

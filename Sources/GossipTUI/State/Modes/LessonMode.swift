@@ -25,6 +25,7 @@ struct LessonMode: ModeBehavior, Hashable {
     var clusterNames: [String] { hasOneCluster ? [] : shown.scenes.map(\.name) }
 
     var traits: ModeTraits {
+        // A chapter is a prepared run with keys of its own, and its text explains the picture.
         var traits = ModeTraits(
             hasMainKeys: false, click: .nothing, drag: .link, demonstratesCommands: false,
             isUserRun: false, isJudged: false, isNarrated: true, selectsMessages: false)
@@ -99,6 +100,8 @@ struct LessonMode: ModeBehavior, Hashable {
         state.run.mode = .lesson(next)
     }
 
+    // MARK: Moving through the lesson
+
     /// Applies `action`; returns nil if it has the same meaning as outside a lesson.
     private func apply(_ action: LessonAction, in state: inout DashboardState) -> ActionResult? {
         switch action {
@@ -123,7 +126,7 @@ struct LessonMode: ModeBehavior, Hashable {
         guard let earlier = shown.previousFrame else { return .done }
 
         state.run.mode = .lesson(LessonMode(shown: earlier))
-        // Ending a pause does not leave the frame: `holdsClock` stops the clock there.
+        // End any pause by the user. The run still stays at the frame, because of `holdsClock`.
         state.run.clock.playback = .playing
 
         // Going from the question back to the text needs no rewind: both are at the same instant.
@@ -164,8 +167,7 @@ struct LessonMode: ModeBehavior, Hashable {
 
     /// Keeps the chapter's cluster running in the playground, or races its clusters.
     private func leave(in state: inout DashboardState) -> ActionResult {
-        let hasSeveralClusters = !clusterNames.isEmpty
-        if hasSeveralClusters { return leaveForRace(in: &state) }
+        if shown.scenes.count > 1 { return leaveForRace(in: &state) }
 
         state.run.mode = .playground(PlaygroundMode())
         // Forget a link of which the user has chosen only the first node.
@@ -223,36 +225,6 @@ struct LessonMode: ModeBehavior, Hashable {
     func holdsClock(at now: Instant) -> Bool {
         let isCourseListOpen = shown.contents != nil
         return isCourseListOpen || shown.stage(at: now).isStill
-    }
-
-    /// Returns the value whose spread the map shows.
-    ///
-    /// While the run plays, that is `run.selection.focus`, which depends on the speed of playback.
-    /// But the picture of a still frame must fit its text at any speed.
-    func focus(in run: RunState) -> ValueID? {
-        let playbackFocus = run.selection.focus
-        guard holdsClock(at: run.cluster.now) else { return playbackFocus }
-
-        let snapshot = run.cluster.snapshot
-        let isUnderLoad = snapshot.scenario.workload.rate > 0
-        if isUnderLoad { return middleSpreadingValue(in: snapshot) ?? newestValue(in: snapshot) }
-
-        // Playback stays with a complete value for some wall time. At a high speed, it may still do
-        // so when the text is about a newer value.
-        guard let playbackFocus else { return nil }
-        let isComplete = snapshot.valueStates.state(of: playbackFocus) == .complete
-        return isComplete ? newestValue(in: snapshot) : playbackFocus
-    }
-
-    /// Returns the value of median age among the recent values that are still spreading, if any.
-    private func middleSpreadingValue(in snapshot: ClusterSnapshot) -> ValueID? {
-        let values = snapshot.recentValues.map(\.value)
-        let spreading = values.filter { snapshot.valueStates.state(of: $0).isMoving }
-        return spreading.isEmpty ? nil : spreading[spreading.count / 2]
-    }
-
-    private func newestValue(in snapshot: ClusterSnapshot) -> ValueID? {
-        snapshot.recentValues.last?.value
     }
 
     func nextStop(in state: DashboardState) -> PlaybackStop? { PlaybackStop(instant: shown.stop) }

@@ -1,0 +1,69 @@
+import Drawing
+import Engine
+import Formats
+
+/// Recognizes commands that would change nothing, so that `request` can refuse them with a reason,
+/// such as "n3 is not down". These are restarts, resumptions and healing with nothing to end.
+extension ClusterCommands {
+    /// Returns the requirement that `command` does not meet: a restart needs a node that is "down",
+    /// and a resumption needs one that is "paused". Nil if it is met, and for all other commands.
+    func unmetRequirement(of command: LiveCommand) -> (node: NodeID, state: String)? {
+        // In a race, it is enough if the command changes one of the clusters.
+        let isInState = { (node: NodeID, state: NodeState) in
+            cluster.snapshots.contains { $0.nodeStates[node.index] == state }
+        }
+        return switch command {
+        case .restart(let node) where !isInState(node, .down): (node, "down")
+        case .resume(let node) where !isInState(node, .paused): (node, "paused")
+        default: nil
+        }
+    }
+
+    /// Returns the reason why `commands` would change nothing; nil if they would change something.
+    func noOpReason(of commands: [LiveCommand]) -> String? {
+        // Restarting or resuming nodes that are not down or paused.
+        let unmet = commands.compactMap(unmetRequirement)
+        if let first = unmet.first, unmet.count == commands.count {
+            return unmet.count == 1
+                ? "\(snapshot.names[first.node]) is not \(first.state)"
+                : "none of these nodes is \(first.state)"
+        }
+
+        // Healing certain links that have no fault.
+        if case .healLinks(let links)? = commands.first {
+            let hasFault = snapshot.faults.compactMap(\.links).contains(where: links.isSame)
+            if !hasFault {
+                return snapshot.names.naming("\(links)")
+                    + " has no fault to heal; :heal alone ends the faults of all links"
+            }
+        }
+
+        // Healing everything, while no fault is of a kind that healing ends.
+        if commands == [.heal], !cluster.snapshots.contains(where: \.isHealable) {
+            return nothingToHealReason
+        }
+        return nil
+    }
+
+    /// The refusal of `:heal`, which says how the present faults end instead.
+    private var nothingToHealReason: String {
+        var clauses = ["there is nothing to heal"]
+        if snapshot.faults.contains(where: \.isOfLinks) {
+            clauses.append("faults of the scenario end by themselves")
+        }
+        if snapshot.nodeStates.contains(.down) {
+            clauses.append(":restart starts nodes that are down")
+        }
+        if snapshot.nodeStates.contains(.paused) { clauses.append(":resume resumes paused nodes") }
+        return clauses.joined(separator: "; ")
+    }
+
+    /// Returns advice if the user has typed `restart` without nodes while no node is down, and so
+    /// may have wanted to restart the run. That line becomes a command for each node, from n0 on.
+    func adviceOnUselessRestart(_ commands: [LiveCommand]) -> String? {
+        let looksLikeRestartOfAll = commands.count > 1 && commands[0] == .restart(NodeID(0))
+        guard looksLikeRestartOfAll, commands.allSatisfy({ unmetRequirement(of: $0) != nil })
+        else { return nil }
+        return "to restart the run, type \(context.typing("again"))"
+    }
+}
