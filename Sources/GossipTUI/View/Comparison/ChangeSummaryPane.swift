@@ -22,8 +22,11 @@ struct ChangeSummaryPane: Pane {
     /// would appear and vanish whenever the sentences change their length.
     private static let minRowsForExtras = 13
 
+    /// The bars and the texts. Its `titles`, its `headings` and its two sentences, `reason` and
+    /// `consequence`, are each a list of wordings, longest first.
     private let content: ChangeSummary
-    /// The topologies for the plot of origins; nil if there is no such plot.
+    /// The topologies for the plot that compares them origin by origin, where an *origin* is the
+    /// node at which a value starts; nil if there is no such plot.
     @Indirect private var topologies: TopologyComparison?
     @Indirect private var scenario: Scenario
     private let glyphs: GlyphSet
@@ -86,12 +89,8 @@ struct ChangeSummaryPane: Pane {
         let largeResult = largeDigits(columns: area.columns)
         var digits = prefersLargeDigits ? budget.take(firstOf: [largeResult], leaving: 1) : []
 
-        // 2. The two sentences. The reason leaves room for the shortest consequence if it can.
-        let reasons = content.reason.map { $0.wrapped(to: area.columns, style: .label) }
-        let consequences = content.consequence.map { $0.wrapped(to: area.columns, style: .label) }
-        var sentences = budget.take(firstOf: reasons, leaving: consequences.last?.count ?? 0)
-        if sentences.isEmpty { sentences = budget.take(firstOf: reasons) }
-        sentences += budget.take(firstOf: consequences)
+        // 2. The two sentences.
+        let sentences = sentenceLines(columns: area.columns, from: &budget)
 
         // 3. A blank line between the bars and the sentences.
         let gap = bars.isEmpty ? [] : budget.take(firstOf: [blankLine])
@@ -106,6 +105,19 @@ struct ChangeSummaryPane: Pane {
         canvas.write(Array([bars, gap, sentences, plot, digits].joined()), in: area)
     }
 
+    /// Returns the reason and the consequence, as far as they fit, and deducts their rows.
+    private func sentenceLines(columns: Int, from budget: inout RowBudget) -> [StyledText] {
+        let reasons = content.reason.map { $0.wrapped(to: columns, style: .label) }
+        let consequences = content.consequence.map { $0.wrapped(to: columns, style: .label) }
+
+        // Prefer a wording of the reason that leaves room for the shortest consequence. If there is
+        // none, the reason may take those rows too.
+        let shortestConsequenceRows = consequences.last?.count ?? 0
+        var reason = budget.take(firstOf: reasons, leaving: shortestConsequenceRows)
+        if reason.isEmpty { reason = budget.take(firstOf: reasons) }
+        return reason + budget.take(firstOf: consequences)
+    }
+
     /// Returns the heading, and a line for each bar; empty if there are no bars.
     ///
     ///     grid ■■■■■■■■■■■■■■■■■■ 800 ms
@@ -113,7 +125,7 @@ struct ChangeSummaryPane: Pane {
     private func barLines(columns: Int) -> [StyledText] {
         guard let longest = content.bars.map(\.length).max() else { return [] }
         let textColumns = content.bars.map(\.text.columns).reduce(0, max)
-        let gapColumns = 2
+        let gapColumns = 2  // One blank at each side of the bar.
         let labelAndBarColumns = columns - textColumns - gapColumns
 
         // A label can be long if it names several settings. It may shrink the bar to
@@ -124,8 +136,9 @@ struct ChangeSummaryPane: Pane {
 
         let heading =
             content.headings.first { $0.columns <= columns } ?? content.headings.last ?? ""
+        let lengthOfFullBar = content.fullLength ?? longest
         let bars = content.bars.map { bar -> StyledText in
-            let share = bar.length / (content.fullLength ?? longest)
+            let share = bar.length / lengthOfFullBar
             // Any length above zero gets at least one block.
             let count = bar.length > 0 ? max(1, Int((share * Double(barColumns)).rounded())) : 0
             let label = StyledText.label(
@@ -149,8 +162,9 @@ struct ChangeSummaryPane: Pane {
             let plot = OriginPlot(topologies, in: scenario, glyphs: glyphs, columns: columns)
         else { return [] }
 
-        let linesPerTopology = [3, 1]
-        return linesPerTopology.map { depth in
+        // The depth is the most lines that the dots of one topology may take.
+        let depths = [3, 1]
+        return depths.map { depth in
             // A star marks an origin from which the topology that loses overall is the faster one.
             let starLegend = plot.star(depth: depth).map {
                 $0 + .label(" \(topologies.loser.overlay.title) wins")

@@ -11,12 +11,10 @@ import Text
 /// the name takes what is left.
 ///
 /// A *sample* is one latency of the histogram. A sample that is still on its way is *pending*. A
-/// sample that a fault has affected is *held up*, counts in an extra column, and is of one of
-/// three kinds:
+/// sample that a fault has affected is *held up*, and counts in an extra column instead of a bar.
 ///
-///     late                            it has arrived, after a delay
-///     blocked, overdue, unfinished    it is delayed, and has not arrived yet
-///     missing                         it will never arrive
+/// The baseline may come from a *control run*, which repeats the same values with the old setting.
+/// `comparison.result` is the result of that run.
 struct ComparisonHeading {
     /// The `baseline`, without the user's change, or the `changed` side.
     let side: ComparisonSide
@@ -45,8 +43,8 @@ struct ComparisonHeading {
         // A name is chosen if it leaves two blanks before the figures. If none does, the shortest
         // name is cut to leave one.
         let nameColumns = max(0, columns - figure.columns - 1)
-        let name =
-            names.first { $0.columns < nameColumns } ?? shortestName.shortened(to: nameColumns)
+        let nameWithTwoBlanks = names.first { $0.columns + 2 + figure.columns <= columns }
+        let name = nameWithTwoBlanks ?? shortestName.shortened(to: nameColumns)
         let style: Style = side == .changed ? .bar : .comparison
         return StyledText(name, style).padded(to: nameColumns + 1) + figure
     }
@@ -57,7 +55,6 @@ struct ComparisonHeading {
     var names: [String] {
         if isAboutPartition { return partitionNames }
 
-        // A *control run* repeats the same values with the old setting.
         let hasControlRun = comparison.result != nil
         return side == .baseline && hasControlRun ? controlRunNames : settingNames
     }
@@ -66,7 +63,8 @@ struct ComparisonHeading {
     private var partitionNames: [String] {
         let plain = namesAroundCut
 
-        // The values are not counted if some held up samples belong to earlier values.
+        // If some held up samples belong to earlier values, `valueCount` does not cover all the
+        // samples shown, and is left out.
         guard compared.valueCount > 0, !compared.includesEarlierValues else { return plain }
         let longest = plain[0]
         let values = countedValues
@@ -124,16 +122,15 @@ struct ComparisonHeading {
     /// samples that are pending or held up.
     var figures: [StyledText] {
         let times = finishedLatencies.map { self.times(of: $0) } ?? []
+        let notes = heldUpNotes
 
         // No times yet: only a note.
-        let notes = heldUpNotes
-        guard let shortestTime = times.last else {
-            return notes.isEmpty ? [pendingNote(besideMaximum: false)] : notes
-        }
+        guard let shortestTime = times.last else { return notes.isEmpty ? [pendingNote] : notes }
 
-        // Times, and nothing is held up.
+        // Times, and nothing is held up. Pending samples are mentioned only if it is not
+        // foreseeable that they will arrive.
         guard !notes.isEmpty else {
-            let pending = pendingNote(besideMaximum: true)
+            let pending: StyledText = compared.isForeseeable ? .empty : pendingNote
             return times.map { .joining([$0, pending], by: ", ") }
         }
 
@@ -162,18 +159,17 @@ struct ComparisonHeading {
             latencies = compared.period.latencies(measure)
         } else {
             guard compared.hasFinishedValue else { return nil }
-            latencies = compared.timely(measure)
+            latencies = compared.timely(measure)  // Without the late samples.
         }
         return latencies.count > 0 ? latencies : nil
     }
 
-    /// Returns the note on the samples that have yet to arrive, such as `3 pending`. Beside a
-    /// maximum, they are mentioned only if they may never arrive.
-    private func pendingNote(besideMaximum: Bool) -> StyledText {
+    /// The note on the samples that have yet to arrive, such as `3 pending`; empty if there are
+    /// none. They are `unfinished` if the nodes, such as real programs, may never send them.
+    private var pendingNote: StyledText {
         let count = compared.backlog.pending[measure]
-        let willArrive = compared.isForeseeable
-        if count <= 0 || (willArrive && besideMaximum) { return .empty }
-        return .label("\(count.grouped) \(willArrive ? "pending" : "unfinished")")
+        guard count > 0 else { return .empty }
+        return .label("\(count.grouped) \(compared.isForeseeable ? "pending" : "unfinished")")
     }
 
     /// Returns the percentiles and the maximum, longest first. Each form drops the last percentile
@@ -208,8 +204,11 @@ struct ComparisonHeading {
         -> [(count: Int, word: String)]
     {
         let kinds = [
+            // Arrived, after a delay.
             (count: values.lateCount(measure), word: "late"),
+            // Delayed, and not arrived yet. The word is `blocked`, `overdue` or `unfinished`.
             (count: values.backlog.heldUp[measure], word: values.heldUpWord),
+            // Never to arrive.
             (count: values.backlog.missing[measure], word: "missing"),
         ]
         return kinds.filter { $0.count > 0 }

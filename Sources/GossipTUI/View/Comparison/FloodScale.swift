@@ -36,7 +36,8 @@ struct FloodScale {
         }
     }
 
-    /// Returns the hops or the microseconds of `flood`.
+    /// Returns the hops or the microseconds of `flood`. Its own `length` is its microseconds, or
+    /// its hops if it takes no time.
     func length(of flood: FloodProfile.Flood) -> Int64 {
         countsHops ? Int64(flood.hopCount) : flood.length
     }

@@ -23,7 +23,8 @@ struct HistogramPairPane: Pane {
     /// Creates the pane; nil if there is no fair comparison.
     ///
     /// It is also nil if the user has rewound the run and cut the network in the past. That cut is
-    /// compared with the run that it has replaced, which `LatencyPane` shows.
+    /// compared with the `earlierRun`, the run before the rewind, which `LatencyPane` shows. Any
+    /// other comparison takes the place of the earlier run: it `coversEarlierRun`.
     init?(_ cluster: ClusterState, _ mode: Mode, _ preferences: Preferences, in view: ViewKind) {
         guard let comparison = cluster.comparison, let sides = comparison.sides else { return nil }
         let hasReplacedRun = cluster.details.earlierRun != nil
@@ -37,7 +38,8 @@ struct HistogramPairPane: Pane {
 
         // Beside the map and in lessons, the point is the time to the last node: the maximum.
         // Percentiles would blur it, since a heap beats a grid at the last node, but not at an
-        // average node. The stable latency keeps its median, because challenges limit that.
+        // average node. The stable latency, the time until no client's read misses a value, keeps
+        // its median, because the challenges of the Maelstrom test bench limit that.
         let isDetailed = view != .map && !mode.traits.isNarrated
         if isDetailed {
             percents = [50, 95, 99]
@@ -64,8 +66,8 @@ struct HistogramPairPane: Pane {
         let differInGossip = change.difference.scenarios.differs {
             $0.broadcastProtocol.antiEntropy
         }
-        guard !differInGossip, let measured = comparison.result?.sides else { return false }
-        return measured.both.contains(where: \.hasShortcut)
+        guard !differInGossip, let controlResult = comparison.result else { return false }
+        return controlResult.sides.both.contains(where: \.hasShortcut)
     }
 
     /// Returns the figures of both sides in a single line, of which each side gets about half.
@@ -92,11 +94,15 @@ struct HistogramPairPane: Pane {
         var chart = HistogramPair(histograms, scale: scale, growth: axisGrowth)
         chart.heldUpLabel = heldUpLabel
 
-        // A challenge's limits are marked only for the latency and the load that they are about.
-        chart.hasLimits =
-            measure == .stable && ChallengeLimits.areMeant(for: snapshot.scenario)
-            && !sides.changed.isHeldUp
+        chart.hasLimits = marksChallengeLimits
         chart.draw(on: &canvas, in: area)
+    }
+
+    /// True if the chart marks the limits of the challenges. They are limits on the stable latency,
+    /// for a certain cluster and load. They are not marked once a fault has held samples up.
+    private var marksChallengeLimits: Bool {
+        measure == .stable && ChallengeLimits.areMeant(for: snapshot.scenario)
+            && !sides.changed.isHeldUp
     }
 
     /// The expectations from which the latency axis starts, before longer latencies make it grow.
@@ -151,9 +157,11 @@ struct HistogramPairPane: Pane {
             return result.isBehind ? "Simulating…" : "Waiting for a value."
         }
 
-        if sides[side].omittedCount > 0 { return "No value had finished undisturbed." }
+        let hasOnlyOmittedValues = sides[side].omittedCount > 0
+        if hasOnlyOmittedValues { return "No value had finished undisturbed." }
         if side == .baseline { return "No value had these settings." }
-        return snapshot.phase == .operating ? "" : "The clients have stopped."
+        let areClientsActive = snapshot.phase == .operating
+        return areClientsActive ? "" : "The clients have stopped."
     }
 
     /// The label of the extra column: the word for its samples, such as `late`, or `held up` if

@@ -20,7 +20,8 @@ extension OriginPlot {
             let top: Int64
             let step: Int64
 
-            /// Returns the number of bins from the bin of `length` to the last bin, inclusive.
+            /// Returns the number of bins from the bin of `length` to the last bin, inclusive. If
+            /// `top` is 800 and `step` is 200, that is 3 for 350: the bins up to 400, 600 and 800.
             func binCount(from length: Int64) -> Int { Int((top - length) / step) + 1 }
 
             /// Returns the lengths at which the last `count` bins end, ascending.
@@ -79,7 +80,7 @@ extension OriginPlot {
             let isExact = binning.binCount(from: shortest) <= maxExactBins
 
             // 2. If it does not fit, make room for "up to", and take the smallest round step whose
-            //    bins fit.
+            //    bins fit. The round steps are 1, 2, 5, 10, 20 and so on.
             if !isExact {
                 space = Space(columns: columns, longestName: max(longestName, Self.upTo.columns))
                 for step in Int64.roundNumbers {
@@ -112,7 +113,8 @@ extension OriginPlot {
         /// Returns the binning with the largest step at which each of the `lengths` ends a bin. For
         /// 400, 600 and 1,000, the step is 200.
         private static func exactBinning(of lengths: [Int64], longest: Int64) -> Binning {
-            let step = lengths.reduce(0) { greatestCommonDivisor($0, longest - $1) }
+            let distancesFromTop = lengths.map { longest - $0 }
+            let step = distancesFromTop.reduce(0, greatestCommonDivisor)
             return Binning(top: longest, step: max(1, step))
         }
 

@@ -2,9 +2,10 @@ import Drawing
 import Engine
 import Text
 
-/// A dot plot in `ChangeSummaryPane` that compares two topologies from all origins. Each dot is an
-/// origin, placed by the hops that a flood from there needs to reach the last node. If links
-/// differ, the axis shows computed times instead. `OriginPlot.Axis` divides the axis into *bins*.
+/// A dot plot in `ChangeSummaryPane` that compares two topologies. Each dot is an *origin*, a node
+/// at which a value may start, placed by the hops that a flood from there needs to reach the last
+/// node. If links differ, the axis shows computed times instead. `OriginPlot.Axis` divides the axis
+/// into *bins*.
 ///
 /// The winning topology comes first. In the loser's row, a star marks an *exception*: an origin
 /// from which the loser is faster.
@@ -40,7 +41,7 @@ struct OriginPlot {
     let unit: String
     private let axis: Axis
     private let rows: [Row]
-    private let marks: (dot: Unicode.Scalar, star: Unicode.Scalar, times: String)
+    private let marks: (dot: Unicode.Scalar, star: Unicode.Scalar, timesSign: String)
 
     /// Creates the plot for `columns` cells. The present topology, that of `scenario`, is
     /// highlighted.
@@ -48,26 +49,28 @@ struct OriginPlot {
     /// Nil if the topologies cannot be compared origin by origin, as when they have different
     /// nodes or one of them is not connected.
     init?(_ comparison: TopologyComparison, in scenario: Scenario, glyphs: GlyphSet, columns: Int) {
-        let floods = comparison.ranking.flatMap(\.profile.floods)
+        let winnerAndLoser = comparison.ranking
+        let floods = winnerAndLoser.flatMap(\.profile.floods)
         let scale = FloodScale(of: floods, overEqualLinks: scenario.network.hasEqualLinks)
         unit = scale.unit
 
         // A name may take a third of the width.
         let nameLimit = max(Self.minNameLimit, columns / 3)
-        let names = comparison.ranking.map { $0.overlay.title.shortened(to: nameLimit) }
+        let names = winnerAndLoser.map { $0.overlay.title.shortened(to: nameLimit) }
 
+        // `origin` is a node of both topologies at which a value can start now, if there is one.
         let hasCommonOrigin = comparison.origin != nil
         guard hasCommonOrigin,
             let axis = Axis(
                 lengths: floods.map(scale.length), scale: scale,
-                originCount: comparison.ranking.map(\.profile.floods.count).max() ?? 0,
+                originCount: winnerAndLoser.map(\.profile.floods.count).max() ?? 0,
                 longestName: names.map(\.columns).max() ?? 0, columns: columns)
         else { return nil }
         self.axis = axis
 
         // Sort the origins of each topology into the bins.
-        let exceptions = Set(comparison.exceptions().map(\.own.origin))
-        rows = zip(comparison.ranking, names).map { topology, name in
+        let exceptions = Set(comparison.exceptions().map { loserFlood, _ in loserFlood.origin })
+        rows = zip(winnerAndLoser, names).map { topology, name in
             let isLoser = topology.overlay == comparison.loser.overlay
             var bins = [Bin](repeating: Bin(), count: axis.binCount)
             for flood in topology.profile.floods {
@@ -136,7 +139,7 @@ struct OriginPlot {
         guard fits(bin, depth: depth) else {
             let mark: StyledText =
                 bin.starCount > 0 ? .sign(marks.star, .metric) : .sign(marks.dot, style)
-            return [mark + StyledText("\(marks.times)\(bin.count)", style)]
+            return [mark + StyledText("\(marks.timesSign)\(bin.count)", style)]
         }
 
         return stride(from: 0, to: bin.count, by: marksPerLine).map { start in

@@ -8,6 +8,7 @@ import Text
 /// A group is called `left` or `right` if the map shows it there. Otherwise it is named by its
 /// members or, if their list is too long, by the first of them, as in `n0's side`.
 struct PartitionSides {
+    /// One of the two groups.
     struct Side {
         var name: String
         /// The members that are not down.
@@ -17,13 +18,17 @@ struct PartitionSides {
     /// The number of sides of the partition, which may be more than the two groups.
     let count: Int
     /// The two groups; if there are two sides, in the order of `ClusterSnapshot.sides`.
-    private(set) var both: [Side]
+    let both: [Side]
     /// The index in `both` of the origin's group.
     private let homeIndex: Int
-    /// True if the map shows `both[0]` to the right of `both[1]`.
-    private var isFirstOnTheRight = false
-    /// True if the sides are called left and right.
-    private(set) var arePlaces = false
+    /// The place of the first group on the map; nil if the groups are not called left and right.
+    private var placeOfFirst: Place?
+
+    private enum Place: String {
+        case left, right
+
+        var opposite: Place { self == .left ? .right : .left }
+    }
 
     /// The largest cluster whose sides may be called left and right. Finding that out takes a
     /// layout of the map, and compares each node of one side with each node of the other.
@@ -41,21 +46,30 @@ struct PartitionSides {
         // Two sides keep their order. Otherwise, the origin's side is the first group.
         let sideOfFirstGroup = count == 2 ? 0 : sideOfOrigin
         homeIndex = count == 2 ? sideOfOrigin : 0
-        let firstGroup = sideOfNode.indices.filter { sideOfNode[$0] == sideOfFirstGroup }
-        let secondGroup = sideOfNode.indices.filter { sideOfNode[$0] != sideOfFirstGroup }
-        both = [firstGroup, secondGroup].map { Self.side(of: $0.map(NodeID.init), in: snapshot) }
+        let firstMembers = sideOfNode.indices.filter { sideOfNode[$0] == sideOfFirstGroup }
+        let secondMembers = sideOfNode.indices.filter { sideOfNode[$0] != sideOfFirstGroup }
+        var first = Self.side(of: firstMembers.map(NodeID.init), in: snapshot)
+        var second = Self.side(of: secondMembers.map(NodeID.init), in: snapshot)
 
         if count > 2 {
-            both[1].name = "the others"
+            second.name = "the others"
         } else if sideOfNode.count <= Self.maxPlacedNodes, let map {
             let picture = ClusterPane.pictureArea(in: map.inner)
             let layout = ClusterLayout(snapshot, columns: picture.columns, rows: picture.rows)
-            nameByPlace(layout.positions)
+            if let place = Self.place(of: first, beside: second, at: layout.positions) {
+                placeOfFirst = place
+                first.name = place.rawValue
+                second.name = place.opposite.rawValue
+            }
         }
+        both = [first, second]
     }
 
+    /// True if the groups are called left and right.
+    var arePlaces: Bool { placeOfFirst != nil }
+
     /// Both groups in the order in which one reads the map.
-    var inReadingOrder: [Side] { isFirstOnTheRight ? both.reversed() : both }
+    var inReadingOrder: [Side] { placeOfFirst == .right ? both.reversed() : both }
 
     /// The side of the origin, and the other group.
     var home: Side { both[homeIndex] }
@@ -74,39 +88,37 @@ struct PartitionSides {
         return isShort ? list : "\(names[first])'s side"
     }
 
-    /// Calls the sides left and right if the map clearly shows them so, which takes the three
-    /// conditions below. `positions` has the cell of each node.
-    private mutating func nameByPlace(_ positions: [Point]) {
-        let first = both[0].nodes.map { positions[$0.index] }
-        let second = both[1].nodes.map { positions[$0.index] }
+    /// Returns the place of `side` if the map clearly shows it left or right of `otherSide`, which
+    /// takes the three conditions below. `positions` has the cell of each node.
+    private static func place(of side: Side, beside otherSide: Side, at positions: [Point])
+        -> Place?
+    {
+        let points = side.nodes.map { positions[$0.index] }
+        let otherPoints = otherSide.nodes.map { positions[$0.index] }
         func meanColumn(of points: [Point]) -> Int {
             points.reduce(0) { $0 + $1.column } / max(1, points.count)
         }
 
         // 1. Each side has at least a third of the nodes.
-        guard min(first.count, second.count) * 3 >= positions.count else { return }
+        guard min(points.count, otherPoints.count) * 3 >= positions.count else { return nil }
 
         // 2. Their centres are more than a third of the map's width apart.
         let columns = positions.map(\.column)
         let width = columns.reduce(0, max) - columns.reduce(.max, min)
-        let offset = meanColumn(of: first) - meanColumn(of: second)
-        guard abs(offset) * 3 > width else { return }
+        let offset = meanColumn(of: points) - meanColumn(of: otherPoints)
+        guard abs(offset) * 3 > width else { return nil }
 
         // 3. The sides stand next to each other, and do not mix: some row has nodes of both sides,
         // and in each such row, all nodes of the left side come before those of the right side.
-        let isFirstOnTheLeft = offset < 0
+        let place: Place = offset < 0 ? .left : .right
         var sharesRow = false
-        for point in first {
-            for other in second where other.row == point.row {
-                guard (point.column < other.column) == isFirstOnTheLeft else { return }
+        for point in points {
+            for other in otherPoints where other.row == point.row {
+                let placeInRow: Place = point.column < other.column ? .left : .right
+                guard placeInRow == place else { return nil }
                 sharesRow = true
             }
         }
-        guard sharesRow else { return }
-
-        arePlaces = true
-        isFirstOnTheRight = offset > 0
-        both[0].name = isFirstOnTheRight ? "right" : "left"
-        both[1].name = isFirstOnTheRight ? "left" : "right"
+        return sharesRow ? place : nil
     }
 }

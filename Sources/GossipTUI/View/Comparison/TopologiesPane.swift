@@ -14,6 +14,7 @@ import Text
 /// The figures are not measured, but computed from each graph for a flood from its worst origin,
 /// the node from which a value takes longest. The *verdict* is the sentence below the table.
 /// `›` marks the present topology, and the bars show the column `worst`, the worst latency.
+/// `TopologyTableText` writes the figures; this pane adds the bars and the verdict.
 struct TopologiesPane: Pane {
     let table: TopologyTable
     let snapshot: ClusterSnapshot
@@ -48,8 +49,8 @@ struct TopologiesPane: Pane {
         .metric(verdicts.first { $0.columns <= columns } ?? "")
     }
 
-    /// The wordings of the verdict, longest first. If the nodes do not send over the topology's
-    /// links, a warning takes the place of the verdict.
+    /// The wordings of the verdict, longest first. A warning takes its place if the protocol
+    /// ignores the topology, or if the nodes of a protocol file have chosen their own peers.
     private var verdicts: [String] {
         if snapshot.isTopologyUnused {
             return [
@@ -98,7 +99,8 @@ struct TopologiesPane: Pane {
     private func verdictLines(in area: Rect) -> [StyledText] {
         let wholeTableHeight = Self.headingRows + table.rows.count
         let maxTableHeight = max(Self.minTableRows, area.rows - Self.verdictRows)
-        let room = max(1, area.rows - min(wholeTableHeight, maxTableHeight))
+        let tableHeight = min(wholeTableHeight, maxTableHeight)
+        let room = max(1, area.rows - tableHeight)
         let wordings = verdicts.map { $0.wrapped(to: area.columns, style: .metric) }
         return wordings.first { $0.count <= room } ?? []
     }
@@ -107,8 +109,9 @@ struct TopologiesPane: Pane {
     /// topologies are chosen first, and then the others from the end of the table.
     private func shownTopologies(count: Int) -> [Int] {
         let baseline = comparison?.graphs.baseline
-        let previous = table.rows.firstIndex { $0.overlay == baseline?.overlay }
-        let compared = [table.current, previous].compactMap(\.self)
+        let previousIndex = table.rows.firstIndex { $0.overlay == baseline?.overlay }
+        let presentIndex = table.current
+        let compared = [presentIndex, previousIndex].compactMap(\.self)
         let others = table.rows.indices.reversed().filter { !compared.contains($0) }
         return (compared + others).prefix(count).sorted()
     }
@@ -118,7 +121,9 @@ struct TopologiesPane: Pane {
     /// Returns the heading and the `shown` topologies. Each has its bar beside it or else below it,
     /// if there is room for either.
     private func linesWithBars(of shown: [Int], columns: Int, height: Int) -> [StyledText] {
-        let (heading, lines) = tableLines(of: shown, within: columns)
+        let tableText = TopologyTableText(
+            table: table, shown: shown, sendsEmptyBatches: broadcastProtocol.batching.sendsEmpty)
+        let (heading, lines) = tableText.lines(within: columns)
         let indent = StyledText.label("  ")
 
         let spareColumns = columns - heading.columns
@@ -127,7 +132,7 @@ struct TopologiesPane: Pane {
             let barHeading = longHeading.columns <= spareColumns ? longHeading : "  latency"
             var text = [heading + .label(barHeading)]
             for (index, line) in zip(shown, lines) {
-                text.append(line + (indent + bar(index, cells: spareColumns - indent.columns)))
+                text.append(line + (indent + bar(index, columns: spareColumns - indent.columns)))
             }
             return text
         }
@@ -136,122 +141,17 @@ struct TopologiesPane: Pane {
         guard hasRoomForBarsBelow else { return [heading] + lines }
         var text = [heading]
         for (index, line) in zip(shown, lines) {
-            text += [line, indent + bar(index, cells: heading.columns - indent.columns)]
+            text += [line, indent + bar(index, columns: heading.columns - indent.columns)]
         }
         return text
     }
 
-    /// Returns the bar of a row's worst latency. The slowest topology's bar fills all `cells`.
-    private func bar(_ index: Int, cells: Int) -> StyledText {
+    /// Returns the bar of a row's worst latency. The slowest topology's bar fills all `columns`.
+    private func bar(_ index: Int, columns: Int) -> StyledText {
         let times = table.rows.map { $0.profile.worstLatency?.inSeconds ?? 0 }
         guard let longest = times.max(), times[index] > 0 else { return .empty }
-        let count = max(1, Int((Double(cells) * times[index] / longest).rounded()))
+        let count = max(1, Int((Double(columns) * times[index] / longest).rounded()))
         return .sign("■", index == table.current ? .bar : .comparison, count: count)
     }
 
-    // MARK: The text of the table
-
-    /// A way to write the table.
-    private struct Form {
-        let headings: [String]
-        /// The number of blanks between two columns.
-        let gap: Int
-        /// False if the diameter goes without the word "hops".
-        var hasUnits = true
-    }
-
-    /// The forms of the table, widest first.
-    private static let forms = [
-        Form(
-            headings: ["topology", "links", "diameter", "worst latency", "flood messages"], gap: 2),
-        Form(headings: ["topology", "links", "diameter", "worst", "messages"], gap: 2),
-        Form(headings: ["", "links", "diameter", "worst", "msgs"], gap: 1),
-        Form(headings: ["", "links", "hops", "worst", "msgs"], gap: 1, hasUnits: false),
-    ]
-
-    /// The texts of the table in one form, and the widths that they need.
-    private struct Cells {
-        let heading: [String]
-        let rows: [[String]]
-        let gap: Int
-        /// The width of the longest text in each column. The first column has the names.
-        let widths: [Int]
-
-        init(heading: [String], rows: [[String]], gap: Int) {
-            self.heading = heading
-            self.rows = rows
-            self.gap = gap
-            widths = heading.indices.map { column in
-                rows.map { $0[column].columns }.reduce(heading[column].columns, max)
-            }
-        }
-
-        /// The width of the columns after the names, each with the gap before it.
-        var numberColumns: Int { widths.dropFirst().reduce(0) { $0 + gap + $1 } }
-    }
-
-    /// Returns the table in the widest form that fits, or else in the narrowest form.
-    private func tableLines(of shown: [Int], within columns: Int)
-        -> (heading: StyledText, rows: [StyledText])
-    {
-        let room = columns - Self.currentMarker.columns
-        var cells = cells(of: shown, in: Self.forms[0])
-        for narrower in Self.forms.dropFirst() {
-            if cells.widths[0] + cells.numberColumns <= room { break }
-            cells = self.cells(of: shown, in: narrower)
-        }
-
-        // If the table is still too wide, the names are shortened.
-        let nameColumns = max(Self.minNameColumns, min(cells.widths[0], room - cells.numberColumns))
-        func text(of row: [String]) -> String {
-            let name = row[0].shortened(to: nameColumns).padded(to: nameColumns)
-            let numbers = zip(row, cells.widths).dropFirst().map { number, width in
-                number.rightAligned(to: width + cells.gap)
-            }
-            return name + numbers.joined()
-        }
-
-        let heading = StyledText("  " + text(of: cells.heading), .label)
-        let rows = zip(shown, cells.rows).map { index, row in
-            index == table.current
-                ? StyledText(Self.currentMarker + text(of: row), .metric)
-                : StyledText("  " + text(of: row), .plain)
-        }
-        return (heading, rows)
-    }
-
-    private static let currentMarker = "› "
-    private static let minNameColumns = 4
-
-    private func cells(of shown: [Int], in form: Form) -> Cells {
-        // If topologies are left out, the first heading says so: `2 of 5`.
-        var heading = form.headings
-        if shown.count < table.rows.count { heading[0] = "\(shown.count) of \(table.rows.count)" }
-        let rows = shown.map { texts(of: table.rows[$0], hasUnits: form.hasUnits) }
-        return Cells(heading: heading, rows: rows, gap: form.gap)
-    }
-
-    /// Returns a topology's name, links, diameter, worst latency and messages.
-    private func texts(of row: TopologyTable.Row, hasUnits: Bool) -> [String] {
-        let profile = row.profile
-        // A large graph is searched from only a few origins, so `+` marks the figures as lower
-        // bounds.
-        let bound = profile.isExact ? "" : "+"
-        let hops = profile.diameter.map { count -> String in
-            // The blank after `hop` keeps the numbers aligned.
-            let unit = count == 1 ? " hop " : " hops"
-            return count.grouped + bound + (hasUnits ? unit : "")
-        }
-        let time = profile.worstLatency.map { time in
-            time < .seconds(10)
-                ? "\(time.wholeMilliseconds)\(bound) ms" : "\(time.inSeconds.whole)\(bound) s"
-        }
-
-        // The messages per value may depend on the origin, so they are a range. Nodes that send
-        // empty batches send messages even without a value, so they get no such count.
-        let sendsEmptyBatches = broadcastProtocol.batching.sendsEmpty
-        let messages = sendsEmptyBatches ? nil : profile.hops?.floodMessageCounts.grouped
-        return [row.overlay.title, profile.linkCount.grouped]
-            + [hops, time, messages].map { $0 ?? "–" }
-    }
 }

@@ -38,11 +38,12 @@ extension TopologyExplanation {
     /// side or on both.
     func missedNodes(of values: Pair<ComparedValues>) -> [String] {
         // A backlog is disturbed if a delivery will be late, or will never happen.
-        let failing = values.sides(where: \.backlog.isDisturbed)
-        guard failing.count == 1, let side = failing.first else {
+        let sidesWithMisses = values.sides(where: \.backlog.isDisturbed)
+        guard sidesWithMisses.count == 1, let side = sidesWithMisses.first else {
             return ["On both topologies, some nodes lack values.", "Some nodes lack values."]
         }
-        // This counts the values that are late, held up or missing.
+        // The measure `lastNode` has one sample for each value, so this counts the values that
+        // a fault has delayed, or kept from some node.
         let count = values[side].heldUpCount(.lastNode)
         let fact = "\(count.grouped("value has", plural: "values have")) not reached every node."
         return ["On \(names[side]), \(fact)", "Some nodes lack values."]
@@ -50,8 +51,11 @@ extension TopologyExplanation {
 
     /// The reason why some nodes lack values; empty if it is not known.
     var causeOfMisses: [String] {
+        // A disconnected graph has no diameter. The verdict then says that it is disconnected.
         let areBothConnected = graphs.both.allSatisfy { $0.profile.diameter != nil }
-        guard areBothConnected else { return verdict.result }
+        guard areBothConnected else { return verdict.mainSentence }
+
+        // The sentence blames a fault only if the protocol has no gossip or other full repair.
         guard let faultClause, !scenario.broadcastProtocol.repairsLosses else { return [] }
         return [
             "That is because \(faultClause), and gossip is off.", "That is because \(faultClause).",

@@ -10,13 +10,20 @@ import Text
 ///
 /// `maxima` are the times of the summary's two bars: the longest latency on each side.
 extension TopologyExplanation {
+    /// For each side, how gossip has affected the measured values; nil if the same values were not
+    /// run on both topologies.
+    private var gossipEffects: Pair<ControlledResult.Figures>? { comparison.result?.sides }
+
     /// Returns true if the side with the longer paths has won or tied, and has had a shortcut.
     func isDecidedByGossip(_ maxima: Pair<TimeSpan>) -> Bool {
-        guard let figures = comparison.result?.sides else { return false }
-        return figures.sides(where: \.hasShortcut).contains { shouldHaveLost($0, among: maxima) }
+        guard let gossipEffects else { return false }
+        return gossipEffects.sides(where: \.hasShortcut).contains {
+            shouldHaveLost($0, among: maxima)
+        }
     }
 
-    /// Returns true if a `side` has the longer path, but not the longer time.
+    /// Returns true if a `side` has the longer path, but a shorter time or one within 5 % of the
+    /// other. False if a fault, or anything but the links, could explain that.
     private func shouldHaveLost(_ side: ComparisonSide, among maxima: Pair<TimeSpan>) -> Bool {
         let other = side.opposite
         guard isDecidedByGraphs, !hasFault, let floods = graphs.mapBoth(slowestFlood),
@@ -28,14 +35,14 @@ extension TopologyExplanation {
     /// Returns a remark if gossip has made a side's time longer or shorter than its links explain.
     /// `measure` is the kind of latency in `maxima`.
     func gossipRemark(on maxima: Pair<TimeSpan>, _ measure: LatencyMeasure) -> [String] {
-        guard let figures = comparison.result?.sides else { return [] }
+        guard let gossipEffects else { return [] }
         let times = maxima.map { "\($0.wholeMilliseconds) ms" }
 
-        let spedUpSides = figures.sides(where: \.hasShortcut).filter {
+        let spedUpSides = gossipEffects.sides(where: \.hasShortcut).filter {
             isTooFast($0, among: maxima, measure)
         }
         // On these sides, the slowest value had to wait until gossip brought it to its last node.
-        let delayedSides = figures.sides(where: \.isSlowestByGossip).filter {
+        let delayedSides = gossipEffects.sides(where: \.isSlowestByGossip).filter {
             !spedUpSides.contains($0)
         }
 

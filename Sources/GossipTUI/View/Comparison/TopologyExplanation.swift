@@ -35,6 +35,8 @@ struct TopologyExplanation {
 
     var scenario: Scenario { snapshot.scenario }
     var graphs: Pair<TopologyTable.Row> { topologies.graphs }
+    /// The verdict from the graphs alone. It `countsHops` if all links have the same latency, and
+    /// `isAboutFlood` if the protocol is a flood, in which nodes forward to their neighbours.
     var verdict: TopologyVerdict {
         TopologyVerdict(comparison: topologies, snapshot: snapshot)
     }
@@ -79,34 +81,44 @@ struct TopologyExplanation {
     }
 
     /// The only origin of the measured values, and the hops from there in each graph; nil if there
-    /// are several, or if the values need not follow the shortest paths.
+    /// is no single origin, or if those hops do not explain the times.
     private var hopsFromOrigin: (name: String, hops: Pair<Int>)? {
-        guard let origin = comparison.sides?.changed.origin, verdict.countsHops,
-            verdict.isAboutFlood, !hasFault,
-            let hops = graphs.mapBoth({ slowestFlood(in: $0)?.hopCount })
-        else { return nil }
+        guard let origin = comparison.sides?.changed.origin else { return nil }
+
+        // An undisturbed flood takes the fastest paths, and over equal links those have the fewest
+        // hops.
+        let takesFewestHops = verdict.countsHops && verdict.isAboutFlood && !hasFault
+        guard takesFewestHops, let hops = graphs.mapBoth({ slowestFlood(in: $0)?.hopCount }) else {
+            return nil
+        }
         return (snapshot.names[origin], hops)
     }
 
     /// The sentence about the longest distance in each graph, which is usually counted in hops.
     private var longestDistances: [String] {
         // A disconnected graph has no diameter, which the verdict reports.
-        guard let hops = graphs.mapBoth(\.profile.diameter) else { return verdict.result }
+        guard let hops = graphs.mapBoth(\.profile.diameter) else { return verdict.mainSentence }
 
         // If some links are slower than others, times say more than hops. But the times of both
         // graphs are computed with the present latencies, so they do not describe the baseline if
         // the user has changed the latencies too.
         let comparesTimes = !verdict.countsHops && !comparison.change.difference.changesLatencies
-        if comparesTimes {
-            guard !topologies.isTie else { return [] }
-            let winner = topologies.winner.overlay
-            let loser = topologies.loser.overlay
-            return [
-                "The slowest path is shorter on \(winner.nameInSentence) than on "
-                    + "\(loser.nameInSentence).", "\(winner.title) has shorter paths.",
-            ]
-        }
+        return comparesTimes ? slowestPaths : farthestNodes(hops: hops)
+    }
 
+    /// The sentence that compares the times of the slowest paths; empty if they are equal.
+    private var slowestPaths: [String] {
+        guard !topologies.isTie else { return [] }
+        let winner = topologies.winner.overlay
+        let loser = topologies.loser.overlay
+        return [
+            "The slowest path is shorter on \(winner.nameInSentence) than on "
+                + "\(loser.nameInSentence).", "\(winner.title) has shorter paths.",
+        ]
+    }
+
+    /// Returns the sentence that compares the diameters of the graphs, which are `hops`.
+    private func farthestNodes(hops: Pair<Int>) -> [String] {
         // In a large graph, only some origins have been searched.
         let bound = graphs.both.allSatisfy(\.profile.isExact) ? "" : "at least "
         let baselineHops = hops.baseline.grouped("hop")
@@ -133,7 +145,8 @@ struct TopologyExplanation {
     /// The second sentence: the first of these facts that applies.
     var consequence: [String] {
         let facts = [
-            verdict.remainingGap, detour, otherSettings, luckyOrigin, extraMessages, heapDoubling,
+            verdict.farthestPairHint, detour, otherSettings, luckyOrigin, extraMessages,
+            heapDoubling,
         ]
         return facts.first { !$0.isEmpty } ?? []
     }
@@ -163,7 +176,8 @@ struct TopologyExplanation {
         ]
     }
 
-    /// The price of the shorter paths, if they take more messages.
+    /// The price of the shorter paths, if they take more messages. The counts are those of a flood
+    /// that sends each value on its own, so they do not apply to batches.
     private var extraMessages: [String] {
         guard isDecidedByGraphs, !snapshot.sendsBatches, !topologies.isTie,
             let winnerCounts = topologies.winner.profile.hops?.floodMessageCounts,
@@ -181,9 +195,9 @@ struct TopologyExplanation {
     /// The reason for the heap's short paths.
     private var heapDoubling: [String] {
         let heapWins = topologies.winner.overlay == .heap && !topologies.isTie
-        // `origin` is the node at which the dashboard broadcasts a value to show the difference.
-        let canShowDifference = topologies.origin != nil
-        guard heapWins, canShowDifference, verdict.countsHops else { return [] }
+        // There is no such origin if the graphs have different nodes, or the loser is disconnected.
+        let hasCommonOrigin = topologies.origin != nil
+        guard heapWins, hasCommonOrigin, verdict.countsHops else { return [] }
 
         // The map of a large heap already shows how the reach doubles, so the sentence compares the
         // growth instead. With n nodes, the grid needs about 2√n hops, and the heap log₂ n from its

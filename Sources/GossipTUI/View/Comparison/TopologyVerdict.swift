@@ -7,6 +7,7 @@ import Text
 /// hops from another, against 8.` `TopologiesPane` shows it, and `TopologyExplanation` borrows from
 /// it. Each text comes in several lengths, longest first, and is empty if it does not apply.
 ///
+/// In a *flood*, every node forwards a value to its neighbours, starting at the value's *origin*.
 /// The winner is the topology in which a flood from the worst origin is faster. A graph's `profile`
 /// is *exact* if floods from all origins were computed; in a large graph, only a sample is.
 /// The `length` of a flood is its time, or its hops if links take no time.
@@ -33,37 +34,36 @@ struct TopologyVerdict: Equatable {
     /// True if the protocol is the flood that the figures are computed for.
     var isAboutFlood: Bool { scenario.broadcastProtocol.rule.floods }
 
-    /// The start of a result that is not a tie. Under another protocol than a flood, the topology
-    /// with the shorter paths need not be faster, so the text does not say "beats".
-    private var title: String {
+    /// The start of a `mainSentence` that is not a tie. Under another protocol than a flood, the
+    /// topology with the shorter paths need not be faster, so the text does not say "beats".
+    private var opening: String {
         isAboutFlood ? "\(winnerName) beats \(loserName)" : "\(winnerName) has shorter paths"
     }
 
-    /// The start of a short result.
-    private var shortTitle: String { isAboutFlood ? "\(winnerName) wins" : winnerName }
+    private var shortOpening: String { isAboutFlood ? "\(winnerName) wins" : winnerName }
 
-    /// The whole verdict: the `result`, and in the longer forms a second sentence. That is the
-    /// `remainingGap` if it applies, or else `loserAdvantage`.
+    /// The whole verdict: the `mainSentence`, and in the longer forms a second sentence. That is
+    /// the `farthestPairHint` if it applies, or else `loserAdvantage`.
     var texts: [String] {
-        let results = result
-        guard isAboutFlood else { return results }
-        let gap = remainingGap
-        let addition = gap.isEmpty ? loserAdvantage : gap
-        guard let longAddition = addition.first, let briefAddition = addition.last else {
-            return results
-        }
+        let mains = mainSentence
+        guard isAboutFlood else { return mains }
+        let hint = farthestPairHint
+        let additions = hint.isEmpty ? loserAdvantage : hint
 
-        // A result has two or three lengths, of which the longest two get a second sentence.
-        let longResult = results[0]
-        let shorterResult = results[1]
+        // The two longest wordings of the main sentence get a second sentence.
+        guard let longMain = mains.first, let shorterMain = mains.dropFirst().first,
+            let longAddition = additions.first, let briefAddition = additions.last
+        else { return mains }
         return [
-            "\(longResult) \(longAddition)", "\(shorterResult) \(longAddition)",
-            "\(shorterResult) \(briefAddition)",
-        ] + results
+            "\(longMain) \(longAddition)", "\(shorterMain) \(longAddition)",
+            "\(shorterMain) \(briefAddition)",
+        ] + mains
     }
 
-    /// The result with its reason.
-    var result: [String] {
+    // MARK: The main sentence
+
+    /// The sentence that says which topology wins, and why.
+    var mainSentence: [String] {
         // A graph has no diameter if some node cannot reach another. Such a graph ranks last, so if
         // the winner is disconnected, the loser is too.
         guard let hops = winner.profile.diameter, let time = winner.profile.worstLatency else {
@@ -82,17 +82,19 @@ struct TopologyVerdict: Equatable {
         guard !comparison.isTie else { return tie(hops: hops) }
         guard countsHops else {
             let times = "\(time.wholeMilliseconds) ms, not \(loserTime.wholeMilliseconds)"
-            return ["\(title): its slowest path takes \(times).", "\(shortTitle): \(times)."]
+            return ["\(opening): its slowest path takes \(times).", "\(shortOpening): \(times)."]
         }
 
         let counts = "\(hops.grouped("hop")), not \(loserHops.grouped)"
         guard winner.profile.isExact else {
-            return ["\(title): the longest path found has \(counts).", "\(winnerName): \(counts)."]
+            return [
+                "\(opening): the longest path found has \(counts).", "\(winnerName): \(counts).",
+            ]
         }
         return [
-            "\(title): no node is more than \(hops.grouped("hop")) from another, "
+            "\(opening): no node is more than \(hops.grouped("hop")) from another, "
                 + "against \(loserHops.grouped).",
-            "\(shortTitle): at most \(counts).", "\(shortTitle): \(counts).",
+            "\(shortOpening): at most \(counts).", "\(shortOpening): \(counts).",
         ]
     }
 
@@ -121,9 +123,11 @@ struct TopologyVerdict: Equatable {
         ]
     }
 
+    // MARK: The second sentence
+
     /// The sentence that names the two nodes that are farthest apart, as a hint where the next link
     /// belongs. It applies if the user has edited links without beating the previous topology.
-    var remainingGap: [String] {
+    var farthestPairHint: [String] {
         let present = comparison.graphs.changed
         let isNoFaster = comparison.winningSide == .baseline || comparison.isTie
         guard isNoFaster, present.isEditedByUser, countsHops,
@@ -141,6 +145,7 @@ struct TopologyVerdict: Equatable {
     /// The sentence about the origins from which the loser is faster than the winner. Its example
     /// is the origin with the loser's shortest flood.
     private var loserAdvantage: [String] {
+        // Each exception has two floods from one origin. The loser's is called `own`.
         let exceptions = comparison.exceptions()
         let shortest = exceptions.min { $0.own.length < $1.own.length }
         guard let (loserFlood, winnerFlood) = shortest else { return [] }
@@ -169,7 +174,8 @@ struct TopologyVerdict: Equatable {
 
     /// Returns true if all of these `floods` start in the loser's *middle*: the origins whose
     /// floods are the shortest. If half of all origins or more are that fast, as in a ring, the
-    /// graph has no middle.
+    /// graph has no middle. The word is used only for an unedited graph with equal links, whose
+    /// floods are all known.
     private func areAllFromMiddle(_ floods: [FloodProfile.Flood]) -> Bool {
         guard countsHops, loser.profile.isExact, !loser.isEditedByUser else { return false }
 

@@ -29,7 +29,7 @@ struct ChapterText {
         // before that the introduction again.
         if shown.showsMore {
             let prose = stage == .answered ? chapter.more : chapter.introduction
-            return lines(of: prose, width, style: .plain)
+            return wrapped(prose, to: width, style: .plain)
         }
 
         guard let question = chapter.question else {
@@ -37,11 +37,11 @@ struct ChapterText {
         }
 
         switch stage {
-        case .watching, .reading: return lines(of: chapter.introduction, width)
-        case .asking: return lines(of: question.text, width) + numberedChoices(of: question)
+        case .watching, .reading: return wrapped(chapter.introduction, to: width)
+        case .asking: return wrapped(question.text, to: width) + numberedChoices(of: question)
         case .answering:
             let chosen = shown.choice.map { [numberedChoices(of: question)[$0]] } ?? []
-            return lines(of: question.text, width) + chosen + [.label("Watch …")]
+            return wrapped(question.text, to: width) + chosen + [.label("Watch …")]
         case .answered: return answerLines(of: question, width: width)
         }
     }
@@ -54,7 +54,7 @@ struct ChapterText {
         let isPuzzle = shown.chapter.puzzle != nil
         let explanation = explanation(width: width)
         let showsExplanation = stage == .answered && !explanation.isEmpty && !isPuzzle
-        return showsExplanation ? explanation : lines(of: shown.chapter.introduction, width)
+        return showsExplanation ? explanation : wrapped(shown.chapter.introduction, to: width)
     }
 
     /// Returns the index of the choice in this row of the text; nil if the row has none, or if the
@@ -64,15 +64,17 @@ struct ChapterText {
             let question = shown.chapter.question
         else { return nil }
         // The choices follow the question, one in each row.
-        let index = row - lines(of: question.text, width).count
+        let index = row - wrapped(question.text, to: width).count
         return question.choices.indices.contains(index) ? index : nil
     }
 
     /// Returns the text for the stage `answered`.
     private func answerLines(of question: Chapter.Question, width: Int) -> [StyledText] {
         let texts = choiceTexts(of: question)
+
+        // A lesson's file need not say which choice is right.
         guard let rightChoice = question.answer else {
-            var lines = lines(of: question.text, width)
+            var lines = wrapped(question.text, to: width)
             if let choice = shown.choice {
                 lines.append(StyledText("Your answer: \(texts[choice])", .plain))
             }
@@ -103,10 +105,10 @@ struct ChapterText {
     }
 
     private func explanation(width: Int) -> [StyledText] {
-        lines(of: shown.chapter.explanation, width, style: .plain)
+        wrapped(shown.chapter.explanation, to: width, style: .plain)
     }
 
-    private func lines(of text: Prose, _ width: Int, style: Style = .metric) -> [StyledText] {
+    private func wrapped(_ text: Prose, to width: Int, style: Style = .metric) -> [StyledText] {
         text.styledLines(width: width, shown.readings, style)
     }
 }

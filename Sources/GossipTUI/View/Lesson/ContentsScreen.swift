@@ -51,7 +51,7 @@ struct ContentsScreen {
     /// Returns the index of the first visible entry in a list of `count` entries. A list that does
     /// not fit scrolls to keep the `selected` entry near its middle.
     private func firstShown(_ selected: Int?, of count: Int) -> Int {
-        let rows = lists.courses.rows
+        let rows = lists.courses.rows  // Both lists are equally high.
         return max(0, min((selected ?? 0) - rows / 2, count - rows))
     }
 
@@ -98,7 +98,8 @@ struct ContentsScreen {
 
     /// Returns the user's mark for a step, its number, and its title.
     private func line(of step: LessonStep, isSelected: Bool) -> StyledText {
-        // The puzzle after a chapter, an *exercise*, is itself a chapter of the course `puzzles`.
+        // The puzzle after a chapter is an *exercise*. It is stored as a chapter of the course
+        // `puzzles`, so its `source` is there. The source of any other step is its own course.
         let (lesson, index) = step.source
         let chapter = lesson.chapters[index]
         let record = catalog.progress[chapter, of: lesson]

@@ -10,7 +10,7 @@ struct LessonHelp {
     private typealias Entry = (keys: String, words: String)
 
     /// The user's bindings of the dashboard's keys. The lesson's own keys are fixed.
-    let keys: KeyMap
+    let keyMap: KeyMap
     /// The puzzle that is being played; nil in other chapters.
     let puzzle: Puzzle?
     /// True if all four arrows select the puzzle's nodes.
@@ -30,7 +30,7 @@ struct LessonHelp {
 
     private var entries: [Entry] {
         let common: [Entry] = [
-            (keys.label(for: .view(.toggleSpread)), "the tree along which the value travelled"),
+            (keyMap.label(for: .view(.toggleSpread)), "the tree along which the value travelled"),
             ("n p", "the next and the previous chapter"),
             ("c", "the list of courses"),
             ("L", "leave the lesson, and keep its cluster"),
@@ -53,7 +53,7 @@ struct LessonHelp {
 
         let openCommandLine = Action.input(.type(""))
         entries += [
-            (keys.label(for: openCommandLine), "type moves, separated by commas"),
+            (keyMap.label(for: openCommandLine), "type moves, separated by commas"),
             ("u R", "undo a move; take back all moves"),
             ("space", "play the run again"),
             ("m", "a hint, or the proof of the optimum"),
@@ -67,7 +67,7 @@ struct LessonHelp {
     private func moveEntries(of puzzle: Puzzle) -> [Entry] {
         var entries: [Entry] = []
         func add(_ action: Action, _ words: String) {
-            entries.append((keys.label(for: action), words))
+            entries.append((keyMap.label(for: action), words))
         }
 
         if puzzle.changes.contains(.links) {
@@ -79,7 +79,7 @@ struct LessonHelp {
             let words =
                 puzzle.dragsDrop
                 ? "at two nodes, or a drag: drop or restore a message"
-                : "drop the message that \(keys.label(for: selectNextMessage)) selects"
+                : "drop the message that \(keyMap.label(for: selectNextMessage)) selects"
             add(.message(.alter(.drop)), words)
         }
         if puzzle.changes.contains(.crashes) {
@@ -97,19 +97,19 @@ struct LessonHelp {
         }
 
         // The border and its padding.
-        let frameColumns = 4
-        let frameRows = 2
+        let borderColumns = 4
+        let borderRows = 2
         let textColumns = lines.map(\.columns).max() ?? 0
-        let columns = min(canvas.columns, textColumns + frameColumns)
+        let columns = min(canvas.columns, textColumns + borderColumns)
 
         // The box is centred, and leaves the title in the first row and the footer uncovered.
         let rowsBetweenTitleAndFooter = canvas.rows - 2
         let box = Rect(
             column: (canvas.columns - columns) / 2, row: 1, columns: columns,
-            rows: min(rowsBetweenTitleAndFooter, lines.count + frameRows))
+            rows: min(rowsBetweenTitleAndFooter, lines.count + borderRows))
 
         let minTextColumns = 4
-        guard box.columns >= frameColumns + minTextColumns, box.rows > frameRows else { return }
+        guard box.columns >= borderColumns + minTextColumns, box.rows > borderRows else { return }
         canvas.drawFrame(box, title: "keys ── any key closes this")
         canvas.write(lines, in: PaneFrame.inside(of: box))
     }

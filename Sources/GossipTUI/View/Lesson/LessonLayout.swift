@@ -32,6 +32,8 @@ struct LessonLayout: Hashable {
     private static let textMargin = 2
     /// The rows of the title and the remark.
     private static let topRows = 2
+    /// The rows of the gap and of an ordinary text.
+    private static let gapAndTextRows = 1 + Chapter.textRows
 
     init(_ state: DashboardState, _ shown: ChapterState) {
         let columns = state.columns
@@ -46,17 +48,13 @@ struct LessonLayout: Hashable {
         let hasGoalPane = hasGoal && isLargeScreen
         let hasGoalInText = hasGoal && !isLargeScreen
 
-        // From the bottom up: the footer, the text, and the gap. A text with the goal also takes
-        // the row of the gap, and more rows if its puzzle needs them.
+        // From the bottom up: the footer, the text, and the gap. `bodyEndRow` is the first row
+        // below the picture.
         let footerRow = rows - 1
-        var rowsForGapAndText = 1 + Chapter.textRows
-        if hasGoalInText {
-            let scoreAndMovesRows = 2
-            let puzzleRows = Chapter.taskRows + conditionCount + scoreAndMovesRows
-            rowsForGapAndText = max(rowsForGapAndText, puzzleRows)
-        }
-        let bodyEndRow = max(0, footerRow - rowsForGapAndText)
         let gapRows = hasGoalInText ? 0 : 1
+        let rowsBelowBody =
+            hasGoalInText ? Self.rowsForText(withConditions: conditionCount) : Self.gapAndTextRows
+        let bodyEndRow = max(0, footerRow - rowsBelowBody)
         // Even on a very low screen, the text leaves row 0 to the title.
         let textRow = max(1, bodyEndRow + gapRows)
         let textColumns = max(1, min(columns - 2 * Self.textMargin, Self.maxTextColumns))
@@ -74,12 +72,19 @@ struct LessonLayout: Hashable {
         picture = hasGoalPane ? belowBanner.leftmost(columns - Self.goalColumns) : belowBanner
         goal = hasGoalPane ? belowBanner.droppingColumns(columns - Self.goalColumns) : nil
     }
+
+    /// Returns the height of a text that includes a puzzle's goal. It takes the row of the gap too,
+    /// and more rows if the task, the conditions, the score and the moves need them.
+    private static func rowsForText(withConditions conditionCount: Int) -> Int {
+        let scoreAndMovesRows = 2
+        return max(gapAndTextRows, Chapter.taskRows + conditionCount + scoreAndMovesRows)
+    }
 }
 
 extension ScreenLayout {
     /// Places the panes of a chapter with one cluster: the map, and beside it the pane that the
-    /// chapter's `view` asks for.
-    mutating func layOutLesson(_ view: Chapter.View) {
+    /// chapter asks for with `chapterView`.
+    mutating func layOutLesson(_ chapterView: Chapter.View) {
         // If the user sees another view of the dashboard, such as the sequence diagram, that view
         // places its own panes, provided that their frames fit.
         let dashboardView = content.mainPane.view
@@ -90,7 +95,7 @@ extension ScreenLayout {
         }
 
         let sidePane: PaneKind? =
-            switch view {
+            switch chapterView {
             case .values: .values
             case .latency: .latency
             case .membership: .membership
@@ -100,7 +105,8 @@ extension ScreenLayout {
             }
         // A chapter's chart of curves is not a pane. It needs the same room beside the map, where
         // `LessonPicture` draws it.
-        let (map, side) = LessonLayout.halves(of: body, hasSide: sidePane != nil || view.hasCurves)
+        let (map, side) = LessonLayout.divide(
+            body, hasSide: sidePane != nil || chapterView.hasCurves)
 
         // A lesson does not draw the map's frame. The frame therefore reaches one row above and
         // below the map's area, so that its unseen edges take no rows from the picture. At the
@@ -125,11 +131,11 @@ extension LessonLayout {
     private static let minSideColumns = 36
 
     /// Divides `area` between the map and a pane beside it, if there is one and there is room.
-    static func halves(of area: Rect, hasSide: Bool) -> (left: Rect, right: Rect?) {
+    static func divide(_ area: Rect, hasSide: Bool) -> (map: Rect, side: Rect?) {
         let hasRoom = area.columns >= minDividedArea.columns && area.rows >= minDividedArea.rows
         guard hasSide, hasRoom else { return (area, nil) }
         let sideColumns = max(minSideColumns, area.columns * sidePercent / 100)
-        let left = area.leftmost(area.columns - sideColumns)
-        return (left, area.droppingColumns(left.columns))
+        let map = area.leftmost(area.columns - sideColumns)
+        return (map, area.droppingColumns(map.columns))
     }
 }

@@ -45,7 +45,8 @@ struct LogLine {
         }
     }
 
-    /// The description of the event, from the most specific source that it has.
+    /// The description of the event. The event's own words assume that nodes broadcast values, so
+    /// for other workloads, a `summary` or a neutral wording takes their place where it applies.
     var text: StyledText { textWithSummary ?? textWithoutValues ?? usualText }
 
     /// The description by the `summary`; nil if the event has none.
@@ -93,7 +94,7 @@ struct LogLine {
     private var style: Style {
         switch entry.event {
         case .sent(let message) where message.content.purpose() == .repair: .repair
-        // No cut link, or no impaired link, is left: the fault has ended.
+        // These events list the links that are now cut or impaired. With none, the fault has ended.
         case .cut(.none), .impaired([]): .pass
         case .dropped(_, .cut), .cut: .cut
         case .dropped(_, .down): .crashed
@@ -120,7 +121,8 @@ extension KeyedAnswer {
             return .label("does ")
                 + Self.list(steps, by: \.key) { $0.map(\.text).joined(separator: " ") }
         case .messages(let sightings):
-            // A sighting is a message at an offset of a log.
+            // Here, a message is an entry that a client has put into a log, and a sighting is such
+            // an entry with its offset.
             guard let first = sightings.first else { return .label("has nothing new") }
             if first.isNew {
                 return .label("puts ") + .metric("\(first.message)")

@@ -16,7 +16,8 @@ struct LogPane: Pane {
     /// The events that pass the `filter`, oldest first.
     let entries: [NumberedEvent]
     let filter: LogFilter
-    /// The number of newer events that are scrolled out of view.
+    /// The number of newer events that are scrolled out of view. The pane needs it only for its
+    /// title, because the `entries` arrive already scrolled.
     let offset: Int
     let glyphs: GlyphSet
     var keys = KeyMap.standard
@@ -69,14 +70,11 @@ struct LogPane: Pane {
         // it: the order is event 7, line 8, event 8. So a line is newer than an event only if the
         // line's number is greater.
         while rows.count < count {
-            let newestEventNumber = events.last?.number ?? -1
+            let newestEventNumber = events.last?.number ?? -1  // Below every line's number.
             if let newestPrinted = printedLines.last, newestPrinted.number > newestEventNumber {
-                let line = printedLines.removeLast().line
-                let text = StyledText("prints ", .warning) + .metric(line.text)
-                rows.append((line.instant.fineClock, .label(names[line.node]), text))
-            } else if let entry = events.popLast() {
-                let line = line(for: entry)
-                rows.append((line.time, line.location, line.text))
+                rows.append(row(for: printedLines.removeLast()))
+            } else if let event = events.popLast() {
+                rows.append(row(for: event))
             } else {
                 break
             }
@@ -84,16 +82,22 @@ struct LogPane: Pane {
         return rows.reversed()
     }
 
-    private func line(for entry: NumberedEvent) -> LogLine {
-        LogLine(
+    private func row(for entry: ProtocolFileStatus.PrintedEntry) -> Row {
+        let line = entry.line
+        let text = StyledText("prints ", .warning) + .metric(line.text)
+        return (line.instant.fineClock, .label(names[line.node]), text)
+    }
+
+    private func row(for entry: NumberedEvent) -> Row {
+        let line = LogLine(
             entry: entry, glyphs: glyphs, names: names, hasValues: hasValues,
             answer: answers[entry.number], summary: messages[entry.number])
+        return (line.time, line.location, line.text)
     }
 }
 
 extension LogPane {
     init(_ cluster: ClusterState, _ log: LogBrowser, _ preferences: Preferences) {
-        // A snapshot has `answers` only if its workload broadcasts no values.
         self.init(
             entries: cluster.details.entries, filter: log.filter, offset: log.offset,
             glyphs: preferences.glyphs, keys: preferences.keys, names: cluster.snapshot.names,

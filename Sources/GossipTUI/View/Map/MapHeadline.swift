@@ -5,12 +5,14 @@ import Text
 /// The one result that the map view shows in large digits, such as `time to the last node, value 4:
 /// 600 ms`. This type chooses the result and its words; `MetricsPane` draws it.
 ///
-/// Three terms recur:
+/// Four terms recur:
 ///
 /// - A *nominal* time is a measured time without its jitter: 600 ms instead of 603.
 /// - A *challenge* is an exercise of the Maelstrom test bench, with limits on cost and latency.
 /// - *Real nodes* are programs under test, as opposed to simulated nodes. They get a verdict when
 ///   their run has been judged.
+/// - A value is *hidden* if real nodes pass it on in a form that cannot be recognized in their
+///   messages. Its times of arrival are then unknown.
 struct MapHeadline {
     let cluster: ClusterState
     let selection: Selection
@@ -35,7 +37,7 @@ struct MapHeadline {
         if let own = snapshot.protocolState.headline { return own }
         if let rumor { return rumor.headline }
 
-        var headline = valueHeadline ?? judgedHeadline ?? slowestHeadline
+        var headline = valueHeadline ?? challengeHeadline ?? slowestHeadline
         // With a failure detector, the user expects a time to detection. Without a `rumor` there is
         // none, so a note says why.
         if snapshot.scenario.detectsFailures {
@@ -57,32 +59,32 @@ struct MapHeadline {
         let isReadable = selection.followedValue != nil || !snapshot.scenario.workload.isUnderLoad
         guard isReadable, !snapshot.hasHiddenValues, let finished = cluster.details.finishedArrivals
         else { return nil }
-        let path = snapshot.firstArrivals(among: finished)
-        guard path.arrivals.count >= snapshot.liveCount else { return nil }
+        let timeline = snapshot.firstArrivals(among: finished)
+        guard timeline.arrivals.count >= snapshot.liveCount else { return nil }
 
-        let time = snapshot.nominalDuration(of: path)
-        let rounds = snapshot.roundCount(of: path).map { ", \($0.grouped("round"))" } ?? ""
-        let heading = "time to the last node, value \(path.value)"
+        let time = snapshot.nominalDuration(of: timeline)
+        let rounds = snapshot.roundCount(of: timeline).map { ", \($0.grouped("round"))" } ?? ""
+        let heading = "time to the last node, value \(timeline.value)"
         var headline = ProtocolState.Headline(
-            heading.columns <= columns ? heading : "time to last node, value \(path.value)",
-            time.reading.number, time.reading.unit + rounds, notes: [route(of: path)])
-        let omitsRecoveries = path.arrivals.count < finished.arrivals.count
+            heading.columns <= columns ? heading : "time to last node, value \(timeline.value)",
+            time.reading.number, time.reading.unit + rounds, notes: [route(of: timeline)])
+        let omitsRecoveries = timeline.arrivals.count < finished.arrivals.count
         if omitsRecoveries {
             headline.notes.append("Recoveries after a crash do not count.")
         }
-        headline.value = path.value
+        headline.value = timeline.value
         return headline
     }
 
     /// Returns the way to the last node, which explains its time: the hops, and any wait for
     /// gossip or another repair.
-    private func route(of path: ValueArrivals) -> String {
-        let hops = path.lastHopCount.grouped("hop")
-        let route = "\(hops) from \(snapshot.label(of: path.origin))"
-        guard let last = path.arrivals.last else { return route }
+    private func route(of timeline: ValueArrivals) -> String {
+        let hops = timeline.lastHopCount.grouped("hop")
+        let route = "\(hops) from \(snapshot.label(of: timeline.origin))"
+        guard let last = timeline.arrivals.last else { return route }
 
         // Only the kinds of the steps matter here, so the time for validation can be left at zero.
-        let steps = path.path(to: last.node, validationTime: .zero)
+        let steps = timeline.path(to: last.node, validationTime: .zero)
         let hasRepairStep = steps.contains { $0.arrival.kind != .dissemination }
         guard hasRepairStep else { return route }
 
@@ -100,7 +102,7 @@ struct MapHeadline {
 
     /// The stable latencies that the challenges judge; nil unless the cluster and the load are
     /// those of a challenge. A stable latency is the time until no client's read misses a value.
-    private var judgedHeadline: ProtocolState.Headline? {
+    private var challengeHeadline: ProtocolState.Headline? {
         guard ChallengeLimits.areMeant(for: snapshot.scenario) else { return nil }
         // Without the name of an origin, there is only one wording.
         let heading = LatencyMeasure.stable.maximumHeadings(from: nil)[0]
@@ -123,7 +125,6 @@ struct MapHeadline {
     private var slowestHeadline: ProtocolState.Headline {
         let heading = "time to the last node"
         let statistics = snapshot.statistics
-        // A value is hidden if real nodes got it in no message that visibly contains it.
         guard !snapshot.hasHiddenValues else {
             return ProtocolState.Headline(
                 heading, notes: ["Unknown: only reads show when a hidden value arrives."])
@@ -133,22 +134,22 @@ struct MapHeadline {
             return ProtocolState.Headline(
                 heading, notes: ["Some values have not reached all nodes."])
         }
-        guard let longest = maximum(.lastNode) else {
+        guard let toLastNode = maximum(.lastNode) else {
             return ProtocolState.Headline(
                 heading, notes: ["Shown once a value has reached every node."])
         }
 
-        // If the histogram counts single deliveries to nodes, its maximum can exceed `longest`,
+        // If the histogram counts single deliveries to nodes, its maximum can exceed `toLastNode`,
         // which counts only values that have reached all nodes. The headline then shows the
         // histogram's maximum.
-        if measure == .delivery, let slowest = maximum(.delivery), slowest != longest {
+        if measure == .delivery, let toAnyNode = maximum(.delivery), toAnyNode != toLastNode {
             let deliveries = statistics.deliveries.count.grouped("delivery", plural: "deliveries")
             return ProtocolState.Headline(
-                "max time to a node", slowest.reading.number, slowest.reading.unit,
+                "max time to a node", toAnyNode.reading.number, toAnyNode.reading.unit,
                 notes: ["the slowest of \(deliveries)"])
         }
 
-        let time = longest.reading
+        let time = toLastNode.reading
         let completeCount = statistics.propagation.count
         let values = completeCount.grouped("value")
         let note =
@@ -161,15 +162,15 @@ struct MapHeadline {
 extension ClusterSnapshot {
     /// Returns the first arrival at each node, which is all that the histogram counts. A node gets
     /// a value again only after a crash.
-    func firstArrivals(among path: ValueArrivals) -> ValueArrivals {
-        guard disturbances.hasFaults else { return path }
+    func firstArrivals(among timeline: ValueArrivals) -> ValueArrivals {
+        guard disturbances.hasFaults else { return timeline }
         var reached = NodeSet()
         var first: [ValueArrivals.Arrival] = []
-        first.reserveCapacity(path.arrivals.count)
-        for arrival in path.arrivals where !reached.contains(arrival.node) {
+        first.reserveCapacity(timeline.arrivals.count)
+        for arrival in timeline.arrivals where !reached.contains(arrival.node) {
             reached.insert(arrival.node)
             first.append(arrival)
         }
-        return ValueArrivals(of: path.value, first)
+        return ValueArrivals(of: timeline.value, first)
     }
 }

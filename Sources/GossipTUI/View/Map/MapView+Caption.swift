@@ -14,7 +14,8 @@ extension MapView {
     ///
     /// 1. The protocol's own caption.
     /// 2. Nothing, in a lesson whose cluster has no values.
-    /// 3. The caption of a repair, unless a lesson's question is still open.
+    /// 3. A sentence about a *repair*, a message that brings a node values that it has missed, if
+    ///    the map shows one and no question is open.
     /// 4. The progress of the value in focus.
     static func caption(of pane: ClusterPane, _ state: DashboardState, in layout: ScreenLayout)
         -> StyledText
@@ -108,9 +109,8 @@ extension MapView {
         guard let lastArrival = pane.arrivals?.arrivals.last, lastArrival.at < statistics.since
         else { return false }
 
-        // Once the new statistics have a delivery, only a value that the user has chosen gets the
-        // remark.
         let isChosenByUser = state.run.selection.followedValue != nil
-        return isChosenByUser || statistics.deliveries.count == 0
+        let hasNoDeliverySinceChange = statistics.deliveries.count == 0
+        return isChosenByUser || hasNoDeliverySinceChange
     }
 }

@@ -25,13 +25,14 @@ extension MapView {
         let shown = state.run.shownValue
         let snapshot = side == 0 ? cluster.snapshot : cluster.rivals[side - 1]
 
-        var pane = ClusterPane(
-            snapshot: snapshot, glyphs: state.glyphs, focus: shown.spread(in: snapshot))
+        let progressOfValue = shown.spread(in: snapshot)
+        var pane = ClusterPane(snapshot: snapshot, glyphs: state.glyphs, focus: progressOfValue)
         pane.hasRivals = !cluster.rivals.isEmpty
 
         // The nodes are coloured by the time at which the value arrived, or in a large tree by hop.
         pane.scale = state.arrivalScale
         pane.arrivalMap = shown.arrivalMaps[side]
+        // The times would give away the answer to a lesson's open question.
         pane.arrivalMap?.namesTimes = !state.run.mode.traits.withholdsAnswer
         let colorsByHop = snapshot.isLargeTree && !pane.hasRivals && !state.run.views.showsSpread
         if colorsByHop, let path = shown.arrivals[side] {
@@ -90,7 +91,7 @@ extension MapView {
         // needs that node in any case.
         let selection = run.selection
         pane.selectedNode = pane.snapshot.showsOneMesh ? selection.node : selection.markedNode
-        pane.draft = selection.linkDraft
+        pane.draft = selection.linkDraft  // The link that the user is drawing.
         pane.selectedMessage = run.selectedMessage?.number
 
         if let layout {
@@ -129,7 +130,7 @@ extension MapView {
     static func spreads(of state: DashboardState, in areas: [Rect]) -> [(
         pane: SpreadPane, area: Rect
     )] {
-        // The area with the fewest rows sets the scale.
+        // The hops of every spread must fit into the rows of the lowest area, the `commonLines`.
         let fewestRows = areas.map(\.rows).min() ?? .max
         return zip(spreads(of: state), areas).map { pane, area in
             var pane = pane

@@ -1,0 +1,133 @@
+import Drawing
+import Engine
+import Formats
+import Text
+
+/// The labels of the two sides of a comparison, `baseline` and `changed`, such as `grid, tcp off`
+/// and `heap, tcp on`. A label is a `SettingName`, joined from *parts*. It lists the topology, the
+/// *rule* by which nodes forward values, and the other settings, each if the sides differ in it.
+///
+/// A *detail* is a setting that differs only as a part of a larger difference. For example, if only
+/// one side has gossip, the interval of that gossip is a detail. A label leaves out a detail that
+/// has its default value, so it says just `push gossip` unless the user has chosen an interval.
+extension ScenarioDifference {
+    private static let cache = Cache<ScenarioDifference, Pair<SettingName>>()
+
+    /// The labels of the two sides.
+    var names: Pair<SettingName> {
+        Self.cache.value(for: self) {
+            let differing = settings
+            let parts = Pair { side in labelParts(for: differing, on: side) }
+            // A different rule counts once, because the settings that select it are details.
+            let independentCount = differing.count { !isDetail($0, among: differing) }
+            let differsInSeveralSettings = independentCount + (hasOtherRule ? 1 : 0) > 1
+
+            return Pair { side in
+                // The parts may fail to tell the sides apart, as with two versions of one file. The
+                // labels are then `old setting` and `new setting`.
+                let isDistinct = !parts[side].isEmpty && parts.baseline != parts.changed
+                let fallback = SettingName("\(side.oldOrNew) setting", article: "the ")
+                return SettingName(
+                    joining: isDistinct ? parts[side] : [fallback],
+                    differsInSeveralSettings: differsInSeveralSettings)
+            }
+        }
+    }
+
+    /// True if the sides have different dissemination rules.
+    private var hasOtherRule: Bool { scenarios.differs { $0.broadcastProtocol.rule.name } }
+
+    /// Returns the parts of the label of `side`: its topology, its rule, and its values of the
+    /// `differing` settings.
+    private func labelParts(for differing: [Setting], on side: ComparisonSide) -> [SettingName] {
+        var parts: [SettingName] = []
+        var alreadyNamed = ["topology"]
+        if changesTopology { parts.append(topologyName(on: side)) }
+
+        let scenario = scenarios[side]
+        if hasOtherRule {
+            // Nodes that only gossip have a rule that sends nothing, which is not worth naming.
+            let rule = scenario.broadcastProtocol.rule
+            if !rule.sendsNothing { parts.append(SettingName(rule.name)) }
+            // These two settings select a built-in rule and a protocol file.
+            alreadyNamed += ["dissemination", "protocol"]
+
+            let batchesAndGossip = batchAndGossipSettings(on: side)
+            parts += batchesAndGossip.compactMap(Setting.named).map {
+                SettingName(of: $0, in: scenario, isOnlyPart: false)
+            }
+            alreadyNamed += batchesAndGossip
+        }
+
+        let others = settingsWorthNaming(among: differing, on: side, except: alreadyNamed)
+        let namesSingleSetting = others.count == 1 && !changesTopology && !hasOtherRule
+        if namesSingleSetting {
+            return [SettingName(of: others[0], in: scenario, isOnlyPart: true)]
+        }
+        // A setting without a value, as in `no bandwidth limit`, is named only in the case above.
+        let withValues = others.filter { $0.value(scenario) != .absent }
+        return parts + withValues.map { SettingName(of: $0, in: scenario, isOnlyPart: false) }
+    }
+
+    /// Returns the title of a side's topology or, if both have the same title, `old links` or
+    /// `new links`.
+    private func topologyName(on side: ComparisonSide) -> SettingName {
+        guard scenarios.differs(in: \.overlay.title) else {
+            return SettingName("\(side.oldOrNew) links", article: "the ")
+        }
+        let overlay = scenarios[side].overlay
+        return SettingName(
+            long: overlay.title, short: overlay.title, phrase: "on \(overlay.nameInSentence)")
+    }
+
+    /// Returns the settings that a label names after the rule, even if they have their defaults:
+    /// the side's batches and its gossip, unless the other side has the same. Nodes that only
+    /// gossip always have their gossip named, in place of a rule.
+    private func batchAndGossipSettings(on side: ComparisonSide) -> [String] {
+        let protocols = scenarios.map(\.broadcastProtocol)
+        let own = protocols[side]
+        let sendsBatches = own.batching != .eager
+        let hasOwnBatches = sendsBatches && protocols.differs { $0.batching.interval }
+        let hasOwnGossip = own.antiEntropy != nil && protocols.differs { $0.antiEntropy }
+        return (hasOwnBatches ? ["batch-interval"] : [])
+            + (hasOwnGossip || own.rule.sendsNothing ? ["gossip-mode"] : [])
+    }
+
+    /// Returns the `differing` settings, without those that are `alreadyNamed`, those that have an
+    /// effect only on the other side, and the details that have their defaults.
+    private func settingsWorthNaming(
+        among differing: [Setting], on side: ComparisonSide, except alreadyNamed: [String]
+    ) -> [Setting] {
+        let scenario = scenarios[side]
+        // The implied settings are those of the protocol that have their defaults.
+        let namesAtDefault = scenario.impliedSettings.map(\.name)
+        return differing.filter { setting in
+            let affectsOnlyOtherSide =
+                !setting.isActive(in: scenario) && setting.isActive(in: scenarios[side.opposite])
+            let isDetailAtDefault =
+                isDetail(setting, among: differing) && namesAtDefault.contains(setting.name)
+            return !alreadyNamed.contains(setting.name) && !affectsOnlyOtherSide
+                && !isDetailAtDefault
+        }
+    }
+
+    /// Returns true if `setting` belongs to the protocol, and differs as a part of a larger
+    /// difference. That is so in three cases:
+    ///
+    /// - The sides have different rules.
+    /// - The setting has an effect on only one side.
+    /// - Its `leader` differs too. That is another setting, whose change also sets this one.
+    private func isDetail(_ setting: Setting, among differing: [Setting]) -> Bool {
+        guard setting.isOfProtocol else { return false }
+        return hasOtherRule || scenarios.differs(in: setting.isActive)
+            || differing.contains { $0.name == setting.leader }
+    }
+}
+
+extension ComparisonSide {
+    fileprivate var oldOrNew: String { self == .baseline ? "old" : "new" }
+}
+
+extension Setting {
+    fileprivate func isActive(in scenario: Scenario) -> Bool { inactiveReason(in: scenario) == nil }
+}

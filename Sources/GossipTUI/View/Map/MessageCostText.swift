@@ -1,0 +1,138 @@
+import Drawing
+import Engine
+import Text
+
+/// The last lines of `MetricsPane`: what the protocol costs in messages, and a detail.
+///
+/// ```
+/// 56 messages per value
+/// 24 useful (first to arrive), 32 redundant
+/// ```
+///
+/// The detail here gives the *outcomes* of the messages. A message is *useful* if it brings its
+/// receiver a new value, and *redundant* if the receiver has its values already.
+struct MessageCostText {
+    @Indirect var snapshot: ClusterSnapshot
+    /// True to give the cost as the duplicates that a node receives, and not in messages.
+    let measuresDeliveries: Bool
+
+    /// The least mean number of new values in a batch that the detail of the cost reports. Below
+    /// it, batches are much like single messages, and the detail gives their outcomes instead.
+    private static let minNotableBatchSize = 1.1
+
+    /// The line with the cost, and the candidates for the line of detail, in order of preference.
+    private typealias Wording = (line: StyledText, details: [String])
+
+    /// The line with the cost, without a detail.
+    var mainLine: StyledText { wording.line }
+
+    /// Returns the line with the cost, and a second line with a detail if one fits.
+    func lines(within columns: Int) -> [StyledText] {
+        let (line, details) = wording
+        guard let detail = details.first(where: { $0.columns <= columns }) else { return [line] }
+        return [line, .label(detail)]
+    }
+
+    private var wording: Wording {
+        // A protocol that spreads no values has no cost per value, and reports what it has sent.
+        guard snapshot.protocolState.hasValues else { return (snapshot.sentText, []) }
+        // The challenges of the Maelstrom test bench limit the messages per client operation.
+        if ChallengeLimits.areMeant(for: snapshot.scenario) { return operationCost }
+        return measuresDeliveries ? duplicateCost : valueCost
+    }
+
+    /// The messages per operation, with the limits of the challenges.
+    private var operationCost: Wording {
+        let bounds = ChallengeLimits.all.map {
+            "\($0.messagesPerOperation.whole) in \($0.shortName)"
+        }
+        let limits = "limit \(bounds.joined(separator: ", "))"
+        guard let cost = Cost(snapshot) else {
+            return (.label("messages per operation: –"), [limits])
+        }
+        return (.metric(cost.text) + .label(" messages per operation"), remarkOnArticle + [limits])
+    }
+
+    /// The wordings of a remark on the article that this project reproduces. The article reports 16
+    /// messages per operation for a heap with batches. If the cluster has that topology and batch
+    /// interval, the remark says why its cost differs. It is empty if there is nothing to explain.
+    private var remarkOnArticle: [String] {
+        let article = NamedScenario.blogHeapBatched.scenario
+        let broadcast = snapshot.scenario.broadcastProtocol
+        guard snapshot.scenario.overlay == article.overlay, broadcast.rule.floods,
+            broadcast.batching.interval == article.broadcastProtocol.batching.interval
+        else { return [] }
+
+        guard broadcast.batching.sendsEmpty else {
+            return [
+                "The article has 16, because it also sends empty batches.",
+                "article: 16, as it sends empty batches too", "article: 16 with empty batches",
+            ]
+        }
+        // The cluster sends empty batches too. Those after the last request are yet to be counted,
+        // unless the run has finished.
+        guard snapshot.phase != .finished else { return [] }
+        return [
+            "Empty batches after the last request will raise it to about 16.",
+            "rises to about 16 once the clients stop", "will rise to about 16",
+        ]
+    }
+
+    /// The duplicates per node, with the messages per value.
+    private var duplicateCost: Wording {
+        let messages = snapshot.settled(.messagesPerValue).map { "\($0.whole) messages per value" }
+        return (snapshot.duplicatesText, [messages].compactMap(\.self))
+    }
+
+    /// The messages per value, with the size of a batch or with the outcomes of the messages.
+    private var valueCost: Wording {
+        // These figures are nil until the first value has finished spreading.
+        guard let cost = snapshot.statistics.valueCost,
+            let mean = snapshot.settled(.messagesPerValue),
+            let outcomes = snapshot.outcomesPerValue()
+        else { return (.label("messages per value: –"), []) }
+        let messageCount = Int(mean.rounded())
+        let line =
+            StyledText.metric(mean.whole)
+            + .label(messageCount == 1 ? " message per value" : " messages per value")
+
+        // Real programs may pass values on in a form that hides which messages were useful.
+        guard snapshot.areOutcomesKnown else { return (line, []) }
+
+        let valuesPerBatch = cost.newValuesPerUsefulMessage
+        let sendsBatches = snapshot.scenario.broadcastProtocol.batching != .eager
+        if sendsBatches, valuesPerBatch >= Self.minNotableBatchSize {
+            let sizeToOneDecimal = ((valuesPerBatch * 10).rounded() / 10).grouped
+            let details = [
+                "a useful batch has \(sizeToOneDecimal) new values",
+                "\(sizeToOneDecimal) new values per batch",
+            ]
+            return (line, details)
+        }
+
+        let usefulWords = ["useful (first to arrive)", "useful (new)", "useful"]
+        let details = otherOutcomes(of: outcomes, among: messageCount).flatMap { others in
+            usefulWords.map { "\(outcomes[.useful].grouped) \($0), \(others)" }
+        }
+        return (line, details)
+    }
+
+    /// Returns wordings for the messages among `total` that are not useful, longest first: every
+    /// outcome by name, then only the first by name, and then all as `32 other`.
+    private func otherOutcomes(of counts: OutcomeCounts, among total: Int) -> [String] {
+        func words(_ outcome: MessageOutcome) -> String {
+            "\(counts[outcome].grouped) \(outcome.rawValue)"
+        }
+        let rest = total - counts[.useful]
+        // If all messages are useful, the line says `0 redundant`.
+        guard rest > 0 else { return [words(.redundant)] }
+
+        let shortest = "\(rest.grouped) other"
+        let others = counts.occurring.filter { $0 != .useful }
+        // The outcomes are named only if their counts add up to the total in the line above.
+        guard let first = others.first, counts.total == total else { return [shortest] }
+
+        let brief = "\(words(first)), \((rest - counts[first]).grouped) other"
+        return [others.map(words).joined(separator: ", "), brief, shortest]
+    }
+}
