@@ -39,8 +39,8 @@ struct MinimalRunPane: Pane {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard area.rows > 0, area.columns > 0 else { return }
-        let (events, pastLineCount) = events(within: area.columns)
-        let conclusion = conclusion(within: area.columns)
+        let (events, pastLineCount) = eventLines(within: area.columns)
+        let conclusion = conclusionLines(within: area.columns)
 
         /// Returns the first line to show in `rows`, so that a third of them is left for upcoming
         /// events.
@@ -55,7 +55,8 @@ struct MinimalRunPane: Pane {
             // A long conclusion scrolls with the events. When the run is over, the pane scrolls
             // past the events and the blank line, towards the result.
             let lines = events + conclusion
-            let resultIndex = events.count + 1
+            let blankLineCount = 1
+            let resultIndex = events.count + blankLineCount
             let wanted = isOver ? resultIndex : scrollOffset(rows: area.rows)
             let skipped = min(wanted, max(0, lines.count - area.rows))
             canvas.write(Array(lines.dropFirst(skipped)), in: area)
@@ -63,7 +64,7 @@ struct MinimalRunPane: Pane {
     }
 
     /// Returns the lines of all events, and the number of lines up to the end of the current event.
-    private func events(within columns: Int) -> (lines: [StyledText], pastLineCount: Int) {
+    private func eventLines(within columns: Int) -> (lines: [StyledText], pastLineCount: Int) {
         // An entry of `run.lines` is an event, and may be wrapped into several lines of the pane.
         let pastEventCount = run.lineCount(at: now)
 
@@ -82,7 +83,7 @@ struct MinimalRunPane: Pane {
             let usualStyle: Style = hasHappened ? .label : .faint
             let style: Style = isCurrent ? .metric : usualStyle
 
-            // A label that is too wide for the time column becomes part of the text.
+            // A summary's label that is too wide for the time column becomes part of the text.
             let time = event.time.rightAligned(to: timeColumns)
             let timeFits = time.columns <= timeColumns
             let words = timeFits ? event.text : "\(event.time)  \(event.text)"
@@ -99,7 +100,7 @@ struct MinimalRunPane: Pane {
     }
 
     /// Returns a blank line, the result, the evidence, the advice and the command.
-    private func conclusion(within columns: Int) -> [StyledText] {
+    private func conclusionLines(within columns: Int) -> [StyledText] {
         func paragraph(_ text: String, _ style: Style) -> [StyledText] {
             text.isEmpty ? [.empty] : text.wrapped(to: columns, style: style)
         }

@@ -10,8 +10,11 @@ import Drawing
 /// ╰──────────╯╰────────────╯     latency  …      cluster  …
 /// ```
 ///
-/// The verdict, which is the pane `.challenge`, gives the reasons for the outcome of a judged run.
-/// It may include advice on how to repair a program under test.
+/// `content` has the facts about the run that decide which panes there are, and `body` is the area
+/// for them. `stack` places framed panes in a column, and `addLines` gives panes a line each.
+///
+/// A judged run shows its *outcome* in a bar below the header. The *verdict* (the pane
+/// `.challenge`) gives the reasons, and perhaps *advice* on how to repair a program under test.
 ///
 /// The height of a pane excludes its frame. A column of panes needs `frameSize` more rows for its
 /// top and bottom, and one for each edge between two panes.
@@ -20,7 +23,7 @@ extension ScreenLayout {
     private static let frameSize = 2
     /// The smallest useful picture of the cluster.
     private static let smallestCluster = (columns: 28, rows: 6)
-    /// The rows that the value sets and the histogram each need to be legible.
+    /// The height at which a pane with a chart, such as the latency histogram, is legible.
     static let legibleRows = 7
     /// The rows that the map keeps in a single column before another pane gets a frame.
     private static let preferredClusterRows = 14
@@ -51,42 +54,15 @@ extension ScreenLayout {
         }
     }
 
-    /// The pane in the last summary line. Advice takes priority.
+    /// The pane in the last summary line: the first that exists of the advice, the effect of the
+    /// latest change, the path of a value to its last node, and the messages in flight.
     private var lastSummaryPane: PaneKind {
         if content.hasAdvice { return .challenge }
         if content.hasChangeSummary { return .changeSummary }
         return content.hasPath ? .path : .messages
     }
 
-    /// Places the map over the verdict, beside the other panes. Which panes stand beside the map
-    /// has no effect on its size, so the nodes keep their places when such a pane comes or goes.
-    private mutating func layOutTwoColumns() {
-        let hasOutcome = content.outcomeRows > 0
-        let hasVerdict = hasOutcome && body.rows - content.verdictRows >= Self.minRowsAboveVerdict
-        // Without a frame for the verdict, its advice gets a line below both columns.
-        let hasAdviceLine = content.hasAdvice && !hasVerdict
-        let area = body.highest(body.rows - (hasAdviceLine ? 1 : 0))
-        let height = area.rows - Self.frameSize
-        let mapColumns = columns - sideColumns
-
-        let verdictRows = hasVerdict ? content.verdictRows : 0
-        let mapRows = height - (hasVerdict ? verdictRows + 1 : 0)
-        stack([(.cluster, mapRows), (.challenge, verdictRows)], in: area.leftmost(mapColumns))
-        stack(panesBesideMap(height: height), in: area.droppingColumns(mapColumns))
-        if hasAdviceLine { addLines([.challenge], row: area.endRow) }
-    }
-
-    /// The width of the panes beside the map: a share of the screen, within limits. Workloads that
-    /// show replies instead of values get more.
-    private var sideColumns: Int {
-        func share(percent: Int, atLeast least: Int, atMost most: Int) -> Int {
-            min(max(least, columns * percent / 100), most)
-        }
-        let showsReplies = content.answerRows != nil
-        return showsReplies
-            ? share(percent: 45, atLeast: 40, atMost: 84)
-            : share(percent: 39, atLeast: 34, atMost: 64)
-    }
+    // MARK: A minimal run
 
     /// Places the cluster and the log beside the events of a minimal run, which is the smallest run
     /// found that still shows a failure. A narrow screen has a small cluster above the events, or
@@ -115,6 +91,43 @@ extension ScreenLayout {
         stack([(.cluster, clusterRows), (.log, logRows)], in: body.leftmost(leftColumns))
         stack([(.minimalRun, height)], in: body.droppingColumns(leftColumns))
     }
+
+    // MARK: Two columns
+
+    /// Places the map over the verdict, beside the other panes. Which panes stand beside the map
+    /// has no effect on its size, so the nodes keep their places when such a pane comes or goes.
+    private mutating func layOutTwoColumns() {
+        let isJudged = content.outcomeRows > 0
+        let verdictFits = body.rows - content.verdictRows >= Self.minRowsAboveVerdict
+        let hasVerdict = isJudged && verdictFits
+
+        // Without a frame for the verdict, its advice gets a line below both columns.
+        let hasAdviceLine = content.hasAdvice && !hasVerdict
+        let area = body.highest(body.rows - (hasAdviceLine ? 1 : 0))
+        let height = area.rows - Self.frameSize
+        let mapColumns = columns - sideColumns
+
+        let verdictRows = hasVerdict ? content.verdictRows : 0
+        let mapRows = height - (hasVerdict ? verdictRows + 1 : 0)
+        stack([(.cluster, mapRows), (.challenge, verdictRows)], in: area.leftmost(mapColumns))
+        stack(panesBesideMap(height: height), in: area.droppingColumns(mapColumns))
+        if hasAdviceLine { addLines([.challenge], row: area.endRow) }
+    }
+
+    /// The width of the panes beside the map: a share of the screen, within limits. Workloads that
+    /// show replies instead of values get more.
+    private var sideColumns: Int {
+        func share(percent: Int, atLeast least: Int, atMost most: Int) -> Int {
+            min(max(least, columns * percent / 100), most)
+        }
+        // Only a run that broadcasts no values has `answerRows`, the rows for its replies.
+        let showsReplies = content.answerRows != nil
+        return showsReplies
+            ? share(percent: 45, atLeast: 40, atMost: 84)
+            : share(percent: 39, atLeast: 34, atMost: 64)
+    }
+
+    // MARK: One column
 
     /// Places the cluster over as many panes as fit, and gives the others a line each.
     private mutating func layOutOneColumn() {

@@ -55,14 +55,22 @@ extension ScreenLayout {
         }
 
         var panes =
-            content.hasPath || content.hasProtocolCharts
-            ? panesOfProtocol(height: height) : usualPanes(height: height)
-        // The summary of a change takes the place of the first pane, so that no pane moves.
+            if content.hasPath {
+                panesWithPath(height: height)
+            } else if content.hasProtocolCharts {
+                panesWithProtocolCharts(height: height)
+            } else {
+                usualPanes(height: height)
+            }
+
+        // The summary of the latest change's effect replaces the first pane, so that none moves.
         if content.hasChangeSummary, let first = panes.firstIndex(where: { $0.rows > 0 }) {
             panes[first].pane = .changeSummary
         }
         return panes
     }
+
+    // MARK: Columns of fixed shares
 
     /// Returns the panes of a workload that broadcasts no values. In such a workload, the pane
     /// `.latency` shows the replies to clients, and `.values` shows the keys if there are any. The
@@ -115,39 +123,62 @@ extension ScreenLayout {
         return min(maxRows, usualRows + rows - rowsBeforeGrowth)
     }
 
-    /// Returns the panes if there is a path, or if the protocol shows its own charts in place of
-    /// the values or the histogram.
-    ///
-    /// The body is a list of claims on the column, most important first. Each claim names the
-    /// height that a pane should reach, and gets as many of those rows as are still spare.
-    private func panesOfProtocol(height: Int) -> [PaneHeight] {
-        let hasPath = content.hasPath
+    // MARK: Columns of competing claims
+    //
+    // These functions make their claims on a `RowBudget` in the order of importance. Each claim
+    // names the height that a pane should reach, and gets as many of those rows as are still spare.
+
+    /// Returns the statistics, the path, the values and the latency, as far as they fit.
+    private func panesWithPath(height: Int) -> [PaneHeight] {
         var budget = RowBudget(height: height)
+        var latencyRows = budget.openPane(rows: 4...4)
+        var pathRows = budget.openPane(rows: PathPane.rows.least...PathPane.rows.usual)
+        var valueRows = budget.openPane(rows: 2...2)
+        budget.grow(&latencyRows, to: Self.legibleRows + 1)
+        let statisticsRows = budget.openPane(rows: MetricsPane.rows...MetricsPane.rows)
 
-        // 1. Open the panes that fit. If there is a path, it comes before a legible histogram, and
-        //    the values begin with just two rows.
-        var latency = budget.openPane(rows: 4...4)
-        var path = hasPath ? budget.openPane(rows: PathPane.rows.least...PathPane.rows.usual) : 0
-        var values = hasPath ? budget.openPane(rows: 2...2) : 0
-        budget.grow(&latency, to: Self.legibleRows + 1)
-        if !hasPath { values = budget.openPane(rows: 3...5) }
-        let statistics = budget.openPane(rows: MetricsPane.rows...MetricsPane.rows)
+        budget.grow(&pathRows, to: PathPane.rows.usual + 2)
+        budget.grow(&valueRows, to: 3)
+        budget.grow(&pathRows, to: PathPane.rows.usual + 4)
+        shareRest(of: &budget, valueRows: &valueRows, latencyRows: &latencyRows)
+        return [
+            (.statistics, statisticsRows), (.path, pathRows), (.values, valueRows),
+            (.latency, latencyRows),
+        ]
+    }
 
-        // 2. Let them grow in turns.
-        budget.grow(&path, to: PathPane.rows.usual + 2)
-        if hasPath { budget.grow(&values, to: 3) }
-        budget.grow(&path, to: PathPane.rows.usual + 4)
-        budget.grow(&latency, to: 12)
-        budget.grow(&values, to: 8)
+    /// Returns the panes if the protocol shows its own charts in place of the values or the
+    /// histogram, and there is no path.
+    private func panesWithProtocolCharts(height: Int) -> [PaneHeight] {
+        var budget = RowBudget(height: height)
+        var latencyRows = budget.openPane(rows: 4...4)
+        budget.grow(&latencyRows, to: Self.legibleRows + 1)
+        var valueRows = budget.openPane(rows: 3...5)
+        let statisticsRows = budget.openPane(rows: MetricsPane.rows...MetricsPane.rows)
+
+        shareRest(of: &budget, valueRows: &valueRows, latencyRows: &latencyRows)
+        return [
+            (.statistics, statisticsRows), (.path, 0), (.values, valueRows),
+            (.latency, latencyRows),
+        ]
+    }
+
+    /// Lets the latency and the values grow in turns, until no row is spare.
+    private func shareRest(of budget: inout RowBudget, valueRows: inout Int, latencyRows: inout Int)
+    {
+        budget.grow(&latencyRows, to: 12)
+        budget.grow(&valueRows, to: 8)
+
         // The values get a row for each node and two more, but only if all those rows are there.
         let rowsForAllNodes = content.nodeCount + 2
-        if values + budget.spare >= rowsForAllNodes { budget.grow(&values, to: rowsForAllNodes) }
-        budget.grow(&latency, to: 18)
+        if valueRows + budget.spare >= rowsForAllNodes {
+            budget.grow(&valueRows, to: rowsForAllNodes)
+        }
+        budget.grow(&latencyRows, to: 18)
 
-        // 3. The rest goes to the values or, if they were left out, to the histogram.
-        budget.grow(&values, to: height)
-        budget.grow(&latency, to: height)
-        return [(.statistics, statistics), (.path, path), (.values, values), (.latency, latency)]
+        // The rest goes to the values or, if they were left out, to the latency.
+        budget.grow(&valueRows, to: valueRows + budget.spare)
+        budget.grow(&latencyRows, to: latencyRows + budget.spare)
     }
 
     /// The rows of a column that no pane has taken yet.

@@ -27,7 +27,7 @@ struct ArrowLook {
     /// The kinds of arrows. The raw values are the words of the legend.
     private enum Kind: String, CaseIterable {
         case useful = "new values"
-        case plain = "nothing new"
+        case nothingNew = "nothing new"
         case inFlight = "in flight"
         case lost
         case cut
@@ -39,12 +39,12 @@ struct ArrowLook {
         // `↺`, `◁` and `▷` are used only with the richest glyph set, `braille`.
         let hasRareSymbols = glyphs == .braille
 
-        // Begin with the plain arrow.
+        // Begin with the arrow for `nothingNew`.
         loop = hasRareSymbols ? "↺" : "@"
         style = .redundant
 
         switch kind {
-        case .plain: break
+        case .nothingNew: break
         case .useful:
             line = "━"
             style = .useful
@@ -71,7 +71,8 @@ struct ArrowLook {
     }
 
     /// Creates the look of a message. For a message in flight, `role` says what it will bring its
-    /// receiver, which decides its colour; nil if that is unknown.
+    /// receiver, which decides its colour; nil if that is unknown. A *repair*, such as a message of
+    /// anti-entropy, has a colour of its own if it brings new values.
     init(_ record: MessageRecord, role: InFlightMessage.Role?, glyphs: GlyphSet) {
         switch record.fate {
         case .dropped(.cut): self.init(.cut, glyphs: glyphs)
@@ -87,8 +88,8 @@ struct ArrowLook {
             self.init(.useful, glyphs: glyphs)
             if record.content.purpose() == .repair { style = .repair }
         case .delivered:
-            self.init(.plain, glyphs: glyphs)
-            // The plain arrow has the style of a redundant message. Messages that are neither
+            self.init(.nothingNew, glyphs: glyphs)
+            // This arrow has the style of a redundant message. Messages that are neither
             // useful nor redundant, such as those of clients, get a neutral style instead.
             if record.outcome != .redundant { style = .plain }
         }

@@ -43,6 +43,15 @@ struct InFlightPane: Pane {
         canvas.write(lines, in: area)
     }
 
+    /// Returns the messages to list. Blocked messages come last, since they may wait indefinitely.
+    private func messages(atMost count: Int) -> [InFlightMessage] {
+        let moving = Array(snapshot.messages.lazy.filter { $0.fate != .waits }.prefix(count))
+        let waiting = snapshot.messages.lazy.filter { $0.fate == .waits }
+        return moving + waiting.prefix(count - moving.count)
+    }
+
+    // MARK: The line of a message
+
     /// Returns the line of a message, whose payload gets the room between its two other parts:
     ///
     /// ```
@@ -52,10 +61,11 @@ struct InFlightPane: Pane {
     private func line(for message: InFlightMessage, columns: Int) -> StyledText {
         let signs = ClusterGlyphs(glyphs)
         // A message that will not arrive, or is blocked, has a sign and a word for the reason.
-        let dropReason = message.fate.dropReason(in: signs)
-        let sign = dropReason?.sign ?? message.sign(in: signs)
+        let obstacle = message.fate.dropReason(in: signs)
+        let sign = obstacle?.sign ?? message.sign(in: signs)
         let head = StyledText.sign(sign.glyph, sign.style) + .label(" \(route(of: message))  ")
 
+        // A blocked message waits, or will wait, for a paused receiver, and has a blank bar.
         let isBlocked = message.fate == .waits
         let cellCount = Self.barColumns(inLineOf: columns)
         let filledCount = Int(message.progress(at: snapshot.now) * Double(cellCount))
@@ -64,9 +74,10 @@ struct InFlightPane: Pane {
             ? .sign(" ", .label, count: cellCount)
             : .bar(filledCount, of: cellCount, sign.style, isThin: true)
 
+        // Under a bandwidth limit, a message departs only after a wait in its sender's queue.
         let isQueuedAtSender = message.departure > snapshot.now
         let time = isQueuedAtSender ? "queued" : timeLeft(of: message)
-        let status = dropReason?.word ?? time
+        let status = obstacle?.word ?? time
         var tail = bar + .metric(status.rightAligned(to: Self.statusColumns))
 
         // A blank separates the payload from the tail. If space is tight, the tail is left out.
@@ -96,12 +107,7 @@ struct InFlightPane: Pane {
         }
     }
 
-    /// Returns the messages to list. Blocked messages come last, since they may wait indefinitely.
-    private func messages(atMost count: Int) -> [InFlightMessage] {
-        let moving = Array(snapshot.messages.lazy.filter { $0.fate != .waits }.prefix(count))
-        let waiting = snapshot.messages.lazy.filter { $0.fate == .waits }
-        return moving + waiting.prefix(count - moving.count)
-    }
+    // MARK: Texts
 
     /// Returns the text for a message's content, which is usually its values: `{17}`.
     ///
@@ -123,13 +129,15 @@ struct InFlightPane: Pane {
         // A control message can refer to values without carrying them, for example to request them.
         // The text then lists those values in place of the payload.
         let verb = controlMessage.verb
-        let namesValues = !controlMessage.named.isEmpty
-        let isOnlyVerb = !namesValues && content.valueCount == 0 && content.purpose() == .control
-        if isOnlyVerb { return verb.shortened(to: columns) }
+        func verbFollowed(by values: Message.Payload) -> String {
+            let list = payload(values, columns: max(0, columns - verb.columns - 1))
+            return "\(verb) \(list)".shortened(to: columns)
+        }
+        if !controlMessage.named.isEmpty { return verbFollowed(by: .batch(controlMessage.named)) }
 
-        let values = namesValues ? .batch(controlMessage.named) : content.payload
-        let list = payload(values, columns: max(0, columns - verb.columns - 1))
-        return "\(verb) \(list)".shortened(to: columns)
+        // If the verb has another purpose, such as a repair, even an empty payload is shown.
+        let isOnlyVerb = content.valueCount == 0 && content.purpose() == .control
+        return isOnlyVerb ? verb.shortened(to: columns) : verbFollowed(by: content.payload)
     }
 
     /// Returns the carried values in at most `columns`.

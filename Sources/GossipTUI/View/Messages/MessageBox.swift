@@ -73,7 +73,7 @@ struct MessageBox {
             return pane
         }
 
-        // The whole column will do even if the text must be shortened to fit.
+        // The whole column will do if it holds the text, or else a smallest box with a part of it.
         let column = withoutLowerEdge(wholeColumn)
         return column.rows >= min(neededRows, smallest.rows) ? column : nil
     }

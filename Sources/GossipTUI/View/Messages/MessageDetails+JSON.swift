@@ -36,15 +36,11 @@ extension MessageDetails {
         var rest = json.visible[...]
         var lines: [String] = []
         while !rest.isEmpty, lines.count < rows {
-            // Take as many characters as fit. Some characters are two columns wide.
-            var width = 0
-            var line = rest.prefix { character in
-                width += String(character).columns
-                return width <= columns
-            }
-
+            var line = Self.prefix(of: rest, within: columns)
             let hasMore = line.endIndex < rest.endIndex
             let needsEllipsis = hasMore && lines.count == rows - 1
+
+            // Make room for the ellipsis first, and then go back to the last comma.
             if needsEllipsis { line = line.dropLast() }
             if hasMore, let comma = line.lastIndex(of: ",") { line = line[...comma] }
 
@@ -52,6 +48,15 @@ extension MessageDetails {
             rest = rest[line.endIndex...]
         }
         return lines
+    }
+
+    /// Returns as many characters of `text` as fit. Some characters are two columns wide.
+    private static func prefix(of text: Substring, within columns: Int) -> Substring {
+        var width = 0
+        return text.prefix { character in
+            width += String(character).columns
+            return width <= columns
+        }
     }
 
     /// A body that is made up from the message's content, since simulated nodes exchange no JSON.

@@ -19,7 +19,8 @@ struct MessageDetails {
     let snapshot: ClusterSnapshot
     let glyphs: GlyphSet
     /// The time for which the sender had the message's oldest value before it sent the message; nil
-    /// if that is unknown, or if the message does not disseminate values.
+    /// if that is unknown, or if the message does not disseminate values. The usual cause is that
+    /// the sender collects values, to send them together as a *batch*.
     var batchWait: TimeSpan?
     /// True if the nodes are real programs. Their JSON is shown only as it was recorded, whereas
     /// that of simulated nodes is made up from the message's content.
@@ -31,13 +32,13 @@ struct MessageDetails {
 
         let heading = StyledText("\(name)  \(route)  ", .title)
         var firstLine = heading + .label(timesAndFate)
-        var facts = facts(setColumns: columns / 3)
+        var clauses = facts(setColumns: columns / 3)
         if firstLine.columns > columns {
             // The times do not fit beside the heading, so they are wrapped with the facts.
             firstLine = heading
-            facts = [timesAndFate] + facts
+            clauses = [timesAndFate] + clauses
         }
-        let factLines = facts.joined(separator: "; ").wrapped(to: columns, style: .label)
+        let factLines = clauses.joined(separator: "; ").wrapped(to: columns, style: .label)
 
         // The prose leaves at least one row to the JSON, unless there is only one row in all.
         let prose = ([firstLine] + factLines).abridged(toRows: max(1, rows - 1))
@@ -73,10 +74,14 @@ struct MessageDetails {
         snapshot.messages.first { $0.number == record.number }
     }
 
+    /// The time at which the journey has ended; the present while it lasts.
+    private var endOrNow: Instant { record.endedAt ?? snapshot.now }
+
     private var timesAndFate: String {
         let sent = "sent at \(record.sentAt.timestamp) s"
-        let took = Self.text((record.endedAt ?? snapshot.now) - record.sentAt)
+        let took = Self.text(endOrNow - record.sentAt)
         switch record.fate {
+        // This record stands for a reply that never came, and is dated at the time-out.
         case .timedOut: return "the client timed out at \(record.sentAt.timestamp) s"
         case .delivered: return isBetweenNodes ? "\(sent), arrived after \(took)" : sent
         case .dropped(.cut): return "\(sent), lost: the link is cut"
@@ -120,7 +125,7 @@ struct MessageDetails {
         if let batchWaitFact { facts.append(batchWaitFact) }
         facts += transmissionFacts
         if let since = record.waitingSince {
-            let span = Self.text((record.endedAt ?? snapshot.now) - since)
+            let span = Self.text(endOrNow - since)
             facts.append("waited \(span) while \(receiverName) was paused")
         }
 
@@ -138,23 +143,31 @@ struct MessageDetails {
     /// message, and for a message without values.
     private func valueFacts(setColumns: Int) -> [String] {
         guard isBetweenNodes, record.content.valueCount > 0 else { return [] }
+        return record.fate == .delivered
+            ? factsOfDeliveredValues(setColumns: setColumns)
+            : factsOfUndeliveredValues(setColumns: setColumns)
+    }
+
+    /// Returns the carried values and, if there is a forecast, whether the receiver has them now.
+    private func factsOfUndeliveredValues(setColumns: Int) -> [String] {
         let values = record.content.values
+        let carried = "carries \(values.setNotation(within: setColumns))"
+        guard record.fate == .inFlight, let forecast else { return [carried] }
 
-        guard record.fate == .delivered else {
-            let carried = "carries \(values.setNotation(within: setColumns))"
-            guard record.fate == .inFlight, let role = forecast?.role else { return [carried] }
-            let use =
-                if role == .redundant {
-                    values.count == 1 ? "has it" : "has them all"
-                } else {
-                    values.count == 1 ? "lacks it" : "lacks some"
-                }
-            return [carried, "\(receiverName) \(use)"]
-        }
+        let use =
+            if forecast.role == .redundant {
+                values.count == 1 ? "has it" : "has them all"
+            } else {
+                values.count == 1 ? "lacks it" : "lacks some"
+            }
+        return [carried, "\(receiverName) \(use)"]
+    }
 
+    /// Returns the values that were new to the receiver, and those that it already had.
+    private func factsOfDeliveredValues(setColumns: Int) -> [String] {
         let new = record.newValues
         let newSet = Set(new)
-        let known = values.filter { !newSet.contains($0) }
+        let known = record.content.values.filter { !newSet.contains($0) }
         if record.outcome == .redundant {
             return ["redundant: \(receiverName) had \(known.setNotation(within: setColumns))"]
         }

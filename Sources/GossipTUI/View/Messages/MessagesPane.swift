@@ -67,6 +67,7 @@ struct MessagesPane: Pane {
             case 9...: 4
             default: 0
             }
+        // A mode in which the user cannot select a message has no use for the details.
         let detailRows = mode.traits.selectsMessages ? detailRowsIfShown : 0
         let nameRows =
             switch area.rows {
@@ -78,6 +79,30 @@ struct MessagesPane: Pane {
             names: area.highest(nameRows),
             rows: area.droppingRows(nameRows).highest(area.rows - nameRows - detailRows),
             details: area.lowest(detailRows))
+    }
+
+    // MARK: The diagram
+
+    func draw(on canvas: inout Canvas, in area: Rect) {
+        let parts = Self.parts(of: area, in: mode)
+        drawDetails(on: &canvas, in: parts.details)
+
+        // A sentence replaces an empty diagram, except in a lesson, which keeps the lifelines.
+        let maxArrowCount = parts.rows.rows
+        let records = Array(window.rows.prefix(maxArrowCount))
+        if records.isEmpty, !isInLesson {
+            return canvas.write(emptyDiagramText, wrappedIn: area)
+        }
+
+        // The chart may be wider than the pane. Drawing it on a canvas of its own clips it.
+        var picture = Canvas(columns: area.columns, rows: parts.names.rows + maxArrowCount)
+        var chart = SequenceChart(
+            records, lifelines: lifelines, snapshot: cluster.snapshot, glyphs: preferences.glyphs,
+            columns: area.columns
+        )
+        if case .value(let value) = window.filter { chart.filterValue = value }
+        chart.draw(on: &picture, nameRows: parts.names.rows, selection: selected?.event)
+        canvas.draw(picture, column: area.column, row: area.row)
     }
 
     /// The reason why there are no rows, and the way to get some.
@@ -96,34 +121,16 @@ struct MessagesPane: Pane {
             }
         }
 
+        // The key that filters the log also filters the diagram.
         let key = preferences.keys.label(for: .view(.filterLog(nil)))
         return "No such messages at this moment. \(key) changes the filter."
-    }
-
-    func draw(on canvas: inout Canvas, in area: Rect) {
-        let parts = Self.parts(of: area, in: mode)
-        drawDetails(on: &canvas, in: parts.details)
-
-        // A sentence replaces an empty diagram, except in a lesson, which keeps the lifelines.
-        let records = Array(window.rows.prefix(parts.rows.rows))
-        if records.isEmpty, !isInLesson {
-            return canvas.write(emptyDiagramText, wrappedIn: area)
-        }
-
-        // The chart may be wider than the pane. Drawing it on a canvas of its own clips it.
-        var picture = Canvas(columns: area.columns, rows: parts.names.rows + parts.rows.rows)
-        var chart = SequenceChart(
-            records, lifelines: lifelines, snapshot: cluster.snapshot, glyphs: preferences.glyphs,
-            columns: area.columns
-        )
-        if case .value(let value) = window.filter { chart.filterValue = value }
-        chart.draw(on: &picture, nameRows: parts.names.rows, selection: selected?.event)
-        canvas.draw(picture, column: area.column, row: area.row)
     }
 
     /// The lifelines that are drawn even if no visible message touches them. Otherwise lifelines
     /// would appear and disappear as the diagram scrolls, and shift the others sideways.
     private var lifelines: [SequenceDiagram.Participant] {
+        // A filter of several nodes shows the messages between them. A filter of one node shows its
+        // messages to and from any node, so it needs all lifelines.
         if case .nodes(let nodes) = window.filter, nodes.count > 1 {
             return [.clients] + nodes.prefix(Self.maxIdleLifelines).map { .node($0) }
         }
@@ -136,6 +143,8 @@ struct MessagesPane: Pane {
         let showsClients = areClientsActive || !isInLesson
         return (showsClients ? [.clients] : []) + (0..<nodeCount).map { .node(NodeID($0)) }
     }
+
+    // MARK: Below the diagram
 
     private func drawDetails(on canvas: inout Canvas, in area: Rect) {
         guard area.rows > 0 else { return }

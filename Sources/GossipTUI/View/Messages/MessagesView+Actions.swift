@@ -57,9 +57,10 @@ extension MessagesView {
         }
     }
 
-    /// Returns the next filter in the cycle: the messages of the value that the map follows, all
-    /// messages, those of the selected node, those in flight. If the workload broadcasts no values,
-    /// the first filter already shows all messages, so the second is skipped.
+    /// Returns the next *scope*, which is the user's choice of a filter. The cycle is:
+    /// the messages of the value that the map follows, all messages, those of the selected node,
+    /// those in flight. If the workload broadcasts no values, the first scope already shows all
+    /// messages, so the second is skipped.
     private static func nextScope(in run: RunState) -> MessageBrowser.Scope {
         let broadcastsValues = run.cluster.snapshot.hasSpreadingWorkload
         return switch run.views.messages.scope {
@@ -106,6 +107,7 @@ extension WatchedRun {
     func messageWindow(for state: DashboardState) -> MessageWindow {
         var window = MessageWindow(filter: state.run.messageFilter)
         window.selected = state.run.views.messages.selection.flatMap(message(event:))
+        // The time for which the selected message's oldest value had waited at its sender.
         window.batchWait = window.selected.flatMap(batchWait)
         window.hasForgottenMessages = hasForgottenMessages
 
@@ -120,7 +122,7 @@ extension WatchedRun {
     }
 
     /// Returns `count` messages from the event `first` on. If `first` is nil, or too few messages
-    /// follow it, returns the newest `count` messages instead.
+    /// follow it, returns the newest `count` messages instead, so that the diagram stays full.
     func messages(_ count: Int, near first: Int?, _ filter: MessageFilter) -> [MessageRecord] {
         let following = first.map { messages(count, from: $0, filter) } ?? []
         return following.count == count ? following : messages(count, before: .max, filter)

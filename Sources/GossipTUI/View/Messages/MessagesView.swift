@@ -12,6 +12,7 @@ enum MessagesView: DashboardView {
     /// The narrowest screen that has the small map beside the diagram.
     private static let minColumnsWithMap = 140
 
+    /// The recipe for the view's only pane, which other views can show as well.
     static let panes = [
         PaneSource(.messages) { state, _ in
             let run = state.run
@@ -47,8 +48,8 @@ enum MessagesView: DashboardView {
     /// Applies a general action, such as an arrow key or a click, to the diagram. Returns nil if
     /// the action has no meaning there, or if the diagram is not on the screen.
     static func respond(to action: Action, in state: inout DashboardState) -> ActionResult? {
-        // A nil argument means that the user has only pressed the key: `.filter(nil)` chooses the
-        // next filter.
+        // A nil argument means that the user has only pressed the key. So the key that filters the
+        // log in other views becomes `.filter(nil)`, which chooses the diagram's next filter.
         let messageAction: MessageAction? =
             switch action {
             case .selection(.move(.up)): .move(-1)

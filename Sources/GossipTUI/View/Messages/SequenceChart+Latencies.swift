@@ -5,9 +5,9 @@ import Text
 
 /// The two ways in which a sequence diagram shows latencies.
 ///
-/// If there is room, each message has a bar at the right. A slow message, as `MessageLatencies`
-/// defines it, also has a *descent*: its arrow runs down its receiver's lifeline, past the messages
-/// that were sent before it arrived.
+/// If there is room, each message has a bar at the right. A message is *slow* if the user has
+/// delayed it, or if it takes much longer than the median. It then also has a *descent*: its arrow
+/// runs down its receiver's lifeline, past the messages that were sent before it arrived.
 ///
 /// ```
 ///  ├━━━━━━━╮       │     ▰▰▰▰▰▰▰
@@ -35,20 +35,14 @@ extension SequenceChart {
     func drawBars(of latencies: MessageLatencies, in area: Rect, on canvas: inout Canvas) {
         guard area.columns > 0 else { return }
 
-        // The area must hold the longest latency, and at least twice the median. A cell stands for
-        // the least round number of microseconds (1, 2, 5, 10, 20, …) that allows this.
-        let longestKnown = latencies.values.compactMap(\.self).max() ?? .zero
-        let longest = max(longestKnown, latencies.median * 2)
-        guard longest > .zero,
-            let cellMicroseconds = Int64.roundNumbers.first(where: {
-                $0 * Int64(area.columns) >= longest.microseconds
-            })
+        guard let cellMicroseconds = Self.microsecondsPerCell(of: latencies, in: area.columns)
         else { return }
         drawScale(cellTime: .microseconds(cellMicroseconds), above: area, on: &canvas)
 
         let cellCount = { (span: TimeSpan) in
-            // Jitter must not make equal latencies look different, so a time within 5 % of the
-            // median is drawn as the median. The time is then rounded to the nearest cell.
+            // Jitter must not make equal latencies look different, so a time that would tie with
+            // the median in a race (within 5 %) is drawn as the median. It is then rounded to the
+            // nearest cell.
             let isNearMedian = RaceCourse.areTied(span, latencies.median)
             let drawnSpan = isNearMedian ? latencies.median : span
             return Int((drawnSpan.microseconds + cellMicroseconds / 2) / cellMicroseconds)
@@ -61,6 +55,17 @@ extension SequenceChart {
             let style = latencies.isSlow[offset] ? ArrowLook.slowStyle : .label
             canvas.writeLine(.bar(filled, of: length, style, isThin: true), in: area.line(offset))
         }
+    }
+
+    /// Returns the least round number (1, 2, 5, 10, 20, …) at which `columns` cells hold both the
+    /// longest latency and twice the median; nil if there is no latency to draw.
+    private static func microsecondsPerCell(of latencies: MessageLatencies, in columns: Int)
+        -> Int64?
+    {
+        let longest = latencies.values.compactMap(\.self).max() ?? .zero
+        let fullScale = max(longest, latencies.median * 2)
+        guard fullScale > .zero else { return nil }
+        return Int64.roundNumbers.first { $0 * Int64(columns) >= fullScale.microseconds }
     }
 
     /// Writes `latency`, and below it the time for which a cell stands, such as `▰ 20 ms`.

@@ -4,49 +4,49 @@ import Engine
 import Text
 
 /// The note to the right of each arrow in a sequence diagram. In `n0→n2 {1} in 31 ms`, the *route*
-/// is `n0→n2`, the *label* is `{1}`, and the *fate* is `in 31 ms`.
+/// is `n0→n2`, the *label* is `{1}`, and the *status* is `in 31 ms`.
 extension SequenceChart {
     /// The width that a label may take even if the route then no longer fits.
     private static let guaranteedLabelColumns = 12
 
-    /// Returns the route, the label and the fate, or as many of them as fit. `forecast` is the
+    /// Returns the route, the label and the status, or as many of them as fit. `forecast` is the
     /// snapshot's entry for a message in flight. `slowLatency` is nil unless the message is slow.
     func note(
         on record: MessageRecord, _ forecast: InFlightMessage?, slowLatency: TimeSpan?,
         within columns: Int
     ) -> String {
         // The remarks name anything unusual, such as `lost` or `delayed`.
-        var fateWords = record.remarks
+        var statusWords = record.remarks
         if record.fate == .inFlight {
-            fateWords.append(outlook(of: record, forecast))
+            statusWords.append(outlook(of: record, forecast))
         } else if let slowLatency {
-            fateWords.append("\(slowLatency.wholeMilliseconds) ms")
+            statusWords.append("\(slowLatency.wholeMilliseconds) ms")
         }
-        let fate = fateWords.joined(separator: ", ")
+        let status = statusWords.joined(separator: ", ")
 
         let route =
             diagram.name(of: record.sender) + glyphs.arrow + diagram.name(of: record.receiver)
         let shortRoute =
             shortName(of: record.sender) + glyphs.arrow + shortName(of: record.receiver)
-        let label = record.label(within: labelColumns(between: route, and: fate, within: columns))
+        let label = record.label(within: labelColumns(between: route, and: status, within: columns))
         let labelIfNeeded = isObvious(label, of: record) ? "" : label
 
-        // The note takes the first form that fits. The best forms have both route and fate.
+        // The note takes the first form that fits. The best forms have both route and status.
         var forms: [[String]] = [
-            [route, label, fate],
-            [route, labelIfNeeded, fate],
-            [shortRoute, label, fate],
-            [shortRoute, labelIfNeeded, fate],
+            [route, label, status],
+            [route, labelIfNeeded, status],
+            [shortRoute, label, status],
+            [shortRoute, labelIfNeeded, status],
         ]
 
         // Next, one of the two is left out, usually the route. But abbreviated names make the
-        // lifelines hard to identify, so then the route stays, unless the fate is unusual.
-        let prefersRouteToFate = !abbreviations.isEmpty && record.remarks.isEmpty
-        if prefersRouteToFate { forms.append([shortRoute, label]) }
-        forms.append([label, fate])
+        // lifelines hard to identify, so then the route stays, unless the status is unusual.
+        let prefersRouteToStatus = !abbreviations.isEmpty && record.remarks.isEmpty
+        if prefersRouteToStatus { forms.append([shortRoute, label]) }
+        forms.append([label, status])
 
-        // The last resorts have at most one fact: the start of the fate, or else the label.
-        let mainFact = fateWords.first ?? label
+        // The last resorts have at most one fact: the start of the status, or else the label.
+        let mainFact = statusWords.first ?? label
         forms += [[shortRoute, mainFact], [mainFact], [route]]
 
         for parts in forms {
@@ -57,9 +57,10 @@ extension SequenceChart {
     }
 
     /// Returns the room for the label in a note of `columns`. To get `guaranteedLabelColumns`, the
-    /// label may take the columns of the route, but not those of the fate.
-    private func labelColumns(between route: String, and fate: String, within columns: Int) -> Int {
-        let roomWithoutRoute = columns - (fate.isEmpty ? 0 : fate.columns + 1)
+    /// label may take the columns of the route, but not those of the status.
+    private func labelColumns(between route: String, and status: String, within columns: Int) -> Int
+    {
+        let roomWithoutRoute = columns - (status.isEmpty ? 0 : status.columns + 1)
         let roomWithRoute = roomWithoutRoute - (route.columns + 1)
         if roomWithRoute >= Self.guaranteedLabelColumns { return roomWithRoute }
         return min(roomWithoutRoute, Self.guaranteedLabelColumns)

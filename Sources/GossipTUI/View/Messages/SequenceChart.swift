@@ -17,25 +17,6 @@ import Text
 /// This file places the lifelines and draws the rows. The names above the lifelines, the notes and
 /// the latencies each have an extension.
 struct SequenceChart {
-    /// The *forecasts* for the chart's messages in flight: their entries in the snapshot, which say
-    /// when each will arrive, and of what use it will be.
-    private struct Forecasts {
-        private var byNumber: [Int: InFlightMessage] = [:]
-
-        init(for records: [MessageRecord], in snapshot: ClusterSnapshot) {
-            // The snapshot may list many more messages than the chart has rows. Keep those from the
-            // first to the last record that is in flight, itself or as a duplicate.
-            let numbers = records.filter { $0.copiesInFlight > 0 }.compactMap(\.number)
-            guard let first = numbers.first, let last = numbers.last else { return }
-            let kept = snapshot.messages.filter { first <= $0.number && $0.number <= last }
-            byNumber = Dictionary(kept.map { ($0.number, $0) }) { earlier, _ in earlier }
-        }
-
-        subscript(record: MessageRecord) -> InFlightMessage? {
-            record.number.flatMap { byNumber[$0] }
-        }
-    }
-
     /// The value to whose messages the diagram is limited; nil for other filters. A note that is
     /// short of room need not repeat this value.
     var filterValue: ValueID?
@@ -89,41 +70,43 @@ struct SequenceChart {
         diagram =
             hasRoomForIdle ? withIdle : SequenceDiagram(title: "", records, names: snapshot.names)
 
-        // Wide notes give way if they would put the lifelines closer than `preferredSpacing`.
-        let gapCount = max(1, diagram.participants.count - 1)
-        var spacing = roomWithWideNotes / gapCount
-        if spacing < Self.preferredSpacing {
-            spacing = min(Self.preferredSpacing, roomWithNarrowNotes / gapCount)
-        }
-        self.spacing = max(1, min(Self.maxSpacing, spacing))
+        spacing = Self.spacing(
+            lifelineCount: diagram.participants.count, roomWithWideNotes: roomWithWideNotes,
+            roomWithNarrowNotes: roomWithNarrowNotes)
 
         // Default names such as `n12` are not abbreviated. Names can alternate between two rows, so
         // each may take twice the spacing, less a blank before the next name.
         let hasDefaultNames = snapshot.names.list.isEmpty
         let named = hasDefaultNames ? [] : diagram.participants.filter { $0 != .clients }
-        abbreviations = Self.abbreviations(of: named.map(diagram.name), to: 2 * self.spacing - 1)
+        abbreviations = Self.abbreviations(of: named.map(diagram.name), to: 2 * spacing - 1)
+    }
+
+    /// Returns the distance between lifelines. The notes are wide, unless that would put the
+    /// lifelines closer than `preferredSpacing`.
+    private static func spacing(
+        lifelineCount: Int, roomWithWideNotes: Int, roomWithNarrowNotes: Int
+    ) -> Int {
+        let gapCount = max(1, lifelineCount - 1)
+        let withWideNotes = roomWithWideNotes / gapCount
+        if withWideNotes >= preferredSpacing { return min(maxSpacing, withWideNotes) }
+        return max(1, min(preferredSpacing, roomWithNarrowNotes / gapCount))
     }
 
     /// Returns the column of the lifeline with this index in `diagram.participants`.
     func column(ofLifeline index: Int) -> Int { firstLifelineColumn + spacing * index }
 
+    // MARK: Drawing
+
     /// Draws the chart on a canvas of its own, whose first `nameRows` rows are for the names.
     /// `selection` is the event that sent the selected message.
     func draw(on canvas: inout Canvas, nameRows: Int, selection: Int?) {
-        for index in diagram.participants.indices {
-            let line = Rect(
-                column: column(ofLifeline: index), row: nameRows, columns: 1, rows: canvas.rows)
-            canvas.fill(line, with: Cell(glyph: "│", style: .frame))
-        }
+        drawLifelines(on: &canvas, firstRow: nameRows)
         let selected = diagram.records.first { $0.event == selection }
         drawNames(on: &canvas, rows: nameRows, selected: selected)
 
-        // The latency of a message in flight counts until its expected arrival, or until now if
-        // the message is overdue or the snapshot does not list it.
+        // A forecast says when a message in flight will arrive, and of what use it will be.
         let forecasts = Forecasts(for: diagram.records, in: snapshot)
-        let latencies = MessageLatencies(
-            diagram.records, arrival: { max(snapshot.now, forecasts[$0]?.arrivesAt ?? .zero) })
-
+        let latencies = latencies(with: forecasts)
         let noteColumn = column(ofLifeline: diagram.participants.count - 1) + Self.margin
         let bars = barArea(on: canvas, after: noteColumn).droppingRows(nameRows)
         drawBars(of: latencies, in: bars, on: &canvas)
@@ -157,6 +140,22 @@ struct SequenceChart {
         // the heads and labels of later arrows, so it is drawn once those are on the canvas.
         drawDescents(
             of: latencies, lifelineIndices: lifelineIndices, firstRow: nameRows, on: &canvas)
+    }
+
+    private func drawLifelines(on canvas: inout Canvas, firstRow: Int) {
+        for index in diagram.participants.indices {
+            let line = Rect(
+                column: column(ofLifeline: index), row: firstRow, columns: 1, rows: canvas.rows)
+            canvas.fill(line, with: Cell(glyph: "│", style: .frame))
+        }
+    }
+
+    /// Returns the latency of each message. That of a message in flight counts until its expected
+    /// arrival, or until now if the message is overdue or has no forecast.
+    private func latencies(with forecasts: Forecasts) -> MessageLatencies {
+        MessageLatencies(
+            diagram.records,
+            arrival: { max(snapshot.now, forecasts[$0]?.arrivesAt ?? snapshot.now) })
     }
 
     /// Writes the time of sending in each row in which it differs from the row above.
@@ -197,5 +196,28 @@ struct SequenceChart {
         guard label.columns <= labelRoom else { return }
         canvas.write(
             label, column: shaftColumn + (length - label.columns) / 2, row: row, style: look.style)
+    }
+
+    // MARK: Forecasts
+
+    /// The *forecasts* for the chart's messages in flight: their entries in the snapshot, which say
+    /// when each will arrive, and of what use it will be.
+    private struct Forecasts {
+        private var byNumber: [Int: InFlightMessage] = [:]
+
+        init(for records: [MessageRecord], in snapshot: ClusterSnapshot) {
+            // The snapshot may list many more messages than the chart has rows. Keep those from the
+            // first to the last record that is in flight, itself or as a duplicate.
+            let numbers = records.filter { $0.copiesInFlight > 0 }.compactMap(\.number)
+            guard let first = numbers.first, let last = numbers.last else { return }
+            let kept = snapshot.messages.filter { first <= $0.number && $0.number <= last }
+
+            // If several copies of a message are in flight, the first in the snapshot counts.
+            byNumber = Dictionary(kept.map { ($0.number, $0) }) { earlier, _ in earlier }
+        }
+
+        subscript(record: MessageRecord) -> InFlightMessage? {
+            record.number.flatMap { byNumber[$0] }
+        }
     }
 }

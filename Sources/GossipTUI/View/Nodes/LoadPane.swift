@@ -28,6 +28,7 @@ struct LoadPane: Pane {
     /// The style of received messages. It only borrows the colour of redundant messages.
     private static let receivedStyle = Style.redundant
 
+    /// If a change has reset the statistics, the title ends in a note such as `, since 1:12`.
     var title: String { "load ── messages per node" + snapshot.statistics.sinceNote }
 
     func summary(within columns: Int) -> StyledText {
@@ -90,7 +91,7 @@ struct LoadPane: Pane {
         ColumnChart(heights: bars.map(\.sentCount), peak: peak, barColumns: barColumns, gap: gap)
             .draw(on: &canvas, in: plot, style: .bar)
 
-        // A bar gets the name of its first node, unless that would touch the previous name.
+        // A bar is named after the first of its nodes, unless that would touch the previous name.
         var firstFreeColumn = 0
         for bar in bars.indices {
             let name = snapshot.names[NodeID(bar * nodesPerBar)]

@@ -6,7 +6,7 @@ import Text
 /// key, and *poll* (read) them. A message's position in its log is its *offset*.
 ///
 /// Each key has a row, with a cell per offset (newest last), and then each node's *last offset*:
-/// the highest that the node has returned to a client.
+/// the highest that the node has returned to a client. A log keeps a *place* for each offset.
 ///
 /// ```
 ///  key                                n0   n1
@@ -14,12 +14,12 @@ import Text
 ///  8    ■■■■■■■✗■■■■■■■■■■■■■■■■     112  112
 /// ```
 ///
-/// A cell shows whether a client has polled the message at that offset (`■`) or not yet (`□`), or
-/// an anomaly, such as an offset that was assigned twice (`✗`). `NodesView` shows this pane in
-/// place of the value sets.
+/// A cell shows the *fate* of the message at that offset: polled (`■`), not polled yet (`□`),
+/// skipped although later messages were polled (`·`), or contested, which means that two messages
+/// got this offset (`✗`). `NodesView` shows this pane in place of the value sets.
 struct LogsPane: Pane {
-    /// A cell in the table of last offsets at the right.
-    private struct OffsetCell {
+    /// An entry in the table of last offsets at the right.
+    private struct TableEntry {
         let text: String
         let style: Style
     }
@@ -65,19 +65,21 @@ struct LogsPane: Pane {
         // The cells of the logs fill the room between the keys and the last offsets.
         let longestKey = logs.map { "\($0.key)".count }.max() ?? 0
         let keyColumns = max("key".count, longestKey) + Self.gap
-        let cellArea = area.leftmost(offsetsStart).droppingColumns(keyColumns).droppingRows(
-            headingRows)
-        for (row, log) in zip(cellArea.row..<cellArea.endRow, shown) {
-            // A log has a *place* for each offset. The oldest places are left out if need be.
-            let firstVisible = max(0, log.places.count - cellArea.columns)
-            let newestFates = log.fates(from: firstVisible)
-            for (index, fate) in newestFates.enumerated() {
-                canvas[cellArea.column + index, row] = sign(of: fate)
-            }
-        }
+        let betweenTexts = area.leftmost(offsetsStart).droppingColumns(keyColumns)
+        drawCells(of: shown, on: &canvas, in: betweenTexts.droppingRows(headingRows))
 
         if hasLegend {
             canvas.writeLine(legend(for: shown, within: area.columns), in: area.lowest(1))
+        }
+    }
+
+    /// Draws a row of cells for each log. The oldest offsets are left out if need be.
+    private func drawCells(of shown: [KeyLogs.Log], on canvas: inout Canvas, in area: Rect) {
+        for (row, log) in zip(area.row..<area.endRow, shown) {
+            let firstVisible = max(0, log.places.count - area.columns)
+            for (index, fate) in log.fates(from: firstVisible).enumerated() {
+                canvas[area.column + index, row] = sign(of: fate)
+            }
         }
     }
 
@@ -87,17 +89,17 @@ struct LogsPane: Pane {
         of shown: [KeyLogs.Log], columns: Int
     ) -> (lines: [StyledText], offsetsStart: Int) {
         let keys: [StyledText] = [.faint("key")] + shown.map { .label("\($0.key)") }
-        let headingCells = headings.map { OffsetCell(text: $0, style: .faint) }
-        let table = [headingCells] + shown.map(lastOffsets(of:))
-        let widths = headingCells.indices.map { column in
+        let headingEntries = headings.map { TableEntry(text: $0, style: .faint) }
+        let table = [headingEntries] + shown.map(lastOffsets(of:))
+        let widths = headingEntries.indices.map { column in
             (table.map { $0[column].text.columns }.max() ?? 0) + Self.gap
         }
         let offsetsStart = columns - widths.reduce(0, +)
 
-        let lines = zip(keys, table).map { key, cells in
+        let lines = zip(keys, table).map { key, entries in
             var line = key.padded(to: offsetsStart, style: .plain)
-            for (cell, width) in zip(cells, widths) {
-                line = line + StyledText(cell.text.rightAligned(to: width), cell.style)
+            for (entry, width) in zip(entries, widths) {
+                line = line + StyledText(entry.text.rightAligned(to: width), entry.style)
             }
             return line
         }
@@ -140,23 +142,23 @@ struct LogsPane: Pane {
 
     /// Returns the last offset at each node, or the lowest and the highest of many nodes. A node
     /// that has returned no offset shows a dash, which also counts as the lowest.
-    private func lastOffsets(of log: KeyLogs.Log) -> [OffsetCell] {
+    private func lastOffsets(of log: KeyLogs.Log) -> [TableEntry] {
         let offsetsByNode: [Int?] = log.ends
         let known = offsetsByNode.compactMap(\.self)
         let highest = known.max()
         let lowest = offsetsByNode.contains(nil) ? nil : known.min()
         let offsets = hasColumnPerNode ? offsetsByNode : [lowest, highest]
         return offsets.map { offset in
-            guard let offset else { return OffsetCell(text: "–", style: .faint) }
-            return OffsetCell(text: "\(offset)", style: offset == highest ? .informed : .lagging)
+            guard let offset else { return TableEntry(text: "–", style: .faint) }
+            return TableEntry(text: "\(offset)", style: offset == highest ? .informed : .lagging)
         }
     }
 
     /// Returns the last offsets in one line, each after its heading.
     private func lastOffsetsText(of log: KeyLogs.Log) -> StyledText {
         .joining(
-            zip(headings, lastOffsets(of: log)).map { heading, cell in
-                .label("\(heading) ") + StyledText(cell.text, cell.style)
+            zip(headings, lastOffsets(of: log)).map { heading, entry in
+                .label("\(heading) ") + StyledText(entry.text, entry.style)
             })
     }
 }

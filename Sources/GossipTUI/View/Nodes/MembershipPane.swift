@@ -26,7 +26,7 @@ struct MembershipPane: Pane {
     var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
-        let order = Array(sides.joined())
+        let order = Array(nodesBySide.joined())
         let isReordered = order != order.sorted()
         let sorting = isReordered ? ", by side" : ""
         let notesFromLongest = [
@@ -38,13 +38,16 @@ struct MembershipPane: Pane {
     }
 
     func summary(within columns: Int) -> StyledText {
-        let (text, style) = matrix.finding(in: snapshot)
+        let (text, style) = sentenceAboutMatrix
         return StyledText(text.abridged(to: columns), style)
     }
 
+    /// The main finding in the matrix, in words.
+    private var sentenceAboutMatrix: (text: String, style: Style) { matrix.finding(in: snapshot) }
+
     /// The nodes, grouped by *side*: the part of a divided cluster to which they belong. Each side
     /// is then a block of the matrix. The groups are in the order of their first nodes.
-    private var sides: [[NodeID]] {
+    private var nodesBySide: [[NodeID]] {
         // `snapshot.sides` has each node's side in a partition of the network. `matrix.sides` lists
         // the groups of a split brain, which have declared each other dead, and takes priority.
         var sideOfNode = snapshot.sides
@@ -65,13 +68,13 @@ struct MembershipPane: Pane {
         let chartRows = area.rows - sentenceRows - (hasLegend ? 1 : 0)
 
         let chart = MembershipChart(
-            matrix, sides: sides, names: snapshot.names, glyphs: glyphs,
+            matrix, sides: nodesBySide, names: snapshot.names, glyphs: glyphs,
             in: area.highest(chartRows))
         chart.draw(on: &canvas, selected: selectedNode)
 
         // The text follows the chart directly, even if the chart leaves some of its rows unused.
         let legend = hasLegend ? [StyledText.joining(chart.legend, within: area.columns)] : []
-        let (text, style) = matrix.finding(in: snapshot)
+        let (text, style) = sentenceAboutMatrix
         let sentence = text.wrapped(to: area.columns, style: style)
         let usedRows = max(0, min(chart.rowCount, chartRows))
         canvas.write(legend + sentence, in: area.droppingRows(usedRows))

@@ -15,10 +15,12 @@ import Text
 ///  • n12→n13  {1236 1238}        ▰▰▱▱▱▱▱▱▱▱   82 ms
 /// ```
 struct NodePane: Pane {
+    // `@Indirect` keeps a large value on the heap, so that the pane is cheap to copy.
     @Indirect var snapshot: ClusterSnapshot
     let glyphs: GlyphSet
     let node: NodeID
-    /// The mistakes, standard error and verdict of real nodes; nil for a simulated cluster.
+    /// The mistakes and the verdict of real nodes, and the standard error of the selected node; nil
+    /// for a simulated cluster.
     @Indirect var realNodes: RealNodes?
     /// The node's membership list; nil if the protocol has no failure detector.
     var memberView: MemberView?
@@ -79,9 +81,12 @@ struct NodePane: Pane {
         if let answers = snapshot.answers {
             return .label(answers.counts[node.index].grouped("reply", plural: "replies"))
         }
+
+        // Some runs have no values at all, while others have none yet.
         guard snapshot.protocolState.hasValues else { return .empty }
         guard snapshot.valueCount > 0 else { return .faint("no values yet") }
 
+        // Only values that some node has accepted count. A node that is down is shown with none.
         let total = snapshot.valueStates.acceptedCount
         let isDown = snapshot.nodeStates[node.index] == .down
         let lacked = isDown ? [] : snapshot.valueStates.values(missingAt: node)
@@ -152,18 +157,19 @@ struct NodePane: Pane {
         guard !neighbors.isEmpty else { return .faint("has no links") }
         let names = neighbors.map { snapshot.names[$0] }.joined(separator: ", ")
 
-        let start: StyledText
-        if snapshot.runsProtocolFile {
-            // A protocol from a user's file may send to any node, so "sends to" could be false.
-            start = .label(snapshot.hasChosenLinks ? "links " : "neighbours ")
-        } else {
-            let isRunning = snapshot.nodeStates[node.index] == .running
-            start = .label(isRunning ? "sends to " : "would send to ")
-        }
-        return start + .metric(names.shortened(to: max(0, columns - start.columns)))
+        let heading = StyledText.label(neighborHeading)
+        return heading + .metric(names.shortened(to: max(0, columns - heading.columns)))
     }
 
-    // MARK: The protocol's state, and mistakes
+    private var neighborHeading: String {
+        // A protocol from a user's file may send to any node, so "sends to" could be false. The
+        // peers are called links if the file's nodes have chosen them.
+        if snapshot.runsProtocolFile { return snapshot.hasChosenLinks ? "links " : "neighbours " }
+        let isRunning = snapshot.nodeStates[node.index] == .running
+        return isRunning ? "sends to " : "would send to "
+    }
+
+    // MARK: The protocol's state
 
     /// Returns the protocol's fields, as many in each line as fit.
     private func fieldLines(within columns: Int) -> [StyledText] {
@@ -214,6 +220,7 @@ struct NodePane: Pane {
     }
 
     /// Returns `words` and the names of the members with this status; nil if there are none.
+    /// A member is *forgotten* once it has been dead for long.
     private func members(
         _ status: MemberStatus, in memberView: MemberView, after words: String, style: Style
     ) -> StyledText? {
@@ -222,6 +229,8 @@ struct NodePane: Pane {
         guard !names.isEmpty else { return nil }
         return .label(words) + StyledText(names.joined(separator: " "), style)
     }
+
+    // MARK: A real node
 
     /// Returns a real node's mistakes and its last lines on standard error.
     private func realNodeLines(within columns: Int) -> [StyledText] {

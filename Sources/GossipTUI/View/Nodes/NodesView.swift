@@ -22,7 +22,8 @@ enum NodesView: DashboardView {
                 return
             }
 
-            // Registers and lists are recognised by their first operation.
+            // Only operations on registers or lists are counted. Until there is one, keys are taken
+            // to hold logs.
             if !answers.haveKeys {
                 self = .nothing
             } else if answers.operations.count > 0 {
@@ -35,6 +36,7 @@ enum NodesView: DashboardView {
 
     static let kind = ViewKind.nodes
 
+    /// The recipe for each pane. If there is no membership matrix, the selected node replaces it.
     static let panes = [
         PaneSource(.values, name: valuesName) { valuesPane(of: $0, in: $1) },
         PaneSource(.node) { state, _ in nodePane(of: state) },
@@ -99,7 +101,8 @@ enum NodesView: DashboardView {
     private static func valuesPane(of state: DashboardState, in layout: ScreenLayout) -> any Pane {
         switch StoredData(in: state.run.cluster.snapshot) {
         case .values:
-            // Beside a map that shows the failure detector, the membership matrix takes priority.
+            // While the map shows the failure detector instead of a value (`suspicionView`), the
+            // membership matrix takes priority beside it.
             let isBesideDetectorMap =
                 state.run.views.current == .map && state.run.suspicionView != nil
             if isBesideDetectorMap, let pane = membershipPane(of: state) { return pane }
@@ -127,9 +130,10 @@ enum NodesView: DashboardView {
             scrollEnd: state.run.views.values.end, selected: selection.followedValue, node: node,
             automaticValue: selection.focus, area: layout.frame(of: .values).map(PaneFrame.inside))
         if !snapshot.blockedLinks.isEmpty {
-            // `origin`, the node at which a value started, affects the grouping only if there are
-            // not exactly two sides. The pane then ignores the groups, so any node will do.
-            pane.sides = PartitionSides(snapshot, map: layout.mapFrame, origin: NodeID(0))
+            // The pane uses the sides only if there are two, and their order is then the same for
+            // any origin of a value.
+            let anyNode = NodeID(0)
+            pane.sides = PartitionSides(snapshot, map: layout.mapFrame, origin: anyNode)
         }
         return pane
     }

@@ -24,6 +24,7 @@ struct RegistersPane: Pane {
         let width: Int
     }
 
+    /// The newest operations. Its `count` includes the older operations that it no longer lists.
     let operations: NewestOperations
     let names: NodeNames
     /// True if the run is playing. The pane then updates only once a second, to stay readable.
@@ -36,7 +37,8 @@ struct RegistersPane: Pane {
     /// The style of writes and appends. It only borrows the colour of useful messages.
     private static let writeStyle = Style.useful
 
-    /// The operations to show, oldest first.
+    /// The operations to show, oldest first. `atLatestSecond` is a copy of `latest` that is
+    /// refreshed once a second.
     private var shown: [Operation] { isMoving ? operations.atLatestSecond : operations.latest }
 
     var title: String {
@@ -68,13 +70,13 @@ struct RegistersPane: Pane {
         let keyWidth = max("key".count, "\(highestKey)".count) + Self.gap
 
         // The rows are the highest keys that the visible operations use.
-        let columns = newestColumns(within: area.columns - keyWidth)
-        let usedKeys = Set(columns.flatMap { $0.operation.steps.map(\.key) })
+        let visible = newestColumns(within: area.columns - keyWidth)
+        let usedKeys = Set(visible.flatMap { $0.operation.steps.map(\.key) })
         let keys = Array(usedKeys.sorted(by: >).prefix(keyRows))
         canvas.write([.faint("key")] + keys.map { .label("\($0)") }, in: area)
 
         var rest = area.droppingColumns(keyWidth)
-        for column in columns {
+        for column in visible {
             let heading = StyledText.faint(names[column.operation.node])
             canvas.write([heading] + cells(of: column.operation, keys: keys), in: rest)
             rest = rest.droppingColumns(column.width)
@@ -84,7 +86,8 @@ struct RegistersPane: Pane {
     }
 
     private func legend(within columns: Int) -> StyledText {
-        // An append, such as `+4`, shows that the keys hold lists.
+        // A step records its kind only in its text. An append, such as `+4`, shows that the keys
+        // hold lists.
         let hasLists = shown.contains { $0.steps.contains { $0.text.hasPrefix("+") } }
         let signs: [StyledText] =
             hasLists

@@ -6,7 +6,8 @@ import Text
 
 /// The list in `UplinkPane`, with a line for each *copy*: a message with values in a node's
 /// outgoing queue. A line has the receiver, the share of the bytes that have left, and the copy's
-/// use to the receiver.
+/// use to the receiver. A copy's `start` and `end` are the times at which its first and its last
+/// byte leave.
 ///
 /// ```
 ///  n1  ▰▰▰▰▰▰▰▰ in flight, new
@@ -85,16 +86,21 @@ struct UplinkCopyList {
         }
     }
 
-    /// Returns the share of the copy that has left. The first cell is filled as soon as sending
-    /// starts, and the last cell only once the last byte has left.
+    /// Returns a bar with the share of the copy that has left.
     private func bar(of copy: Uplink.Copy, cellCount: Int) -> StyledText {
-        let uploadMicroseconds = max(1, copy.transmission.upload.microseconds)
-        let elapsed = min(max(0, (snapshot.now - copy.start).microseconds), uploadMicroseconds)
-        let filled =
-            phase(of: copy) == .waiting
-            ? 0 : 1 + Int(elapsed) * (cellCount - 1) / Int(uploadMicroseconds)
+        let filled = filledCells(of: copy, cellCount: cellCount)
         let style = copy.isUseless ? UplinkPane.uselessStyle : .bar
         return .bar(filled, of: cellCount, style, isThin: true)
+    }
+
+    /// Returns the filled part of a bar. The first cell is filled as soon as sending starts, and
+    /// the others in proportion to the time, so the last is filled once the last byte has left.
+    private func filledCells(of copy: Uplink.Copy, cellCount: Int) -> Int {
+        guard phase(of: copy) != .waiting else { return 0 }
+        let uploadMicroseconds = max(1, copy.transmission.upload.microseconds)
+        let elapsed = min(max(0, (snapshot.now - copy.start).microseconds), uploadMicroseconds)
+        let otherCells = cellCount - 1
+        return 1 + Int(elapsed) * otherCells / Int(uploadMicroseconds)
     }
 
     private func phase(of copy: Uplink.Copy) -> Phase {
@@ -105,6 +111,8 @@ struct UplinkCopyList {
     }
 
     // MARK: The status
+    //
+    // Unless a copy is lost, its `status` is one of these:
     //
     //                                   before arrival   after arrival
     //   the receiver lacks the values   new              useful

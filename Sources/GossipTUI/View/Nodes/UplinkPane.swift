@@ -39,6 +39,7 @@ struct UplinkPane: Pane {
 
     func title(within columns: Int) -> String {
         let name = "uplink ── \(snapshot.names[node])"
+        // The title is about one node, so it drops the words that say that each node has the limit.
         let limits = snapshot.scenario.network.bandwidthPhrase?.replacing(" per node", with: "")
         let long = limits.map { "\(name), \($0)" } ?? name
         return long.columns <= columns ? long : name
@@ -133,7 +134,7 @@ extension UplinkPane {
 }
 
 extension PaneKind {
-    /// The queue of the selected node.
+    /// The queue of the selected node. It belongs to the map view, where it stands beside the map.
     static let uplink = PaneKind("uplink", in: .map)
 }
 

@@ -11,9 +11,9 @@ import Text
 ///  n12 has {0-31}
 /// ```
 ///
-/// `ValueSets` prepares the data, and `ValueSetChart` chooses the form of the chart and draws it.
-/// This pane adds the title, which explains the symbols, and the set of the node. `NodesView`
-/// creates it.
+/// A node's *set* is the values that it holds. `ValueSets` prepares the data, and
+/// `ValueSetChart` chooses the form of the chart and draws it. This pane adds the title, which
+/// explains the symbols, and the set of the selected node. `NodesView` creates it.
 struct ValuesPane: Pane {
     let snapshot: ClusterSnapshot
     let glyphs: GlyphSet
@@ -26,7 +26,8 @@ struct ValuesPane: Pane {
     var selected: ValueID?
     /// The selected node, whose set is written out below the chart; nil for none.
     var node: NodeID?
-    /// The value that the dashboard has chosen for the map on its own; nil for none.
+    /// The value that the dashboard has chosen to follow on the map; nil for none. It counts only
+    /// while the user has `selected` none.
     var automaticValue: ValueID?
     /// The area that the pane will get, which decides what its title explains; nil if unknown.
     var area: Rect?
@@ -35,6 +36,8 @@ struct ValuesPane: Pane {
 
     /// The most rows for the selected node's set while each node has a row in the chart.
     private static let maxSetRows = 3
+
+    // MARK: The title and the summary
 
     var title: String { title(within: .max) }
 
@@ -59,7 +62,7 @@ struct ValuesPane: Pane {
 
         // The form of the chart depends on its area. If that is unknown, assume a plain matrix.
         guard let area else { return matrixLegends(hasPartialCells: false) }
-        let chart = chart(of: sets, in: area)
+        let chart = chart(of: chartData, in: area)
         guard chart.isMatrix else { return ["who has each value", "who has it"] }
         return matrixLegends(hasPartialCells: chart.hasMixedRanges)
     }
@@ -75,31 +78,6 @@ struct ValuesPane: Pane {
         let isAnyNodeDown = snapshot.nodeStates.contains(.down)
         let withDown = isAnyNodeDown ? wideAndNarrow.map { "\($0) ─ down" } : []
         return withDown + wideAndNarrow + ["■ has"]
-    }
-
-    /// The data of the chart. In a partition with two sides, values are gathered by the side that
-    /// holds them.
-    private var sets: ValueSets {
-        let all = ranges ?? snapshot.recentValues.reduce(into: [HeldRange]()) { $0.add($1) }
-        var sets = ValueSets(all, liveCount: snapshot.liveCount)
-        sets.end = scrollEnd
-        sets.selected = selected
-        sets.focus = automaticValue
-
-        if let sides, sides.count == 2 {
-            // The sides are named by their places on the map (left, right), or by their nodes.
-            let firstSide = sides.both[0].nodes
-            sets.gather(by: firstSide, names: sides.both.map(\.name), arePlaces: sides.arePlaces)
-        }
-        return sets
-    }
-
-    /// Returns the value at a point of the area, or the newest of a range; nil if there is none.
-    func value(at point: Point, in area: Rect) -> ValueID? {
-        // Drawing returns the places of the values, so the chart is drawn on an empty canvas.
-        var emptyCanvas = Canvas(columns: 0, rows: 0)
-        let places = chart(of: sets, in: area).draw(on: &emptyCanvas)
-        return places.first { $0.place.contains(point) }?.value
     }
 
     func summary(within columns: Int) -> StyledText {
@@ -122,8 +100,10 @@ struct ValuesPane: Pane {
                 + .label(snapshot.phase == .finished ? " not everywhere" : " still spreading")
     }
 
+    // MARK: The chart and the node's set
+
     func draw(on canvas: inout Canvas, in area: Rect) {
-        let sets = sets
+        let sets = chartData
         guard !sets.isEmpty else {
             let text = "No value yet. This pane will show the values of each node."
             return canvas.write(text, wrappedIn: area)
@@ -141,6 +121,31 @@ struct ValuesPane: Pane {
         let lines = sets.lines(
             of: node, after: name + .label(" has "), columns: area.columns, rows: below.rows)
         canvas.write(lines, in: below.lowest(lines.count))
+    }
+
+    /// The data of the chart. In a partition with two sides, values are grouped by the side that
+    /// holds them.
+    private var chartData: ValueSets {
+        let all = ranges ?? snapshot.recentValues.reduce(into: [HeldRange]()) { $0.add($1) }
+        var sets = ValueSets(all, liveCount: snapshot.liveCount)
+        sets.end = scrollEnd
+        sets.selected = selected
+        sets.focus = automaticValue
+
+        if let sides, sides.count == 2 {
+            // The sides are named by their places on the map (left, right), or by their nodes.
+            let firstSide = sides.both[0].nodes
+            sets.gather(by: firstSide, names: sides.both.map(\.name), arePlaces: sides.arePlaces)
+        }
+        return sets
+    }
+
+    /// Returns the value at a point of the area, or the newest of a range; nil if there is none.
+    func value(at point: Point, in area: Rect) -> ValueID? {
+        // Only drawing finds the places of the values. A canvas without cells discards the picture.
+        var emptyCanvas = Canvas(columns: 0, rows: 0)
+        let places = chart(of: chartData, in: area).draw(on: &emptyCanvas)
+        return places.first { $0.place.contains(point) }?.value
     }
 
     /// Returns the number of rows below the chart for the selected node's set.

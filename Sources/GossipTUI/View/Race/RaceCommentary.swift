@@ -21,11 +21,11 @@ struct RaceCommentary {
     /// The smallest cluster for which the commentary says that an origin is in its middle.
     private static let minNodesWithMiddle = 5
 
-    init(race: Race, in cluster: ClusterState) {
-        clusters = cluster.snapshots
+    init(race: Race, in state: ClusterState) {
+        clusters = state.snapshots
         everyone = race.everyone
         course = race.course
-        now = cluster.now
+        now = state.now
         names = race.names.map(\.inSentence)
     }
 
@@ -62,6 +62,7 @@ struct RaceCommentary {
     /// The forms of the commentary, longest first.
     var texts: [String] {
         guard let heat = heats.last else {
+            // `abridgments` gives both sentences, and then the first alone.
             return ["it is about to start in \(everyone).", "Which will finish first?"].abridgments
         }
 
@@ -92,6 +93,30 @@ struct RaceCommentary {
             + ["\(verdict) From \(origin): \(comparison).", verdict]
     }
 
+    /// Returns the forms of the commentary, longest first, if the value is stranded in every
+    /// cluster that it has not finished: it has stopped, is blocked, or waits for a repair.
+    /// Otherwise returns nil.
+    private func textsIfStranded(_ heat: RaceCourse.Heat) -> [String]? {
+        // A run has a `time` only once the value has reached all its nodes.
+        let unfinished = clusters.indices.filter { heat.runs[$0].time == nil }
+        let states = unfinished.map { clusters[$0].valueStates.state(of: heat.value) }
+        guard let firstState = states.first, states.allSatisfy(\.isStranded) else { return nil }
+
+        // The state's `predicate` is a phrase such as "is blocked by the cut". If the states
+        // differ, that of `.unknown` fits them all: "has not reached all nodes".
+        let commonState = states.allSatisfy { $0 == firstState } ? firstState : .unknown
+        let place =
+            unfinished.count == names.count ? everyone : unfinished.map { names[$0] }.conjoined
+        let fate = "it \(commonState.predicate()) in \(place)."
+
+        let isRepairable = unfinished.contains { clusters[$0].repairAdvice != nil }
+        guard isRepairable else { return [fate] }
+        return [
+            "\(fate) A race with --gossip-mode push sends lost values again.",
+            "\(fate) \(Self.repairAdvice)", fate,
+        ]
+    }
+
     /// Names the clusters that were first, of which there is at least one.
     private func verdict(leaders: [Int]) -> String {
         if leaders.count == names.count { return "a tie." }
@@ -105,13 +130,19 @@ struct RaceCommentary {
         if let worst = course.worstCase, worst.origin == node {
             return "the worst origin for \(names[worst.side])"
         }
-        let centredCluster = clusters.first { cluster in
-            let nodeCount = cluster.neighbors.count
-            guard nodeCount >= Self.minNodesWithMiddle, !cluster.ignoresLinks else { return false }
-            return cluster.overlay.middle(nodeCount: nodeCount).contains(node)
-        }
+        let centredCluster = clusters.first { Self.isInMiddle(node, of: $0) }
         return centredCluster.map { "in the middle of the \($0.overlay.title)" }
     }
+
+    /// Returns true if `node` is in the middle of the cluster's topology. The topology does not
+    /// count if values ignore its links, for example because they go to random nodes.
+    private static func isInMiddle(_ node: NodeID, of cluster: ClusterSnapshot) -> Bool {
+        let nodeCount = cluster.neighbors.count
+        guard nodeCount >= minNodesWithMiddle, !cluster.ignoresLinks else { return false }
+        return cluster.overlay.middle(nodeCount: nodeCount).contains(node)
+    }
+
+    // MARK: Why the leader was first
 
     /// Compares the leader of a finished heat with the next cluster, by the figure that explains
     /// the lead best: `5 hops in heap, 6 hops in grid`. If all clusters tie, all are listed.
@@ -121,7 +152,8 @@ struct RaceCommentary {
         let sides = runnerUp.map { [leaders[0], $0] } ?? leaders
         let runs = sides.map { heat.runs[$0] }
 
-        // A run's `result` is its rounds or its time to the last node.
+        // A run's `result` is its rounds or its time to the last node. `gossipTime` is zero unless
+        // values spread only in rounds.
         let gossipsInRounds = sides.contains { clusters[$0].scenario.gossipTime > .zero }
         let figures: [String] =
             if gossipsInRounds {
@@ -164,29 +196,5 @@ struct RaceCommentary {
         }
 
         var timeText: String { TimeSpan.microseconds(Int64(milliseconds * 1_000)).readingText }
-    }
-
-    /// Returns the forms of the commentary, longest first, if the value is stranded in every
-    /// cluster that it has not finished: it has stopped, is blocked, or waits for a repair.
-    /// Otherwise returns nil.
-    private func textsIfStranded(_ heat: RaceCourse.Heat) -> [String]? {
-        // A run has a `time` only once the value has reached all its nodes.
-        let unfinished = clusters.indices.filter { heat.runs[$0].time == nil }
-        let states = unfinished.map { clusters[$0].valueStates.state(of: heat.value) }
-        guard let firstState = states.first, states.allSatisfy(\.isStranded) else { return nil }
-
-        // The state's `predicate` is a phrase such as "is blocked by the cut". If the states
-        // differ, that of `.unknown` fits them all: "has not reached all nodes".
-        let commonState = states.allSatisfy { $0 == firstState } ? firstState : .unknown
-        let place =
-            unfinished.count == names.count ? everyone : unfinished.map { names[$0] }.conjoined
-        let fate = "it \(commonState.predicate()) in \(place)."
-
-        let isRepairable = unfinished.contains { clusters[$0].repairAdvice != nil }
-        guard isRepairable else { return [fate] }
-        return [
-            "\(fate) A race with --gossip-mode push sends lost values again.",
-            "\(fate) \(Self.repairAdvice)", fate,
-        ]
     }
 }

@@ -54,6 +54,7 @@ struct RaceCurves {
     /// The least extent of the horizontal axis, and its unit. The axis covers the time that the
     /// slowest gossiping cluster is expected to need, and `CurveChart` extends it if necessary.
     private var leastAxis: (end: Double, unit: String) {
+        // `gossipTime` is zero for a cluster whose values do not spread in rounds.
         let milliseconds = clusters.map(\.scenario.gossipTime).reduce(.zero, max).inMilliseconds
         guard let roundLength = clusters.commonRound else { return (milliseconds, "ms") }
         return (milliseconds / roundLength.inMilliseconds, "rounds")
@@ -81,14 +82,15 @@ struct RaceCurves {
         // curve rises in vertical steps. In rounds, it slopes up from the previous round.
         let riseWidth: Double = roundLength == nil ? 0 : 1
 
-        // Nodes that are down never count, and the others count only with their first arrival.
-        var isSkipped = cluster.nodeStates.map { $0 == .down }
-        let liveCount = Double(max(1, isSkipped.count { !$0 }))
+        let liveCount = Double(max(1, cluster.nodeStates.count { $0 != .down }))
         var points: [CurveChart.Point] = []
         var reachedCount = 0.0
+        // A node counts with its first arrival, unless it is down now.
+        var isReached = [Bool](repeating: false, count: cluster.nodeStates.count)
         for arrival in path.arrivals {
-            if isSkipped[arrival.node.index] { continue }
-            isSkipped[arrival.node.index] = true
+            let node = arrival.node.index
+            if isReached[node] || cluster.nodeStates[node] == .down { continue }
+            isReached[node] = true
 
             let x = position(arrival.at)
             if let last = points.last {

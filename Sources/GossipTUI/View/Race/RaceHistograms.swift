@@ -65,7 +65,8 @@ struct RaceHistograms {
     /// The axis. It covers at least the `expected` time, and the samples are multiples of `step`.
     private var scale: TallyChart.Scale {
         guard let roundLength else {
-            // The step is zero if gossip or varying latencies allow any time.
+            // If all hops take the same time (`constantHop`), a sample is a multiple of it. With
+            // gossip or varying hops, any time can occur, which is a step of zero.
             let shortestHop = race.scenarios.map(\.constantHop).min() ?? .zero
             let step: TimeSpan = race.hasGossip ? .zero : shortestHop
             return TallyChart.Scale(expected: race.expectedTime, step: step, unit: "ms")
@@ -99,7 +100,7 @@ struct RaceHistograms {
     }
 
     private func result(of side: Int, in heats: [RaceCourse.Heat]) -> LaneResult {
-        // There is no slowest time if some value has missed a node.
+        // `slowestRun` is nil before the first scored heat, and if some value has missed a node.
         if let slowest = race.course.slowestRun(of: side)?.result { return .slowest(slowest) }
         let count = heats.count { $0.runs[side].time == nil }
         return count > 0 ? .incomplete(count: count) : .notYetKnown

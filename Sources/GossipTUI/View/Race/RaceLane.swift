@@ -49,7 +49,8 @@ struct RaceLane {
         }
 
         let columns = lane.title.columns
-        // A legend without a place of its own goes into the upper edge as well.
+        // The picture's legend goes into the upper edge if the lane has no other place for it. The
+        // status is then brief, to leave it room.
         let sharesEdgeWithLegend = lane.legend == nil
         let status = commentary.status(
             of: side, isBrief: sharesEdgeWithLegend || columns < Self.minColumnsForLongStatus)
@@ -78,7 +79,8 @@ struct RaceLane {
         StyledText(" \(name.shortened(to: max(1, columns))) ", .title)
     }
 
-    /// Returns the `result` of the current value, with its hops and messages as far as they fit.
+    /// Returns the line about the current value, such as `this value  400 ms  4 hops`, with as many
+    /// of its parts as fit.
     func progress(within columns: Int) -> StyledText {
         guard let run else { return .empty }
         let result = result

@@ -63,12 +63,13 @@ extension RaceLayout {
             let upperPart = frame.inner.highest((divider ?? histogram).row - frame.inner.row)
             if hasProgressInEdge {
                 title = upperEdge.leftmost(frame.columns - Self.progressColumnsInEdge)
-                // `RaceLane` treats `title` as a whole edge, and leaves its end free. So the
-                // progress can begin there.
+                // Text never uses the last `edgeEndColumns` of `title`, so the progress begins in
+                // them. It ends as many columns before the end of the frame.
                 progress = upperEdge.leftmost(frame.columns - Self.edgeEndColumns)
                     .droppingColumns(title.columns - Self.edgeEndColumns)
 
-                let rowsOfUpperEdgeAndHistogram = 3
+                // The edge has one row, and the histogram of so low a lane has two.
+                let rowsOfUpperEdgeAndHistogram = 1 + 2
                 picture = upperPart.highest(plannedRows - rowsOfUpperEdgeAndHistogram)
                 legend = upperPart.droppingRows(picture.rows).inset(columns: 1)
             } else {

@@ -21,7 +21,7 @@ struct RaceLayout {
 
     /// The least width for maps.
     static let minColumns = 60
-    /// The least height for maps: of two clusters without a chart, and of any other race.
+    /// The least height for maps: in a *duel* (two clusters and no chart), and in any other race.
     private static let minRowsForDuel = 14
     private static let minRowsForOthers = 17
     /// The least height at which the sentences get three rows instead of two.
@@ -54,19 +54,18 @@ struct RaceLayout {
         if isDuel {
             frames = hasSpreads ? body.halves : Self.duelFrames(of: race, in: body)
             chart = nil
-        } else if hasSpreads, area.columns / count >= Self.minSpreadColumns {
-            frames = body.parts(count: count)
+        } else if hasSpreads {
+            let fitSideBySide = area.columns / count >= Self.minSpreadColumns
+            frames = fitSideBySide ? body.parts(count: count) : Array(body.quarters.prefix(count))
             chart = nil
         } else if needsChart {
             let laneRows = body.rows * 3 / 5
             frames = body.highest(laneRows).parts(count: count)
             chart = body.droppingRows(laneRows)
         } else {
-            // Of four quarters, three maps leave the last to the chart.
-            let upperRows = (body.rows + 1) / 2
-            let quarters = body.highest(upperRows).halves + body.droppingRows(upperRows).halves
-            frames = Array(quarters.prefix(count))
-            chart = count == 3 && !hasSpreads ? quarters.last : nil
+            // Three maps leave the last quarter to the chart.
+            frames = Array(body.quarters.prefix(count))
+            chart = count == 3 ? body.quarters.last : nil
         }
 
         // Frames may differ in height. All are divided as if they had the same `plannedRows`, so
@@ -99,6 +98,12 @@ struct RaceLayout {
 }
 
 extension Rect {
+    /// The four quarters in reading order. An odd row goes to the upper two.
+    fileprivate var quarters: [Rect] {
+        let upperRows = (rows + 1) / 2
+        return highest(upperRows).halves + droppingRows(upperRows).halves
+    }
+
     /// Returns the rectangle in `count` parts, side by side.
     func parts(count: Int) -> [Rect] {
         (0..<count).map { index in
