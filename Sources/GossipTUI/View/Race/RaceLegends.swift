@@ -8,9 +8,14 @@ import Text
 struct RaceLegends {
     let names: [String]
     let lanes: [RaceLayout.Lane]
-    /// The trees along which the value travelled; empty while the lanes show the `maps`.
-    let spreads: [(pane: SpreadPane, area: Rect)]
-    let maps: [ClusterPane]
+    let pictures: Pictures
+
+    /// The pictures in the lanes, by side.
+    enum Pictures {
+        case maps([ClusterPane])
+        /// The trees along which the value travelled.
+        case spreads([(pane: SpreadPane, area: Rect)])
+    }
 
     /// The columns after a cluster's name that a legend in the same edge leaves for the status,
     /// such as `── first!`.
@@ -23,7 +28,8 @@ struct RaceLegends {
 
         var drawn: [StyledText] = []
         for side in sidesByRoom where areas[side].rows > 0 {
-            // A legend is shortened to fit, so legends are compared at the same width.
+            // A legend is shortened to fit, so equal legends may differ in areas of different
+            // widths. Compare them at one width.
             let comparable = legend(of: side, within: widest)
             guard !drawn.contains(comparable) else { continue }
             drawn.append(comparable)
@@ -39,9 +45,11 @@ struct RaceLegends {
     }
 
     private func legend(of side: Int, within columns: Int) -> StyledText {
-        spreads.isEmpty
-            ? maps[side].legend(ofPictureIn: lanes[side].picture, within: columns)
-            : spreads[side].pane.legend(ofPictureIn: spreads[side].area, within: columns)
+        switch pictures {
+        case .maps(let maps): maps[side].legend(ofPictureIn: lanes[side].picture, within: columns)
+        case .spreads(let spreads):
+            spreads[side].pane.legend(ofPictureIn: spreads[side].area, within: columns)
+        }
     }
 
     /// Writes a legend: right-aligned in the upper edge, and left-aligned on a line of its own.

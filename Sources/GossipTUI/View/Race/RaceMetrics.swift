@@ -22,9 +22,9 @@ struct RaceMetrics {
     let cluster: ClusterState
     let preferences: Preferences
 
-    /// The heights of the full table and of a table with only the main metrics.
-    private static let fullTableRows = 10
-    private static let shortTableRows = 7
+    /// The most and the fewest rows for a table that has histograms below it.
+    private static let maxTableRows = 10
+    private static let minTableRows = 6
     /// The rows of a frame's upper and lower edges.
     private static let edgeRows = 2
     /// The columns of a frame's upper edge that are not available for the title.
@@ -33,9 +33,9 @@ struct RaceMetrics {
     private static let minChartColumns = 30
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        let count = race.names.count
-        let hasAllLoadTests = race.loadTests.count == count
-        guard hasAllLoadTests else { return }
+        // The load tests run only once this screen is open, so at first there are no results.
+        let clusterCount = race.names.count
+        guard race.loadTests.count == clusterCount else { return }
         let table = RaceTable(
             names: race.names, snapshots: race.loadTests, glyphs: preferences.glyphs)
 
@@ -43,18 +43,22 @@ struct RaceMetrics {
         let histogramFrameRows = LatencyChart.smallest.rows + Self.edgeRows
         let tableRoom = area.rows - histogramFrameRows - Self.edgeRows
 
-        // If the histograms would be too narrow, or would cut more than one row off the short
-        // table, the screen has only the table, without a frame.
-        let isWideEnough = area.columns >= Self.minChartColumns * count
-        guard isWideEnough, tableRoom >= Self.shortTableRows - 1 else {
+        // If the histograms would be too narrow, or would leave the table too few rows, the screen
+        // has only the table, without a frame.
+        let isWideEnough = area.columns >= Self.minChartColumns * clusterCount
+        guard isWideEnough, tableRoom >= Self.minTableRows else {
             return table.draw(on: &canvas, in: area)
         }
 
-        let tableFrame = area.highest(min(tableRoom, Self.fullTableRows) + Self.edgeRows)
+        let tableFrame = area.highest(min(tableRoom, Self.maxTableRows) + Self.edgeRows)
         canvas.drawFrame(tableFrame, title: title(within: tableFrame.columns - Self.titleMargin))
         table.draw(on: &canvas, in: PaneFrame.inside(of: tableFrame))
 
-        let frames = chartFrames(in: area.droppingRows(tableFrame.rows))
+        drawHistograms(on: &canvas, in: area.droppingRows(tableFrame.rows))
+    }
+
+    private func drawHistograms(on canvas: inout Canvas, in area: Rect) {
+        let frames = chartFrames(in: area)
         for (side, frame) in frames.enumerated() {
             let longTitle = "\(race.names[side]) ── time to the last node"
             let title =
@@ -85,7 +89,7 @@ struct RaceMetrics {
 
     /// Returns the longest title of the table that fits.
     private func title(within columns: Int) -> String {
-        let count = race.loadTests.map(\.valueCount).max() ?? 0
+        let valueCount = race.loadTests.map(\.valueCount).max() ?? 0
         let rate = race.scenarios.first?.workload.rate.grouped ?? "0"
         // The load tests have only the faults of the scenarios. If the race has faults although its
         // scenario has none, the user has added them, and the title warns that the tests lack them.
@@ -94,8 +98,8 @@ struct RaceMetrics {
         let hasUserFaults = cluster.snapshot.disturbances.hasFaults && isScenarioFaultless
         let name = hasUserFaults ? "another run, without your faults" : "statistics"
         let titles = [
-            "\(name) ── \(count.grouped) values, from \(rate) requests a second; less is better",
-            "\(name) ── \(count.grouped) values, less is better", name,
+            "\(name) ── \(valueCount.grouped) values, from \(rate) requests a second; less is better",
+            "\(name) ── \(valueCount.grouped) values, less is better", name,
         ]
         return titles.first { $0.columns <= columns } ?? name
     }

@@ -17,9 +17,10 @@ import Text
 ///  All values: heap was first once, with 1 tie.
 /// ```
 ///
-/// A cluster is identified by its *side*, its index in the race. `RaceLayout` divides the screen,
-/// `RaceLane` draws each frame, and `RaceCommentary` and `RaceStandings` supply the two sentences.
-/// In the statistics view, the screen shows `RaceMetrics` instead.
+/// A cluster is identified by its *side*, its index in the race, and its frame is a *lane*.
+/// `RaceLayout` divides the screen, `RaceLane` draws each frame, and `RaceCommentary` and
+/// `RaceStandings` supply the two sentences. In the statistics view, the screen shows `RaceMetrics`
+/// instead.
 struct RaceScreen {
     let state: DashboardState
     let race: Race
@@ -58,7 +59,7 @@ struct RaceScreen {
 
         let commentary = RaceCommentary(race: race, in: cluster)
         guard let layout = layout(in: area) else {
-            return drawLines(commentary, on: &canvas, in: area)
+            return drawWithoutMaps(commentary, on: &canvas, in: area)
         }
 
         if LargeText.isOn(in: state) {
@@ -68,12 +69,9 @@ struct RaceScreen {
         for side in race.names.indices {
             lane(side).drawFrame(commentary, on: &canvas, in: layout.lanes[side])
         }
-        RaceLegends(
-            names: race.names, lanes: layout.lanes,
-            spreads: MapView.spreads(of: state, in: layout.pictures),
-            maps: maps(in: layout.pictures)
-        ).draw(on: &canvas)
-        drawClusters(on: &canvas, layout)
+        let pictures = lanePictures(in: layout)
+        RaceLegends(names: race.names, lanes: layout.lanes, pictures: pictures).draw(on: &canvas)
+        drawClusters(pictures, on: &canvas, in: layout)
 
         RaceHistograms(race: race, roundLength: cluster.snapshots.commonRound).draw(
             on: &canvas, in: layout.lanes)
@@ -90,7 +88,7 @@ struct RaceScreen {
     /// screen must be redrawn.
     func drawMotion(on canvas: inout Canvas, in area: Rect) -> Bool {
         guard !showsStatistics, let layout = layout(in: area) else { return false }
-        drawClusters(on: &canvas, layout)
+        drawClusters(lanePictures(in: layout), on: &canvas, in: layout)
         return true
     }
 
@@ -119,16 +117,21 @@ struct RaceScreen {
 
     // MARK: Clusters
 
-    /// Draws each cluster's picture and its line of progress. The picture is the map or, if the
-    /// user has asked for it, the *spread*: the tree along which the value travelled.
-    private func drawClusters(on canvas: inout Canvas, _ layout: RaceLayout) {
+    /// Returns the clusters' maps or, if the user has asked for them, their *spreads*: the trees
+    /// along which the value travelled.
+    private func lanePictures(in layout: RaceLayout) -> RaceLegends.Pictures {
         let spreads = MapView.spreads(of: state, in: layout.pictures)
-        let showsMaps = spreads.isEmpty
-        if showsMaps {
-            for (map, area) in zip(maps(in: layout.pictures), layout.pictures) {
-                map.drawPicture(on: &canvas, in: area)
-            }
-        } else {
+        return spreads.isEmpty ? .maps(maps(in: layout.pictures)) : .spreads(spreads)
+    }
+
+    /// Draws each cluster's picture and its line of progress.
+    private func drawClusters(
+        _ pictures: RaceLegends.Pictures, on canvas: inout Canvas, in layout: RaceLayout
+    ) {
+        switch pictures {
+        case .maps(let maps):
+            for (map, area) in zip(maps, layout.pictures) { map.drawPicture(on: &canvas, in: area) }
+        case .spreads(let spreads):
             for (spread, area) in spreads { spread.drawPicture(on: &canvas, in: area) }
         }
 
@@ -156,28 +159,24 @@ struct RaceScreen {
         }
         let isBuiltIn = !pane.snapshot.runsProtocolFile
         if someOnlySpreadValues, isBuiltIn {
-            pane.snapshot.protocolState.markings.removeAll(where: Self.isColoredAndNotAboutValue)
+            // A marking is a set of marks on the nodes. Those about one `value` stay.
+            pane.snapshot.protocolState.markings.removeAll { $0.hasColors && $0.value == nil }
         }
         return pane
-    }
-
-    /// Returns true if a protocol's marks on the nodes have colours, and are not about one value.
-    private static func isColoredAndNotAboutValue(_ marking: Marking) -> Bool {
-        marking.hasColors && marking.value == nil
     }
 
     // MARK: Small screens
 
     /// Writes a line for each cluster in place of its frame, and then the sentences.
-    private func drawLines(_ commentary: RaceCommentary, on canvas: inout Canvas, in area: Rect) {
-        let margin = 1
-        let area = area.inset(columns: margin)
-        var rest = area
+    private func drawWithoutMaps(
+        _ commentary: RaceCommentary, on canvas: inout Canvas, in area: Rect
+    ) {
+        var rest = area.inset(columns: 1)
         canvas.append(race.names.indices.map { lane($0).summary(commentary) }, to: &rest)
 
         // The advice takes the last row, if that leaves a row for each of the two sentences.
         if rest.rows > 2 {
-            let isWideEnough = area.columns + 2 * margin >= RaceLayout.minColumns
+            let isWideEnough = area.columns >= RaceLayout.minColumns
             let size = isWideEnough ? "taller" : "larger"
             canvas.writeLine(.faint("The maps need a \(size) window."), in: rest.lowest(1))
             rest.rows -= 1

@@ -44,8 +44,9 @@ struct RaceStandings {
 
     /// The forms of the text, from which the screen takes the first that fits.
     var texts: [String] {
-        let hasFaults = unscoredCount > 0 || hasLosses
-        let advice = needsRepair && hasFaults ? RaceCommentary.repairAdvice : ""
+        // Advice on a repair follows only a sentence about lost or unscored values.
+        let reportsTrouble = unscoredCount > 0 || hasLosses
+        let advice = needsRepair && reportsTrouble ? RaceCommentary.repairAdvice : ""
 
         // Shorter forms drop sentences from the end.
         let forms = [
@@ -126,10 +127,10 @@ struct RaceStandings {
         let areScenariosKnown = race.scenarios.count == names.count
         guard hasClearLeader, areScenariosKnown, !hasLosses else { return "" }
 
-        // The mode of gossip, such as `push`; nil unless gossip alone spreads the values.
-        let leaderMode = BareWord.name(of: race.scenarios[leader])
-        let runnerUpMode = BareWord.name(of: race.scenarios[runnerUp])
-        switch (leaderMode, runnerUpMode) {
+        /// Returns the mode of gossip, such as `push`; nil unless gossip alone spreads the values.
+        func gossipMode(of side: Int) -> String? { BareWord.name(of: race.scenarios[side]) }
+        switch (gossipMode(of: leader), gossipMode(of: runnerUp)) {
+        // The runner-up relies on gossip alone, and the leader does not.
         case (nil, .some): return "Gossip waits for the next round at every hop."
         case ("pull", "push"): return "Push must hit the last nodes by chance; with pull they ask."
         case ("push-pull", "push"), ("push-pull", "pull"):

@@ -34,31 +34,35 @@ extension RaceTable {
     private func hasKnownCost(_ snapshot: ClusterSnapshot) -> Bool { Cost(snapshot) != nil }
 
     private func verdictOnTwo(_ names: [String], _ wording: Wording) -> String {
-        // `RaceVerdict` calls the two sides a and b.
+        let complete = completeSides
+        guard let firstComplete = complete.first else {
+            return "\(wording.noWinner): both lack values"
+        }
+        if complete.count == 1 {
+            let other = 1 - firstComplete
+            return "\(names[firstComplete]) \(wording.wins): \(names[other]) lacks values"
+        }
+        return comparisonOfTwo(names, wording) + remarkOnRepair(names)
+    }
+
+    /// Returns the verdict on two clusters that lack no values.
+    private func comparisonOfTwo(_ names: [String], _ wording: Wording) -> String {
+        // `RaceVerdict`, which builds the sentence, calls the two sides a and b.
         func side(_ index: Int) -> RaceReport.Side { index == 0 ? .a : .b }
-        let nameOfA = names[0]
-        let nameOfB = names[1]
         let cost = row(.messagesPerOperation)
         let latency = row(Self.maxLatency)
         let verdict = RaceVerdict(
-            complete: completeSides.map(side), cheaper: cost.bestSides.first.map(side),
+            complete: [.a, .b], cheaper: cost.bestSides.first.map(side),
             faster: latency.bestSides.first.map(side))
 
-        switch verdict.complete {
-        case []: return "\(wording.noWinner): both lack values"
-        case [.a]: return "\(nameOfA) \(wording.wins): \(nameOfB) lacks values"
-        case [.b]: return "\(nameOfB) \(wording.wins): \(nameOfA) lacks values"
-        default:
-            // Both are complete. Each pair of phrases has one for the better side, and one for a
-            // tie.
-            let noneIsFaster =
-                latency.isComparable ? "latencies are equal" : "latencies are not known yet"
-            let text = verdict.text(
-                names: names, verb: wording.wins,
-                cost: ("needs fewer messages", "messages are equal"),
-                speed: ("is faster", noneIsFaster))
-            return (text ?? wording.noWinner) + remarkOnRepair(names)
-        }
+        let noneIsFaster =
+            latency.isComparable ? "latencies are equal" : "latencies are not known yet"
+        let text = verdict.text(
+            names: names, verb: wording.wins,
+            cost: (better: "needs fewer messages", equal: "messages are equal"),
+            speed: (better: "is faster", equal: noneIsFaster))
+        // There is no text if neither side is cheaper or faster.
+        return text ?? wording.noWinner
     }
 
     /// Returns the verdict on more than two clusters. Those that lack values do not compete.

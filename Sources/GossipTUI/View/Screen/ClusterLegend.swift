@@ -12,14 +12,14 @@ struct ClusterLegend {
     private(set) var entries: [HelpOverlay.Entry] = []
     private let cluster: ClusterState
     /// The characters that the terminal can show.
-    private let glyphs: GlyphSet
+    private let characterSet: GlyphSet
     /// The map's symbols in that set of characters.
-    private let signs: ClusterGlyphs
+    private let symbols: ClusterGlyphs
 
     init(_ cluster: ClusterState, glyphs: GlyphSet) {
         self.cluster = cluster
-        self.glyphs = glyphs
-        signs = ClusterGlyphs(glyphs)
+        characterSet = glyphs
+        symbols = ClusterGlyphs(glyphs)
         addNodes()
         addLinks()
         addProtocolMarks()
@@ -28,7 +28,7 @@ struct ClusterLegend {
     }
 
     /// True if the terminal has the richest set of characters, the one that includes braille.
-    private var hasAllCharacters: Bool { glyphs == .braille }
+    private var hasAllCharacters: Bool { characterSet == .braille }
 
     private mutating func add(_ sample: StyledText, _ meaning: String) {
         entries.append(HelpOverlay.Entry(label: sample, summary: meaning))
@@ -51,27 +51,27 @@ struct ClusterLegend {
             add(
                 StyledText("░n1░", .informed),
                 "a node that got the value, but has not shown it yet")
-            add(.sign(signs.mistake, .fail), "a node that made a mistake")
+            add(.sign(symbols.mistake, .fail), "a node that made a mistake")
         }
 
         if hasAllCharacters { add(StyledText("⁰¹²", .informed), "hop of the followed value") }
         add(
             .sign("✓", .informed) + .sign("?", .suspect) + .sign("✗", .outdated),
             "a node that is considered alive, suspect or dead")
-        add(.sign(signs.fullNode, .plain), "the node that got the value first")
+        add(.sign(symbols.fullNode, .plain), "the node that got the value first")
         add(.sign("·", .frame), "a node that lacks it")
         add(
-            .sign(signs.down, .crashed) + .label(" ") + .sign(signs.paused, .paused),
+            .sign(symbols.down, .crashed) + .label(" ") + .sign(symbols.paused, .paused),
             "a node that is down, or paused")
     }
 
     private mutating func addLinks() {
-        let arrowhead = signs.arrows[Direction.right.rawValue]
+        let arrowhead = symbols.arrows[Direction.right.rawValue]
         let arrow = StyledText("──", .link) + .sign(arrowhead, .label)
         add(arrow, "a link, and the end that receives")
         add(.faint("→n6"), "a link to n6 without a line")
         add(
-            StyledText("\(signs.head(.right))n6", .useful),
+            StyledText("\(symbols.head(.right))n6", .useful),
             "a message on that link; a batch only lights it up")
         if hasAllCharacters { add(.label("↺"), "a link to the node itself") }
         add(StyledText("──", .tree) + .sign(arrowhead, .tree), "the path that the value took")
@@ -109,22 +109,22 @@ struct ClusterLegend {
 
     private mutating func addMessages() {
         let broadcastProtocol = cluster.snapshot.scenario.broadcastProtocol
-        let tail = "\(signs.tail)"
+        let tail = "\(symbols.tail)"
         add(
-            StyledText("\(tail)3\(signs.head(.right))", .focus),
+            StyledText("\(tail)3\(symbols.head(.right))", .focus),
             "a message with the followed value, 3")
-        add(.label("\(tail)\(signs.useful)"), "a message with another value")
+        add(.label("\(tail)\(symbols.useful)"), "a message with another value")
         add(
-            StyledText("\(tail)\(signs.hollowHead(.right)) \(tail)\(signs.hollow)", .redundant),
+            StyledText("\(tail)\(symbols.hollowHead(.right)) \(tail)\(symbols.hollow)", .redundant),
             "a redundant message")
         add(
-            StyledText(signs.trailSample, .useful),
+            StyledText(symbols.trailSample, .useful),
             "the trail of a message that was too quick to see")
-        add(StyledText(signs.extraTrailSample, .repair), "the trail of gossip")
+        add(StyledText(symbols.extraTrailSample, .repair), "the trail of gossip")
 
         add(.label("[3] 3"), "a batch of three values")
         add(StyledText("[3]", .batch), "a batch with the followed value")
-        add(.sign(signs.emptyBatch, .label), "an empty batch")
+        add(.sign(symbols.emptyBatch, .label), "an empty batch")
         add(.label("(3)"), "three values queued for the next batch")
 
         // A protocol file, the user's own protocol in Python, may send any kind of message.
@@ -132,10 +132,10 @@ struct ClusterLegend {
             cluster.snapshot.runsProtocolFile
             || broadcastProtocol.traits.messages.verbs.contains { $0.purpose == .control }
         if maySendControlMessages {
-            add(.sign(signs.control, .label), "a control message, without values")
+            add(.sign(symbols.control, .label), "a control message, without values")
         }
         if let repairName = broadcastProtocol.repair?.name {
-            add(.sign(signs.repair, .repair), "\(repairName): a message, or where it arrived")
+            add(.sign(symbols.repair, .repair), "\(repairName): a message, or where it arrived")
         }
 
         // The nodes of a protocol file may choose their own peers, even peers that are down.
@@ -145,18 +145,18 @@ struct ClusterLegend {
     }
 
     private mutating func addFaults() {
-        let cut = StyledText.sign(signs.cut, .cut)
+        let cut = StyledText.sign(symbols.cut, .cut)
         add(cut, "a link that is cut")
         add(cut, "a node that is cut off from most others")
         add(.sign("┃", .cut), "a cut")
         add(
-            StyledText("━━\(signs.largeArrow(.right))", .crossing),
+            StyledText("━━\(symbols.largeArrow(.right))", .crossing),
             "a repair, or the first message across a healed cut")
         add(
-            StyledText("\(signs.loss)\(signs.duplication)\(signs.clog)", .warning),
+            StyledText("\(symbols.loss)\(symbols.duplication)\(symbols.clog)", .warning),
             "a link that loses, duplicates or delays")
-        add(.sign(signs.duplication, .useful), "a duplicated message")
-        add(.sign(signs.lost, .warning), "a lost message")
+        add(.sign(symbols.duplication, .useful), "a duplicated message")
+        add(.sign(symbols.lost, .warning), "a lost message")
         add(
             cut + .label(" ") + .sign("✓", .pass),
             "on the timeline: a cut and its end; a letter is a key that you pressed")

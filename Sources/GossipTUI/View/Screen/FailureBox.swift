@@ -51,7 +51,8 @@ struct FailureBox {
         return showsSingleMap ? 0 : fullWidthRows
     }
 
-    /// True if the code failed on an event of the run, and false if it could not be loaded.
+    /// True if the code failed on an event of the run (its `occasion`), and false if it could not
+    /// be loaded.
     private var hasFailedInRun: Bool { failure.occasion != nil }
 
     /// The height of the box if it spans the screen; at most two fifths of the screen's.
@@ -142,12 +143,12 @@ struct FailureBox {
         guard let top = frames.first, top.columns >= Self.minColumnsBesideMap else { return nil }
 
         let neededRows = lines(columns: top.columns - Self.borderColumns).count + Self.borderRows
-        /// Returns the row of the lower edge, which is also the upper edge of any pane below.
-        func lowerEdge(of frame: Rect) -> Int { frame.endRow - 1 }
 
-        // The box leaves no pane half covered: the first row below it is an edge.
-        let lastCovered = frames.first { lowerEdge(of: $0) - top.row >= neededRows } ?? body
-        return body.droppingColumns(top.column).highest(lowerEdge(of: lastCovered) - body.row)
+        // The box leaves no pane half covered, so it ends just above a pane's lower edge, which is
+        // also the upper edge of any pane below. If no edge is low enough, it takes the body's.
+        let lowerEdges = frames.map { $0.endRow - 1 }
+        let rowBelowBox = lowerEdges.first { $0 >= top.row + neededRows } ?? (body.endRow - 1)
+        return body.droppingColumns(top.column).highest(rowBelowBox - body.row)
     }
 
     /// Returns `rows` at the bottom of the body, or at its top if the code has failed in the run

@@ -97,10 +97,11 @@ struct Header {
         return StyledText(" actual x\(factor)", .warning)
     }
 
-    /// A note towards the end of the run; nil while clients still send requests.
+    /// A note towards the end of the run; nil before that.
     private var endNote: StyledText? {
         let isSimulated = cluster.realNodes == nil
         return switch cluster.phase {
+        // A run that is full, with as many values as memory allows, ends early.
         case .operating: cluster.isFull ? restartKeys : nil
         case .recovering: .label(isSimulated ? "no more requests" : "last reads")
         case .finished: restartKeys

@@ -39,7 +39,7 @@ struct HeaderPhrases {
     /// explanation, and any form with it is preferred to the forms without it.
     var choices: [String] {
         let brief = Self.allPhrases(in: context, isBrief: true)
-        let plain = [full] + abridgements(of: brief)
+        let plain = [full] + shorterForms(of: brief)
         let explained = plain.compactMap(explainingFlood)
         let all = explained + plain
         return all.filter { !$0.isEmpty }.map { $0.map(\.text).joined(separator: " · ") }
@@ -47,38 +47,39 @@ struct HeaderPhrases {
 
     // MARK: Shorter forms
 
-    /// Returns ever shorter selections of `phrases`. Each has the bandwidth limit, if there is one,
-    /// and none has the phrase for a repair that is part of the protocol.
-    private func abridgements(of phrases: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
-        let phrases = phrases.filter { $0.topic != .ownRepair }
-        guard let bandwidth = phrases.first(where: { $0.topic == .bandwidth }) else {
-            return droppingFromEnd(phrases, hasBandwidthLimit: false)
+    /// Returns ever shorter forms of `phrases`. None has the phrase for a repair that is built into
+    /// the protocol, and each has the bandwidth limit, if there is one.
+    private func shorterForms(of phrases: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
+        let kept = phrases.filter { $0.topic != .ownRepair }
+        // The prefixes of `a · b · c` are that itself, `a · b` and `a`.
+        let prefixes = kept.indices.reversed().map { Array(kept[...$0]) }
+        guard let bandwidth = kept.first(where: { $0.topic == .bandwidth }) else {
+            return withShorterWordings(prefixes)
         }
 
-        let selections = droppingFromEnd(phrases, hasBandwidthLimit: true)
-        let withBandwidth = selections.map { $0.contains(bandwidth) ? $0 : $0 + [bandwidth] }
+        let forms = keepingDissemination(prefixes)
+        let withBandwidth = forms.map { $0.contains(bandwidth) ? $0 : $0 + [bandwidth] }
         return withBandwidth + [[bandwidth]]
     }
 
-    /// Drops the phrases one by one from the end, and returns each stage, followed by its shorter
-    /// wordings: `a · b · c`, that with shorter wordings, `a · b`, and so on.
-    private func droppingFromEnd(_ phrases: [ScenarioPhrase], hasBandwidthLimit: Bool)
-        -> [[ScenarioPhrase]]
-    {
-        let stages = phrases.indices.reversed().map { Array(phrases[...$0]) }
-        // If anti-entropy alone spreads the values, no phrase gets a shorter wording.
-        guard !broadcastProtocol.rule.sendsNothing else { return stages }
+    /// True if the nodes forward nothing, so that anti-entropy alone spreads the values.
+    private var spreadsByGossipAlone: Bool { broadcastProtocol.rule.sendsNothing }
 
-        var selections: [[ScenarioPhrase]] = []
-        for stage in stages {
-            selections.append(stage)
-            if hasBandwidthLimit, let last = stage.last, last.topic == .dissemination {
-                // Beside the bandwidth, keep the dissemination rather than the phrases before it.
-                return selections + [[last], [ruleName]]
-            }
-            selections += shorterWordings(of: stage)
-        }
-        return selections
+    /// Returns the forms to stand beside a bandwidth limit. Once the dissemination is the last
+    /// phrase, it is kept, and the phrases before it are dropped instead.
+    private func keepingDissemination(_ prefixes: [[ScenarioPhrase]]) -> [[ScenarioPhrase]] {
+        guard !spreadsByGossipAlone,
+            let index = prefixes.firstIndex(where: { $0.last?.topic == .dissemination }),
+            let dissemination = prefixes[index].last
+        else { return withShorterWordings(prefixes) }
+
+        let longerForms = withShorterWordings(Array(prefixes[..<index]))
+        return longerForms + [prefixes[index], [dissemination], [ruleName]]
+    }
+
+    /// Returns each of `forms`, followed by its shorter wordings, if the protocol has any.
+    private func withShorterWordings(_ forms: [[ScenarioPhrase]]) -> [[ScenarioPhrase]] {
+        spreadsByGossipAlone ? forms : forms.flatMap { [$0] + shorterWordings(of: $0) }
     }
 
     /// Returns the wordings of `phrases` to try before the last phrase is dropped.
@@ -120,28 +121,30 @@ struct HeaderPhrases {
     // MARK: The explanation of flooding
 
     /// Returns the phrases with an explanation of flooding in place of the second phrase, which
-    /// follows the topology. Returns nil unless the cluster is as simple as the one with which the
-    /// dashboard opens: other clusters need the room for their settings.
+    /// follows the topology; nil if that is not the dissemination, or if the cluster is not simple.
     private func explainingFlood(_ phrases: [ScenarioPhrase]) -> [ScenarioPhrase]? {
-        let scenario = snapshot.scenario
-        guard broadcastProtocol.rule.floods, phrases.count > 1, phrases[1].topic == .dissemination
-        else {
+        guard phrases.count > 1, phrases[1].topic == .dissemination, isSimpleFlood else {
             return nil
         }
-
-        let isPlainFlood =
-            broadcastProtocol.batching == .eager && broadcastProtocol.antiEntropy == nil
-        // The nemesis is the source of random faults.
-        let isUndisturbed =
-            !scenario.network.hasBandwidthLimit && scenario.faults.isEmpty
-            && scenario.nemesis.families.isEmpty
-        let sendsOneValueAtATime = scenario.workload.rest != nil
-        guard isPlainFlood, isUndisturbed, sendsOneValueAtATime, scenario.seed == Self.defaultSeed
-        else { return nil }
 
         var explained = phrases
         explained[1] = ScenarioPhrase(
             .dissemination, "\(broadcastProtocol.rule.name): forward to all neighbours")
         return explained
+    }
+
+    /// True if the cluster is as simple as the one with which the dashboard opens. Other clusters
+    /// need the room for their settings, which include any seed other than the default.
+    private var isSimpleFlood: Bool {
+        let scenario = snapshot.scenario
+        let isPlainFlood =
+            broadcastProtocol.rule.floods && broadcastProtocol.batching == .eager
+            && broadcastProtocol.antiEntropy == nil
+        let hasRandomFaults = !scenario.nemesis.families.isEmpty
+        let isUndisturbed =
+            !scenario.network.hasBandwidthLimit && scenario.faults.isEmpty && !hasRandomFaults
+        let sendsOneValueAtATime = scenario.workload.rest != nil
+        return isPlainFlood && isUndisturbed && sendsOneValueAtATime
+            && scenario.seed == Self.defaultSeed
     }
 }

@@ -6,8 +6,8 @@ import Text
 extension HelpOverlay {
     /// The sections, with the entries that match the search if one is open.
     ///
-    /// The layout of the help relies on the order: the main keys, the two `firstSteps`, and then
-    /// the other groups of keys.
+    /// `HelpLayout` relies on the order: the main keys, the two `firstSteps` for a beginner, and
+    /// then the other groups of keys.
     var sections: [Section] {
         let isSimulated = state.run.cluster.realNodes == nil
         let isSearching = search != nil

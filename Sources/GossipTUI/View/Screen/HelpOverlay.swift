@@ -3,7 +3,7 @@ import Text
 
 /// The help: the keys that matter most, the other key bindings by group, and the legend.
 ///
-/// This file lays out the `sections` in one to three columns, which scroll together:
+/// `HelpLayout` divides the `sections` into one to three strips of text, which scroll together:
 ///
 /// ```
 /// ╭ help ── Esc closes, / searches, ↑ ↓ scroll ─────╮
@@ -17,16 +17,8 @@ struct HelpOverlay {
     /// The fewest columns beside the help in which the panes behind it stay visible.
     private static let narrowestMargin = 8
 
-    /// The least and the greatest width of a column of text.
-    private static let minTextWidth = 12
-    private static let maxTextWidth = 52
-
-    /// The least room inside the frame for two and for three columns of text.
-    private static let minRoomForTwoColumns = 70
-    private static let minRoomForThreeColumns = 116
-
-    /// The room between two columns of text.
-    private static let gap = 2
+    /// The columns of the frame's upper edge that are not available for the title.
+    private static let titleMargin = 6
 
     struct Section: Hashable {
         var heading: String
@@ -40,20 +32,6 @@ struct HelpOverlay {
         var keywords = ""
     }
 
-    /// A section as lines of text. A block is never divided between two columns.
-    private typealias Block = [StyledText]
-
-    /// The whole help in columns of text, which may be longer than the screen.
-    private struct HelpPage {
-        /// The lines of each column, from left to right.
-        let texts: [[StyledText]]
-        /// The width of each column.
-        let width: Int
-
-        /// The height of the longest column, with the frame.
-        var framedHeight: Int { (texts.map(\.count).max() ?? 0) + 2 }
-    }
-
     var keys: KeyMap { state.keys }
 
     /// The text that the user searches for; nil if no search is open.
@@ -63,11 +41,10 @@ struct HelpOverlay {
     func draw(on canvas: inout Canvas, skipping skipped: Int = 0) {
         guard let page = page(in: canvas.bounds) else { return }
 
-        // The box is as wide as its text, or as its title if that is wider. The text has a border
-        // and a space on each side, and no gap after its last column.
+        // The box is as wide as its text, or as its title if that is wider.
         let title = title(canScroll: page.framedHeight > canvas.rows)
-        let columnsForText = page.texts.count * (page.width + Self.gap) - Self.gap + 4
-        let columnsForTitle = min(canvas.columns, title.columns + 6)
+        let columnsForText = page.framedWidth
+        let columnsForTitle = min(canvas.columns, title.columns + Self.titleMargin)
         let columns = max(columnsForText, columnsForTitle)
         let rows = min(canvas.rows, page.framedHeight)
         let box = Rect(
@@ -79,9 +56,9 @@ struct HelpOverlay {
         canvas.drawFrame(box, title: title)
 
         let firstLine = min(max(0, skipped), page.framedHeight - rows)
-        for (index, text) in page.texts.enumerated() {
-            let area = PaneFrame.inside(of: box).droppingColumns(index * (page.width + Self.gap))
-            canvas.write(Array(text.dropFirst(firstLine)), in: area.leftmost(page.width))
+        for (index, strip) in page.strips.enumerated() {
+            let area = PaneFrame.inside(of: box).droppingColumns(page.offset(ofStrip: index))
+            canvas.write(Array(strip.dropFirst(firstLine)), in: area.leftmost(page.stripWidth))
         }
     }
 
@@ -99,29 +76,9 @@ struct HelpOverlay {
         return page(in: screen).map { max(0, $0.framedHeight - screen.rows) } ?? 0
     }
 
-    // MARK: Layout
-
-    /// Returns the help in one to three columns; nil if the screen has no room at all.
-    private func page(in screen: Rect) -> HelpPage? {
-        let room = screen.inner
-        let columnCount =
-            switch room.columns {
-            case Self.minRoomForThreeColumns...: 3
-            case Self.minRoomForTwoColumns...: 2
-            default: 1
-            }
-        let width = min(Self.maxTextWidth, (room.columns - Self.gap * columnCount) / columnCount)
-        guard width >= Self.minTextWidth, room.rows >= 1 else { return nil }
-
-        let blocks: [Block] = sections.map { section in
-            [StyledText(section.heading, .title)] + Self.lines(of: section.entries, width: width)
-        }
-        let isSearching = search != nil
-        let texts =
-            columnCount > 1 && !isSearching
-            ? Self.withBasicsOnTop(blocks, over: columnCount)
-            : Self.balanced(blocks, over: columnCount)
-        return HelpPage(texts: texts, width: width)
+    /// Returns the help as it is laid out inside a frame on `screen`; nil if there is no room.
+    private func page(in screen: Rect) -> HelpLayout? {
+        HelpLayout(sections, in: screen.inner, areSearchResults: search != nil)
     }
 
     /// Returns the entries in lines of at most `width` columns, with their summaries aligned.
@@ -138,42 +95,4 @@ struct HelpOverlay {
         return lines
     }
 
-    /// Distributes the blocks over two or three columns, so that a beginner finds the basics
-    /// without scrolling. It relies on the order of `sections`. With three columns:
-    ///
-    ///     tops:   │ main keys │ nodes and the mouse │ next group of keys │
-    ///             │           │ commands to type    │                    │
-    ///     rests:  │ the remaining blocks, balanced over the columns      │
-    private static func withBasicsOnTop(_ blocks: [Block], over count: Int) -> [[StyledText]] {
-        var remaining = blocks
-        let mainKeys = remaining.removeFirst()
-        let nodesAndMouse = remaining.removeFirst()
-        let commandsToType = remaining.removeFirst()
-        let firstSteps: Block = nodesAndMouse + [.empty] + commandsToType
-        var tops = [mainKeys, firstSteps]
-        if count == 3 { tops.append(remaining.removeFirst()) }
-
-        var rests = balanced(remaining, over: count)
-        // Few blocks may leave the last column unused.
-        if rests.count < count { rests.append([]) }
-
-        // The rests begin in the same row, after a blank line below the longest top.
-        let topHeight = tops.map(\.count).reduce(0, max) + 1
-        return zip(tops, rests).map { top, rest in
-            top + Array(repeating: .empty, count: topHeight - top.count) + rest
-        }
-    }
-
-    /// Distributes the blocks over the columns, in order, so that the longest column is as short as
-    /// possible. It tries each end of the first column, and balances the rest recursively.
-    private static func balanced(_ blocks: [Block], over count: Int) -> [[StyledText]] {
-        let column = { (part: ArraySlice<Block>) in Array(part.joined(separator: [.empty])) }
-        guard count > 1, blocks.count > 1 else { return [column(blocks[...])] }
-
-        let choices = (1..<blocks.count).map { split in
-            [column(blocks[..<split])] + balanced(Array(blocks[split...]), over: count - 1)
-        }
-        let height = { (columns: [[StyledText]]) in columns.map(\.count).max() ?? 0 }
-        return choices.min { height($0) < height($1) } ?? []
-    }
 }

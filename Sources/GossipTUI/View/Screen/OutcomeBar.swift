@@ -33,8 +33,8 @@ struct OutcomeBar {
         } else {
             // The line has a margin of one column on each side.
             let width = area.columns - 2
-            let line = withHint(line(within: width), within: width)
-            canvas.writeLine(line, in: area.inset(columns: 1))
+            let text = withHint(fittingLine(within: width), within: width)
+            canvas.writeLine(text, in: area.inset(columns: 1))
         }
     }
 
@@ -52,31 +52,24 @@ struct OutcomeBar {
         }
     }
 
-    /// Returns the outcomes in one line, in the first of these forms that fits:
-    ///
-    /// 1. With the heading, and with or without padding around the words.
-    /// 2. Without the heading, with padding. A single outcome is never shortened further.
-    /// 3. Without padding, and with ever fewer reasons, which are dropped from the last to the
-    ///    first. If nothing fits, the result is the words alone.
-    ///
-    /// The padding is a space on each side of a word, inside its coloured background.
-    private func line(within columns: Int) -> StyledText {
+    /// Returns the outcomes in one line, in the first form that fits into `columns`, or else in the
+    /// shortest. The padding is a space on each side of a word, inside its coloured background.
+    private func fittingLine(within columns: Int) -> StyledText {
         let padded = line(reasonCount: outcomes.count, padding: " ")
+        let unpadded = line(reasonCount: outcomes.count, padding: "")
+
+        var forms: [StyledText] = []
         if !heading.isEmpty {
-            let unpadded = line(reasonCount: outcomes.count, padding: "")
-            let headed = [padded, unpadded].map {
-                StyledText.joining([.label(heading), $0], by: " ")
-            }
-            if let line = headed.first(where: { $0.columns <= columns }) { return line }
+            forms += [padded, unpadded].map { StyledText.joining([.label(heading), $0], by: " ") }
         }
+        forms.append(padded)
 
-        if outcomes.count <= 1 || padded.columns <= columns { return padded }
-
-        for reasonCount in (1...outcomes.count).reversed() {
-            let shorter = line(reasonCount: reasonCount, padding: "")
-            if shorter.columns <= columns { return shorter }
+        // Several outcomes then give up their padding, and their reasons from the last on.
+        if outcomes.count > 1 {
+            forms.append(unpadded)
+            forms += (0..<outcomes.count).reversed().map { line(reasonCount: $0, padding: "") }
         }
-        return line(reasonCount: 0, padding: "")
+        return forms.first { $0.columns <= columns } ?? forms.last ?? padded
     }
 
     /// Returns the words of all outcomes, and the reasons of the first `reasonCount`.
@@ -96,7 +89,7 @@ struct OutcomeBar {
     }
 }
 
-/// The styles of an outcome: neutral while it is open, and then good or bad. The good and bad
+/// The styles for an outcome's status: neutral while it is open, then good or bad. The good and bad
 /// styles are borrowed from the map for their colours, which are usually green and red.
 extension LimitStatus {
     /// The style of large letters. It avoids `.fail`, which is underlined on a screen without

@@ -23,6 +23,12 @@ struct ParameterMenuBox {
     private static let minRows = 3
     /// The minimum inner width for showing the names of groups.
     private static let minColumnsForGroups = 52
+    /// The width of the names, and the narrowest box that has it.
+    private static let usualNameColumns = 21
+    private static let minColumnsForUsualNames = 30
+    /// In a narrower box: the least width of the names, and the columns that they leave free.
+    private static let minNameColumns = 6
+    private static let borderAndValueColumns = 14
 
     /// Creates the menu at the lower edge of `area`, as tall as its content if that fits.
     init(_ menu: ParameterMenu, in area: Rect) {
@@ -73,10 +79,8 @@ struct ParameterMenuBox {
     /// The columns for a parameter's name and a space. A narrow box shortens the names, so that the
     /// values keep some room.
     private var nameColumns: Int {
-        let isNarrow = area.columns < 30
-        guard isNarrow else { return 21 }
-        let columnsForBorderAndValue = 14
-        return max(6, area.columns - columnsForBorderAndValue)
+        guard area.columns < Self.minColumnsForUsualNames else { return Self.usualNameColumns }
+        return max(Self.minNameColumns, area.columns - Self.borderAndValueColumns)
     }
 
     /// Returns the line of a parameter: its group, its name, and its value or the reason why it is

@@ -38,6 +38,8 @@ extension Screen {
         // text would fill two rows of the screen.
         let hasLongNotice = (state.notice.text?.columns ?? 0) >= 2 * state.columns
         let hasMessageBox = state.run.selectedMessage != nil
+        // A `FailureBox` also reports a failed run, but then time stands still, and `ScreenPainter`
+        // makes no partial redraws.
         let hasBoxForRejectedSave = state.run.cluster.fileStatus.rejectedSave != nil
         return hasMessageBox || hasBoxForRejectedSave || state.input.popup.isOpen || hasLongNotice
     }

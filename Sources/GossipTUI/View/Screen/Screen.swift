@@ -27,15 +27,7 @@ func render(_ state: DashboardState) -> Canvas { Screen(state: state).canvas }
 struct Screen {
     let state: DashboardState
 
-    /// The screen widths at which the row of views names the key for the next view, because the
-    /// map's footer may have no room for it. Narrower screens go without that hint.
-    private static let widthsWithKeyInViewBar = 80..<89
-    /// The least width that a pane is offered for its summary. A shorter line cuts the summary off.
-    private static let minSummaryColumns = 12
-    /// The width from which a window without room for frames is called too low, and not too small.
-    private static let minColumnsToAskForHeight = 30
-
-    private var cluster: ClusterState { state.run.cluster }
+    var cluster: ClusterState { state.run.cluster }
 
     /// The `drawing`, with the characters that the terminal cannot show replaced.
     var canvas: Canvas { drawing.shown(with: state.glyphs) }
@@ -49,8 +41,11 @@ struct Screen {
             return canvas
         case .lesson(let mode): LessonScreen(state: state, mode: mode).draw(on: &canvas)
         case .playground(let mode):
+            // To *shrink* a failed run is to search for a smaller run that still fails.
             drawMainScreen(on: &canvas, hint: mode.shrinkHint(in: state), body: drawPanes)
-        case .minimalRun: drawMainScreen(on: &canvas, body: drawPanes)
+        case .minimalRun:
+            // This mode shows the result of shrinking.
+            drawMainScreen(on: &canvas, body: drawPanes)
         case .race(let mode):
             drawMainScreen(on: &canvas) { layout, canvas in
                 RaceScreen(state: state, race: mode.race).draw(on: &canvas, in: layout.body)
@@ -72,8 +67,8 @@ struct Screen {
         // nodes, the user's own programs, and after a mistake in a protocol file.
         let isSimulated = cluster.realNodes == nil
         let hasProtocolFileFailed = cluster.fileStatus.failure != nil
-        let isChallenge = isSimulated && !hasProtocolFileFailed
-        OutcomeBar(outcomes: state.outcomes, heading: isChallenge ? "challenge" : "", hint: hint)
+        let heading = isSimulated && !hasProtocolFileFailed ? "challenge" : ""
+        OutcomeBar(outcomes: state.outcomes, heading: heading, hint: hint)
             .draw(on: &canvas, in: layout.outcome)
 
         body(layout, &canvas)
@@ -110,77 +105,6 @@ struct Screen {
         }
     }
 
-    // MARK: Panes
-
-    /// Draws the body of the main screen: the panes, their lower edge, and the selected message.
-    private func drawPanes(of layout: ScreenLayout, on canvas: inout Canvas) {
-        for slot in layout.slots { draw(slot, of: layout, on: &canvas) }
-
-        let needsKey =
-            state.run.views.current == .map && Self.widthsWithKeyInViewBar.contains(canvas.columns)
-        layout.viewBar?.draw(on: &canvas, key: needsKey ? state.keys.label(for: .view(.next)) : nil)
-
-        if let edge = layout.counterEdge {
-            // The statistics and a comparison of batch intervals have their own count of messages.
-            let comparesBatching = cluster.comparison?.change.kind == .batching
-            let isCostShownElsewhere = layout.shows(.statistics) || comparesBatching
-            TrafficCounter(snapshot: cluster.snapshot, showsCost: !isCostShownElsewhere).draw(
-                on: &canvas, in: edge)
-        }
-
-        drawSummaryLines(of: layout, on: &canvas)
-        MessageBox(for: state.run.selectedMessage, cluster, glyphs: state.glyphs, in: layout)?.draw(
-            on: &canvas)
-    }
-
-    /// Draws the panes that have only a line. If no pane has a frame, it asks for a larger window.
-    private func drawSummaryLines(of layout: ScreenLayout, on canvas: inout Canvas) {
-        let nameColumns = layout.lines.map { name(of: $0.pane).columns }.max() ?? 0
-        for line in layout.lines {
-            let name = StyledText(name(of: line.pane).padded(to: nameColumns + 2), .title)
-            let area = canvas.bounds.line(line.row).inset(columns: 1)
-            let pane = pane(line.pane, in: layout)
-            let room = max(Self.minSummaryColumns, area.columns - name.columns)
-            let fitting = pane.summary(within: room)
-            // If no form of the summary fits, the longest form is cut off at the end of the line.
-            let summary = fitting.columns > 0 ? fitting : pane.summary(within: .max)
-            canvas.writeLine(name + summary, in: area)
-        }
-
-        guard layout.slots.isEmpty, let lastLine = layout.lines.last else { return }
-        let hasFreeRow = lastLine.row + 1 < layout.body.endRow
-        if hasFreeRow {
-            let size = canvas.columns >= Self.minColumnsToAskForHeight ? "taller" : "larger"
-            let subject = state.run.views.current == .map ? "map needs" : "panes need"
-            let hint = StyledText.faint("The \(subject) a \(size) window.")
-            canvas.writeLine(hint, in: layout.body.lowest(1).inset(columns: 1))
-        }
-    }
-
-    /// Draws the panes of a lesson. The lesson's own map is drawn without a frame, but a map in
-    /// another view, such as beside the log, has its frame.
-    func drawLessonPanes(on canvas: inout Canvas) {
-        let layout = ScreenLayout(state)
-        for slot in layout.slots {
-            // The layout puts the unseen upper edge of the lesson's own map above the body.
-            let isFramelessMap = slot.pane == .cluster && slot.frame.row < layout.body.row
-            if isFramelessMap {
-                pane(.cluster, in: layout).draw(on: &canvas, in: slot.frame.inner)
-            } else {
-                draw(slot, of: layout, on: &canvas)
-            }
-        }
-    }
-
-    private func draw(_ slot: ScreenLayout.Slot, of layout: ScreenLayout, on canvas: inout Canvas) {
-        let pane = pane(slot.pane, in: layout)
-        let title = pane.title(within: PaneFrame.titleColumns(in: slot.frame))
-        canvas.drawFrame(slot.frame, title: title, isFirst: slot.isFirst)
-        // The map uses the whole inside of its frame. Other panes have a column of padding.
-        let inside = slot.pane == .cluster ? slot.frame.inner : PaneFrame.inside(of: slot.frame)
-        pane.draw(on: &canvas, in: inside)
-    }
-
     private func drawPopup(on canvas: inout Canvas) {
         switch state.input.popup {
         case .closed, .commandLine: break
@@ -194,18 +118,4 @@ struct Screen {
         }
     }
 
-    /// Returns the protocol's own chart that takes the place of `pane`; nil if there is none.
-    private func chart(replacing pane: PaneKind) -> ProtocolChartPane? {
-        ProtocolChartPane(
-            replacing: pane, from: cluster.snapshot.protocolState, in: state.run.views.current)
-    }
-
-    /// Returns the name before a pane's summary line.
-    private func name(of pane: PaneKind) -> String {
-        chart(replacing: pane)?.name ?? pane.source.name(cluster) ?? pane.name
-    }
-
-    private func pane(_ kind: PaneKind, in layout: ScreenLayout) -> any Pane {
-        chart(replacing: kind) ?? kind.source.pane(state, layout)
-    }
 }

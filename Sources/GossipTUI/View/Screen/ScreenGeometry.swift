@@ -34,6 +34,7 @@ struct ScreenGeometry {
     var pictures: [(area: Rect, layout: ClusterLayout)] {
         let areas = pictureAreas
         guard case .race(let mode) = run.mode else { return areas.map { ($0, clusterLayout) } }
+
         let maps = RaceScreen(state: state, race: mode.race).maps(in: areas)
         // Nodes may be moving to new places. The resting layout has the places where they stop.
         return zip(areas, maps).map { area, map in (area, map.restingLayout(in: area)) }
@@ -41,6 +42,7 @@ struct ScreenGeometry {
 
     /// Returns the next node in a direction in the first picture; `node` itself if there is none.
     func neighbor(of node: NodeID, toward direction: Direction) -> NodeID {
+        // A spread that has no tree finds no neighbour. The map's layout then decides.
         if let (spread, area) = spreads.first,
             let next = spread.neighbor(of: node, toward: direction, in: area)
         {
@@ -104,88 +106,6 @@ struct ScreenGeometry {
             .moment(at: point, row: row)
     }
 
-    // MARK: Cutting links
-
-    /// Returns the links that a stroke of the mouse crosses: a straight line from `start` to `end`.
-    /// A link does not count if the stroke begins or ends exactly at one of its nodes.
-    func linksCrossed(from start: Point, to end: Point) -> [LinkGroup] {
-        guard let area = clusterArea else { return [] }
-        let layout = clusterLayout
-        let start = start.relative(to: area)
-        let end = end.relative(to: area)
-
-        // If the map draws groups of nodes, one line stands for all links between two groups.
-        if layout.isGrouped {
-            return layout.groupsCrossed(from: start, to: end).map { one, other in
-                LinkGroup(from: .nodes(one), to: .nodes(other), isMutual: true)
-            }
-        }
-
-        let stroke = Segment(start: start, end: end)
-        let positions = layout.positions
-        let pane = MapView.map(of: state)
-        let neighbors = run.cluster.snapshot.neighbors
-        var links: [LinkGroup] = []
-        for (index, destinations) in neighbors.enumerated() {
-            let source = NodeID(index)
-            for destination in destinations where destination != source {
-                // A link in both directions is examined once, from the node with the lower index.
-                let wasExamined =
-                    destination.index < index && neighbors[destination.index].contains(source)
-                let link = Segment(start: positions[index], end: positions[destination.index])
-                guard !wasExamined, !stroke.sharesEnd(with: link) else { continue }
-
-                // The stroke must cross the link as it is drawn, and a drawn link may bend. But a
-                // territory, a map in which each node is an area, draws no links. There a link
-                // counts as the straight line between its nodes.
-                var cells: [Point] = []
-                if !layout.isTerritory {
-                    let drawnLine = pane.line(from: source, to: destination, inPicture: area)
-                    guard let drawnLine else { continue }
-                    cells = drawnLine
-                }
-                if stroke.crosses(polyline: [link.start] + cells + [link.end]) {
-                    links.append(LinkGroup(between: source, and: destination))
-                }
-            }
-        }
-        return links
-    }
-
-    /// A straight line between two cells.
-    private struct Segment {
-        let start: Point
-        let end: Point
-
-        func sharesEnd(with other: Segment) -> Bool {
-            start == other.start || start == other.end || end == other.start || end == other.end
-        }
-
-        /// Returns true if the segment intersects the line that joins `points` in their order.
-        func crosses(polyline points: [Point]) -> Bool {
-            zip(points, points.dropFirst()).contains { intersects(Segment(start: $0, end: $1)) }
-        }
-
-        /// Returns true if neither segment lies wholly on one side of the other. Collinear segments
-        /// do not count.
-        private func intersects(_ other: Segment) -> Bool {
-            let startSide = side(of: other.start)
-            let endSide = side(of: other.end)
-            let isCollinear = startSide == 0 && endSide == 0
-            // A product is positive only if both ends are on the same side.
-            let otherReachesThisLine = startSide * endSide <= 0
-            let thisReachesOtherLine = other.side(of: start) * other.side(of: end) <= 0
-            return !isCollinear && otherReachesThisLine && thisReachesOtherLine
-        }
-
-        /// Returns the sign of the cross product: -1 or 1 for the two sides of the segment's line,
-        /// and 0 for a point on that line.
-        private func side(of point: Point) -> Int {
-            let direction = (x: end.column - start.column, y: end.row - start.row)
-            let offset = (x: point.column - start.column, y: point.row - start.row)
-            return (direction.x * offset.y - direction.y * offset.x).signum()
-        }
-    }
 }
 
 extension Point {

@@ -54,14 +54,16 @@ extension ScreenLayout {
     /// `sidePercent` of the width. A narrow screen joins all panes in one stack.
     mutating func layOutColumns(_ claims: [[PaneClaim]], sidePercent: Int = 45) {
         // Leave out the panes that the run does not have, and the stacks that are then empty.
-        var stacks = claims.map { stack in stack.filter { $0.rows > 0 } }.filter { !$0.isEmpty }
+        var stacks = claims.map { panes in panes.filter { $0.rows > 0 } }.filter { !$0.isEmpty }
         if columns < Self.minColumnsSideBySide { stacks = [Array(stacks.joined())] }
 
         let mainIndex = stacks.firstIndex { $0.contains { $0.pane == content.mainPane } }
         guard let mainIndex else { return fillWithMainPane() }
 
-        let sideWidth = columns * (stacks.count == 2 ? sidePercent : Self.sidePercentOfThree) / 100
-        let mainWidth = columns - sideWidth * (stacks.count - 1)
+        let sideStackCount = stacks.count - 1
+        let percentPerSide = sideStackCount == 1 ? sidePercent : Self.sidePercentOfThree
+        let sideWidth = columns * percentPerSide / 100
+        let mainWidth = columns - sideWidth * sideStackCount
         var rest = body
         for (index, claims) in stacks.enumerated() {
             let width = index == mainIndex ? mainWidth : sideWidth
@@ -95,6 +97,7 @@ extension ScreenLayout {
             claims.indices.filter { claims[$0].pane == content.mainPane }
             + claims.indices.filter { claims[$0].pane != content.mainPane }
 
+        // The grants keep the order of the claims. One that gets no rows is removed at the end.
         var grants = claims.map { Grant(pane: $0.pane, rows: 0, weight: $0.weight) }
         for index in servingOrder {
             // Each pane also takes a row for its upper edge.
@@ -112,12 +115,13 @@ extension ScreenLayout {
     /// Returns the rows of a claim, and more for a pane that the user has asked for by name.
     private func minimumRows(of claim: PaneClaim) -> Int {
         guard claim.pane == content.mainPane else { return claim.rows }
-        // A view opens with its usual main pane, so any other main pane was asked for by name.
-        let usualMainPane = claim.pane.view.mainPane
-        return claim.pane == usualMainPane ? claim.rows : claim.rows + Self.rowsForRequestedPane
+        // A view opens with its default pane as the main pane. Any other was asked for by name.
+        let defaultPane = claim.pane.view.mainPane
+        return claim.pane == defaultPane ? claim.rows : claim.rows + Self.rowsForRequestedPane
     }
 
     /// Adds `rows` to the panes by their weights. If no pane has a weight, the last takes them all.
+    /// `grants` must not be empty.
     private static func share(_ rows: Int, among grants: inout [Grant]) {
         if grants.allSatisfy({ $0.weight == 0 }) { grants[grants.count - 1].weight = 1 }
 

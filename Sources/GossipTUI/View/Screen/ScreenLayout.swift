@@ -47,6 +47,7 @@ struct ScreenLayout: Hashable {
 
     let columns: Int
     let rows: Int
+    /// The facts about the run and the user's choices that the layout depends on.
     let content: Content
     private(set) var slots: [Slot] = []
     private(set) var lines: [Line] = []
@@ -65,81 +66,39 @@ struct ScreenLayout: Hashable {
     }
 
     private mutating func layOutView() {
-        let main = content.mainPane
         let hasRoomForFrames =
             columns >= Self.minColumnsForFrames && body.rows >= Self.minRowsForFrames
-        guard hasRoomForFrames else {
-            // The main pane gets the first line. Only the map stays last even if it is the main
-            // pane.
-            let usual: [PaneKind] = [.latency, .traffic, .values, .messages, .cluster]
-            let panes = main == .cluster ? usual : [main] + usual.filter { $0 != main }
-            addLines(panes, row: body.row)
-            return
-        }
+        guard hasRoomForFrames else { return addLines(summarizedPanes, row: body.row) }
 
         if content.isZoomed {
             fillWithMainPane()
         } else {
             // The view to which the main pane belongs places the panes.
-            main.view.definition.layOut(&self)
+            content.mainPane.view.definition.layOut(&self)
         }
     }
 
-    // MARK: Menus
-
-    /// The area for menus, by the first rule that applies:
-    ///
-    /// 1. With several clusters, the lower part of the body.
-    /// 2. In a lesson, the middle of the body, if that is high enough.
-    /// 3. Without a map, the body, or the whole screen if the body is too low.
-    /// 4. The panes beside the map, if they are wide enough, so that the map stays visible.
-    /// 5. The lower part of the body.
-    var popupArea: Rect {
-        if content.filling == .clusters { return lowerPart }
-        let isBodyHighEnough = body.rows >= Self.minMenuRows
-        if isLesson, isBodyHighEnough {
-            return body.inset(columns: max(0, (body.columns - Self.lessonMenuColumns) / 2))
-        }
-        guard let map = frame(of: .cluster) else {
-            return isBodyHighEnough ? body : Rect(columns: columns, rows: rows)
-        }
-
-        let framesBesideMap = slots.map(\.frame).filter { $0.column == map.endColumn }
-        guard let top = framesBesideMap.first, let bottom = framesBesideMap.last,
-            top.columns >= Self.minMenuColumns
-        else { return lowerPart }
-        return body.droppingColumns(top.column).leftmost(top.columns)
-            .highest(bottom.endRow - body.row)
+    /// The panes that get a line each if there is no room for frames. The main pane comes first,
+    /// unless it is the map.
+    private var summarizedPanes: [PaneKind] {
+        let main = content.mainPane
+        let usual: [PaneKind] = [.latency, .traffic, .values, .messages, .cluster]
+        return main == .cluster ? usual : [main] + usual.filter { $0 != main }
     }
-
-    /// The lower two fifths of the body, or more if a menu needs more.
-    private var lowerPart: Rect { body.lowest(max(Self.minMenuRows, body.rows * 2 / 5)) }
-
-    private static let minMenuRows = 6
-    private static let minMenuColumns = 46
-    private static let lessonMenuColumns = 80
-
-    // MARK: Panes
-
-    /// Returns the frame of a pane; nil if it has only a line, or is left out.
-    func frame(of pane: PaneKind) -> Rect? { slots.first { $0.pane == pane }?.frame }
-
-    /// The frame of the map; nil if it is left out, or if the frame shows the spread instead, the
-    /// tree along which a value travelled.
-    var mapFrame: Rect? {
-        let showsSpread = content.hasSpread && content.mainPane.view == .map
-        return showsSpread ? nil : frame(of: .cluster)
-    }
-
-    /// Returns true if the pane has a frame. Compare `includes`.
-    func shows(_ pane: PaneKind) -> Bool { frame(of: pane) != nil }
-
-    /// Returns true if the pane is on the screen at all, with a frame or as a summary line.
-    func includes(_ pane: PaneKind) -> Bool { shows(pane) || lines.contains { $0.pane == pane } }
 
     // MARK: Areas of the screen
 
-    private var isLesson: Bool { content.surroundings != .main }
+    var isLesson: Bool { content.surroundings != .main }
+
+    /// The area for the panes. It begins below the header, the outcome and the `FailureBox`, and
+    /// ends above the timeline or the footer. A lesson has its own area.
+    var body: Rect {
+        if case .lesson(let lesson) = content.surroundings { return lesson.picture }
+        let headerRows = 1
+        let top = headerRows + content.outcomeRows + content.failureRows
+        let endRow = timelineRow ?? footerRow ?? rows
+        return Rect(row: top, columns: columns, rows: max(0, endRow - top))
+    }
 
     /// The row of views; nil in a lesson, or if no pane has a frame.
     var viewBar: ViewBar? {
@@ -175,15 +134,23 @@ struct ScreenLayout: Hashable {
     /// The area of the outcome.
     var outcome: Rect { Rect(row: 1, columns: columns, rows: content.outcomeRows) }
 
-    /// The area for the panes. It begins below the header, the outcome and the `FailureBox`, and
-    /// ends above the timeline or the footer. A lesson has its own area.
-    var body: Rect {
-        if case .lesson(let lesson) = content.surroundings { return lesson.picture }
-        let headerRows = 1
-        let top = headerRows + content.outcomeRows + content.failureRows
-        let endRow = timelineRow ?? footerRow ?? rows
-        return Rect(row: top, columns: columns, rows: max(0, endRow - top))
+    // MARK: Finding panes
+
+    /// Returns the frame of a pane; nil if it has only a line, or is left out.
+    func frame(of pane: PaneKind) -> Rect? { slots.first { $0.pane == pane }?.frame }
+
+    /// The frame of the map; nil if it is left out, or if the frame shows the spread instead, the
+    /// tree along which a value travelled.
+    var mapFrame: Rect? {
+        let showsSpread = content.hasSpread && content.mainPane.view == .map
+        return showsSpread ? nil : frame(of: .cluster)
     }
+
+    /// Returns true if the pane has a frame. Compare `includes`.
+    func shows(_ pane: PaneKind) -> Bool { frame(of: pane) != nil }
+
+    /// Returns true if the pane is on the screen at all, with a frame or as a summary line.
+    func includes(_ pane: PaneKind) -> Bool { shows(pane) || lines.contains { $0.pane == pane } }
 
     // MARK: Placing panes
 

@@ -26,25 +26,30 @@ struct ScreenPainter {
 
     /// Returns the picture of `state`; `time` is in seconds.
     mutating func picture(of state: DashboardState, at time: Double) -> Canvas {
-        // While the simulated time stands still, each frame is a full redraw. `take()` moves the
-        // canvas out of `latest`, so that drawing on it does not copy it.
-        let mayMoveOnlyMessages =
-            state.run.isMoving && time - fullRedrawTime < Self.fullRedrawInterval
-        if mayMoveOnlyMessages, var canvas = latest.take(),
-            let moved = movingOnlyMessages(of: state)
-        {
-            let isDrawn = Screen(state: moved).drawMotion(on: &canvas)
-            if isDrawn {
-                latest = canvas
-                return canvas.shown(with: state.glyphs)
-            }
-        }
-
-        let canvas = Screen(state: state).drawing
+        let canvas = partialRedraw(of: state, at: time) ?? fullRedraw(of: state, at: time)
         latest = canvas
+        return canvas.shown(with: state.glyphs)
+    }
+
+    private mutating func fullRedraw(of state: DashboardState, at time: Double) -> Canvas {
         fullRedrawState = state.run
         fullRedrawTime = time
-        return canvas.shown(with: state.glyphs)
+        return Screen(state: state).drawing
+    }
+
+    /// Returns the latest frame with its messages moved; nil if a full redraw is needed.
+    private mutating func partialRedraw(of state: DashboardState, at time: Double) -> Canvas? {
+        // While the simulated time stands still, each frame is a full redraw.
+        guard state.run.isMoving, time - fullRedrawTime < Self.fullRedrawInterval else {
+            return nil
+        }
+
+        // `take()` moves the canvas out of `latest`, so that drawing on it does not copy it.
+        guard var canvas = latest.take(), let moved = movingOnlyMessages(of: state) else {
+            return nil
+        }
+        let isDrawn = Screen(state: moved).drawMotion(on: &canvas)
+        return isDrawn ? canvas : nil
     }
 
     /// Returns `state` with the nodes and values of the latest full redraw; nil if there is none,
@@ -71,15 +76,19 @@ struct ScreenPainter {
         state.run.cluster.snapshot = moved[0]
         state.run.cluster.rivals = Array(moved.dropFirst())
 
-        // The panes stay as they were drawn, and the picture must agree with them. So restore the
-        // measurements, and the choice of the value on the map, whether the dashboard has made it
-        // (`focus`) or the user (`followedValue`).
+        // The panes stay as they were drawn, and the picture must agree with them. So restore what
+        // else it depends on: the measurements beyond the snapshots, such as a value's path, and
+        // the comparison and the broadcast that show the effect of the user's latest change.
         state.run.cluster.details = drawn.cluster.details
         state.run.cluster.comparison = drawn.cluster.comparison
         state.run.cluster.demonstration = drawn.cluster.demonstration
+
+        // Restore the value on the map, whether the dashboard has chosen it (`focus`) or the user
+        // (`followedValue`), and the state of the picture of its spread.
         state.run.selection.focus = drawn.selection.focus
         state.run.selection.followedValue = drawn.selection.followedValue
         state.run.views.spread = drawn.views.spread
+
         // The mode of a race holds its results so far.
         if case .race = state.run.mode, case .race = drawn.mode { state.run.mode = drawn.mode }
         return state

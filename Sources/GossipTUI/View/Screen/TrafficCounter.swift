@@ -24,6 +24,7 @@ struct TrafficCounter {
             guard let perOperation = Cost(snapshot) else { return nil }
             return (perOperation.text, "operation")
         }
+        // The cost is `settled` once some value has finished spreading. Before that, it is too low.
         guard let perValue = snapshot.settled(.messagesPerValue) else { return nil }
         return (perValue.whole, "value")
     }

@@ -7,9 +7,16 @@ import Text
 ///
 /// `Queues took 287 of 572 ms. At worst, n7 first sent the value to 6 other peers.`
 ///
-/// The time of each hop consists of *parts* (`HopTimes.Part`): validation, waiting, queue, upload,
-/// flight and pause. A sentence names the part with the largest sum over the path, and then its
-/// cause. *Flight* is the time on the links; the other parts are delays at the nodes or in queues.
+/// The time of each hop consists of these *parts* (`HopTimes.Part`):
+///
+///     validation   the sender checks the value
+///     waiting      the sender keeps it, for example until its next batch
+///     queue        the message waits behind others, because bandwidth is limited
+///     upload       the sender transmits the message
+///     flight       the message crosses the link
+///     pause        the message waits for a paused receiver
+///
+/// A sentence names the part with the largest sum over the path, and then its cause.
 ///
 /// A value is *pushed* if the protocol's usual forwarding brings it. Otherwise a *repair* does,
 /// such as anti-entropy, the periodic gossip between nodes.
@@ -69,9 +76,10 @@ struct PathCause {
     var text: String {
         let part = path.largestPart
         let times = path.times
-        let share = "\(subject(of: part)) took \(number(times[part])) of \(number(times.total)) ms"
+        let share =
+            "\(subject(of: part)) took \(milliseconds(times[part])) of \(milliseconds(times.total)) ms"
         guard case .flightAnd(let delay) = blame else { return share + reason(for: part) }
-        return "\(share), and \(subject(of: delay).lowercased()) \(number(times[delay]))"
+        return "\(share), and \(subject(of: delay).lowercased()) \(milliseconds(times[delay]))"
             + reason(for: delay)
     }
 
@@ -80,7 +88,8 @@ struct PathCause {
     var remark: String? {
         if let hop = repairWorthRemark { return "\(causeOfWait(before: hop))." }
         guard case .mostlyFlight(let delay) = blame else { return nil }
-        return "\(subject(of: delay)) added \(number(path.times[delay])) ms" + reason(for: delay)
+        return "\(subject(of: delay)) added \(milliseconds(path.times[delay])) ms"
+            + reason(for: delay)
     }
 
     /// The last hop that a repair made; nil if there is none, or if it needs no remark.
@@ -110,15 +119,15 @@ struct PathCause {
         let spans = path.hops.map { $0.times[part] }.filter { $0 > .zero }
         let mean = TimeSpan.microseconds(path.times[part].microseconds / Int64(max(1, spans.count)))
         // If several hops have the part, the reason is that of the worst hop.
-        let start = spans.count > 1 ? ". At worst," : ":"
+        let opening = spans.count > 1 ? ". At worst," : ":"
 
         switch part {
         case .validation:
-            return ": \(spans.count.grouped("node")) checked the value for \(number(mean)) ms"
+            return ": \(spans.count.grouped("node")) checked the value for \(milliseconds(mean)) ms"
                 + (spans.count > 1 ? " each." : ".")
-        case .waiting: return "\(start) \(causeOfWait(before: hop))."
-        case .queue: return "\(start) \(causeOfQueue(before: hop))."
-        case .pause: return "\(start) the message waited for \(name(hop.destination)) to resume."
+        case .waiting: return "\(opening) \(causeOfWait(before: hop))."
+        case .queue: return "\(opening) \(causeOfQueue(before: hop))."
+        case .pause: return "\(opening) the message waited for \(name(hop.destination)) to resume."
         case .upload:
             let load = sendsBatches ? "batch" : "value"
             return ": each sender must transmit the whole \(load)."
@@ -126,15 +135,16 @@ struct PathCause {
             // No link is singled out if each takes at least 90 % of the slowest link's time.
             let areLinksAlike = spans.allSatisfy { $0 * 10 >= hop.times[.flight] * 9 }
             if areLinksAlike {
-                return ": \(path.hops.count.grouped("link")) of \(number(mean)) ms."
+                return ": \(path.hops.count.grouped("link")) of \(milliseconds(mean)) ms."
             }
-            return "\(start) the message from \(name(hop.source)) to \(name(hop.destination)) took "
-                + "\(number(hop.times[.flight])) ms."
+            return
+                "\(opening) the message from \(name(hop.source)) to \(name(hop.destination)) took "
+                + "\(milliseconds(hop.times[.flight])) ms."
         }
     }
 
-    /// Returns milliseconds, with a decimal if the whole path takes less than 20 ms.
-    func number(_ span: TimeSpan) -> String {
+    /// Returns a time without its unit, with a decimal if the whole path takes less than 20 ms.
+    func milliseconds(_ span: TimeSpan) -> String {
         path.times.total < .milliseconds(20)
             ? span.inMilliseconds.withOneDecimal : span.wholeMilliseconds
     }
@@ -169,20 +179,7 @@ struct PathCause {
         let source = name(hop.source)
         let destination = name(hop.destination)
 
-        // A fault that is still in effect ends in the `distantFuture`, and has no time to name.
-        if let fault = hop.fault, fault.end != .distantFuture {
-            let until = "until \(fault.end.timestamp) s"
-            let state = "was \(fault.obstacle.adjective) \(until)"
-            if hop.faultyNode == nil {
-                // The link was cut.
-                return "\(source) could not reach \(destination) \(until)"
-            } else if hop.faultyNode == hop.destination {
-                let loss = hop.isRecovery ? " lost the value in a crash," : ""
-                return "\(destination)\(loss) \(state), and then got it from \(source)"
-            } else {
-                return "\(source) \(state)"
-            }
-        }
+        if let cause = endedFault(before: hop) { return cause }
 
         if !hop.isPushed, !spreadsByGossipAlone {
             let repair = broadcastProtocol.repair?.name ?? "repair"
@@ -190,9 +187,29 @@ struct PathCause {
                 "\(destination) got no push in time, and \(source) supplied the value (\(repair))"
         }
 
-        let wait = "\(source) kept the value for \(number(hop.times[.waiting])) ms"
+        let wait = "\(source) kept the value for \(milliseconds(hop.times[.waiting])) ms"
         let sendsInRounds = broadcastProtocol.roundInterval != nil || spreadsByGossipAlone
         if sendsInRounds { return "\(wait), until a round of gossip" }
         return sendsBatches ? "\(wait), until its next batch" : wait
+    }
+
+    /// Returns a clause about the fault that held up `hop`; nil if there was none, or if it is
+    /// still in effect, and so has no end to name.
+    private func endedFault(before hop: ValuePath.Hop) -> String? {
+        guard let fault = hop.fault, fault.end != .distantFuture else { return nil }
+        let source = name(hop.source)
+        let destination = name(hop.destination)
+        let until = "until \(fault.end.timestamp) s"
+
+        let wasOnlyLinkCut = hop.faultyNode == nil
+        if wasOnlyLinkCut { return "\(source) could not reach \(destination) \(until)" }
+
+        // One of the two nodes was crashed, paused or cut off.
+        let state = "was \(fault.obstacle.adjective) \(until)"
+        guard hop.faultyNode == hop.destination else { return "\(source) \(state)" }
+
+        // In a recovery, the receiver gets a value again that it had before its crash.
+        let loss = hop.isRecovery ? " lost the value in a crash," : ""
+        return "\(destination)\(loss) \(state), and then got it from \(source)"
     }
 }

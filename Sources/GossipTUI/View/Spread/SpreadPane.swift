@@ -6,8 +6,8 @@ import Text
 /// that told it. The pane replaces the cluster's map, and keeps the map's caption.
 ///
 /// `SpreadPicture` draws the tree. If the screen shows several clusters, as in a race of protocols,
-/// each cluster (or *side*) has a pane. The panes compute their `HopScale` from the same trees, so
-/// that their hops line up.
+/// each cluster (or *side*) has a pane. The panes compute their `HopScale`, which gives each hop
+/// its row, from the same trees, so that their hops line up.
 struct SpreadPane: Pane {
     /// The picture; nil if there is no tree to show.
     private let picture: SpreadPicture?
@@ -19,8 +19,8 @@ struct SpreadPane: Pane {
     private let placeholder: String
     /// The sentence below the picture.
     var caption = StyledText.empty
-    /// The rows of the shortest picture on the screen, which `MapView` sets. The hops of all
-    /// pictures must fit into them.
+    /// The most rows for the hops; unlimited by default. `MapView` sets it to the height of the
+    /// shortest picture on the screen, so that all pictures get the same scale.
     var commonLines = Int.max
 
     /// The most hops that the summary considers. It shows those of them that fit into its line.
@@ -83,7 +83,8 @@ struct SpreadPane: Pane {
     }
 
     private func scale(in area: Rect) -> HopScale {
-        // If topologies are compared, leave room for the mark of the previous topology's depth.
+        // After a change of topology, the picture marks the depth of the tree in the previous
+        // topology, its `rival`. The scale must leave room for that mark.
         let previousDepth = picture?.rival?.depth ?? 0
         return HopScale(plans, lines: min(area.rows, commonLines), otherDepth: previousDepth)
     }
@@ -166,7 +167,8 @@ extension SpreadPane {
         /// Returns " <key> <words>." if the key of `action` works at present; otherwise empty.
         func hint(_ action: Action, _ words: String) -> String {
             let key = context.keys.label(for: action)
-            let works = context.mode.traits.hasMainKeys && context.refusal(of: action) == nil
+            let modeHasDashboardKeys = context.mode.traits.hasMainKeys
+            let works = modeHasDashboardKeys && context.refusal(of: action) == nil
             return works && !key.isEmpty ? " \(key) \(words)." : ""
         }
 
@@ -181,8 +183,8 @@ extension SpreadPane {
         if let value, value.index < cluster.snapshot.valueCount {
             return "The path of value \(value) is unknown: it is too old, or no node accepted it."
         }
-        let areAllValuesUnfollowed = value == nil && !cluster.snapshot.recentValues.isEmpty
-        if areAllValuesUnfollowed {
+        let hasAnyValueStarted = !cluster.snapshot.recentValues.isEmpty
+        if value == nil, hasAnyValueStarted {
             return "At this speed, no value is followed."
                 + hint(.selection(.toggleValue), "shows the tree of the newest value")
         }

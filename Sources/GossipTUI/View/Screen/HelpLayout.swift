@@ -1,0 +1,107 @@
+import Drawing
+import Text
+
+/// The text of the `HelpOverlay` in one to three *strips* side by side, like the columns of a
+/// newspaper. The strips may be longer than the screen.
+struct HelpLayout {
+    /// Lines of text that are shown one below the other.
+    typealias Strip = [StyledText]
+    /// The lines of one section of the help. A block is never divided between two strips.
+    private typealias Block = [StyledText]
+
+    /// The strips, from left to right.
+    let strips: [Strip]
+    let stripWidth: Int
+
+    private static let minStripWidth = 12
+    private static let maxStripWidth = 52
+    /// The least room inside the frame for two and for three strips.
+    private static let minColumnsForTwoStrips = 70
+    private static let minColumnsForThreeStrips = 116
+    /// The columns between two strips.
+    private static let gap = 2
+    /// The columns of the frame's border and padding, on both sides together.
+    private static let borderColumns = 4
+    /// The rows of the frame's upper and lower edges.
+    private static let borderRows = 2
+
+    /// Lays out `sections` for `room`, the inside of the frame; nil if that is too small. Unless
+    /// they are the results of a search, the sections must begin with the three *basics*: the main
+    /// keys, the nodes and the mouse, and the commands to type.
+    init?(_ sections: [HelpOverlay.Section], in room: Rect, areSearchResults: Bool) {
+        let stripCount =
+            switch room.columns {
+            case Self.minColumnsForThreeStrips...: 3
+            case Self.minColumnsForTwoStrips...: 2
+            default: 1
+            }
+        let width = min(Self.maxStripWidth, (room.columns - Self.gap * stripCount) / stripCount)
+        guard width >= Self.minStripWidth, room.rows >= 1 else { return nil }
+
+        let blocks: [Block] = sections.map { section in
+            [StyledText(section.heading, .title)]
+                + HelpOverlay.lines(of: section.entries, width: width)
+        }
+        stripWidth = width
+        strips =
+            stripCount > 1 && !areSearchResults
+            ? Self.withBasicsOnTop(blocks, over: stripCount)
+            : Self.balanced(blocks, over: stripCount)
+    }
+
+    /// The height of the longest strip, with the frame.
+    var framedHeight: Int { Self.height(of: strips) + Self.borderRows }
+
+    /// The width of the strips and the gaps between them, with the frame.
+    var framedWidth: Int {
+        strips.count * stripWidth + (strips.count - 1) * Self.gap + Self.borderColumns
+    }
+
+    /// Returns the first column of a strip, counted from that of the first strip.
+    func offset(ofStrip index: Int) -> Int { index * (stripWidth + Self.gap) }
+
+    // MARK: Distributing the blocks
+
+    /// Distributes the blocks over two or three strips, so that a beginner finds the basics
+    /// without scrolling. With three strips:
+    ///
+    ///     tops:     │ main keys │ nodes and the mouse │ next group of keys │
+    ///               │           │ commands to type    │                    │
+    ///     bottoms:  │ the remaining blocks, balanced over the strips       │
+    private static func withBasicsOnTop(_ blocks: [Block], over stripCount: Int) -> [Strip] {
+        var remaining = blocks
+        let mainKeys = remaining.removeFirst()
+        let nodesAndMouse = remaining.removeFirst()
+        let commandsToType = remaining.removeFirst()
+        var tops: [Strip] = [mainKeys, joined([nodesAndMouse, commandsToType])]
+        if stripCount == 3 { tops.append(remaining.removeFirst()) }
+
+        var bottoms = balanced(remaining, over: stripCount)
+        // Few blocks may leave the last strip unused.
+        if bottoms.count < stripCount { bottoms.append([]) }
+
+        // The bottoms begin in the same row, after a blank line below the longest top.
+        let topHeight = height(of: tops) + 1
+        return zip(tops, bottoms).map { top, bottom in
+            top + Array(repeating: .empty, count: topHeight - top.count) + bottom
+        }
+    }
+
+    /// Distributes the blocks over the strips, in order, so that the longest strip is as short as
+    /// possible. It tries each end of the first strip, and balances the rest recursively.
+    private static func balanced(_ blocks: [Block], over stripCount: Int) -> [Strip] {
+        guard stripCount > 1, blocks.count > 1 else { return [joined(blocks[...])] }
+
+        let choices = (1..<blocks.count).map { split in
+            [joined(blocks[..<split])] + balanced(Array(blocks[split...]), over: stripCount - 1)
+        }
+        return choices.min { height(of: $0) < height(of: $1) } ?? []
+    }
+
+    /// Returns the blocks one below the other, with a blank line between them.
+    private static func joined(_ blocks: ArraySlice<Block>) -> Strip {
+        Array(blocks.joined(separator: [.empty]))
+    }
+
+    private static func height(of strips: [Strip]) -> Int { strips.map(\.count).max() ?? 0 }
+}

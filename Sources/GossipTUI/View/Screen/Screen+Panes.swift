@@ -1,0 +1,110 @@
+import Drawing
+import Engine
+import Text
+
+/// The panes of the `Screen`. `ScreenLayout` gives a pane either a *slot*, which is a frame, or on
+/// a small screen one *line* for a summary. It knows a pane only by its `PaneKind`, from which the
+/// pane itself is created for drawing. The kind `.cluster` is the map.
+extension Screen {
+    /// The screen widths at which the row of views names the key for the next view, because the
+    /// map's footer may have no room for it. Narrower screens go without that hint.
+    private static let widthsWithKeyInViewBar = 80..<89
+    /// The least width that a pane is offered for its summary. A shorter line cuts the summary off.
+    private static let minSummaryColumns = 12
+    /// The width from which a window without room for frames is called too low, and not too small.
+    private static let minColumnsToAskForHeight = 30
+
+    /// Draws the body of the main screen: the panes, their lower edge, and the selected message.
+    func drawPanes(of layout: ScreenLayout, on canvas: inout Canvas) {
+        for slot in layout.slots { draw(slot, of: layout, on: &canvas) }
+        drawLowerEdge(of: layout, on: &canvas)
+        drawSummaryLines(of: layout, on: &canvas)
+        if layout.slots.isEmpty { askForLargerWindow(in: layout, on: &canvas) }
+        MessageBox(for: state.run.selectedMessage, cluster, glyphs: state.glyphs, in: layout)?.draw(
+            on: &canvas)
+    }
+
+    /// Draws the panes of a lesson. The lesson's own map is drawn without a frame, but a map in
+    /// another view, such as beside the log, has its frame.
+    func drawLessonPanes(on canvas: inout Canvas) {
+        let layout = ScreenLayout(state)
+        for slot in layout.slots {
+            // The layout puts the unseen upper edge of the lesson's own map above the body.
+            let isFramelessMap = slot.pane == .cluster && slot.frame.row < layout.body.row
+            if isFramelessMap {
+                makePane(.cluster, in: layout).draw(on: &canvas, in: slot.frame.inner)
+            } else {
+                draw(slot, of: layout, on: &canvas)
+            }
+        }
+    }
+
+    private func draw(_ slot: ScreenLayout.Slot, of layout: ScreenLayout, on canvas: inout Canvas) {
+        let pane = makePane(slot.pane, in: layout)
+        let title = pane.title(within: PaneFrame.titleColumns(in: slot.frame))
+        canvas.drawFrame(slot.frame, title: title, isFirst: slot.isFirst)
+        // The map uses the whole inside of its frame. Other panes have a column of padding.
+        let inside = slot.pane == .cluster ? slot.frame.inner : PaneFrame.inside(of: slot.frame)
+        pane.draw(on: &canvas, in: inside)
+    }
+
+    /// Draws the names of the views and the count of messages into the panes' lower edge.
+    private func drawLowerEdge(of layout: ScreenLayout, on canvas: inout Canvas) {
+        let needsKey =
+            state.run.views.current == .map && Self.widthsWithKeyInViewBar.contains(canvas.columns)
+        layout.viewBar?.draw(on: &canvas, key: needsKey ? state.keys.label(for: .view(.next)) : nil)
+
+        if let edge = layout.counterEdge {
+            // The statistics and a comparison of batch intervals have their own count of messages.
+            let comparesBatching = cluster.comparison?.change.kind == .batching
+            let isCostShownElsewhere = layout.shows(.statistics) || comparesBatching
+            TrafficCounter(snapshot: cluster.snapshot, showsCost: !isCostShownElsewhere).draw(
+                on: &canvas, in: edge)
+        }
+    }
+
+    // MARK: Small screens
+
+    private func drawSummaryLines(of layout: ScreenLayout, on canvas: inout Canvas) {
+        let nameColumns = layout.lines.map { name(of: $0.pane).columns }.max() ?? 0
+        for line in layout.lines {
+            let heading = StyledText(name(of: line.pane).padded(to: nameColumns + 2), .title)
+            let area = canvas.bounds.line(line.row).inset(columns: 1)
+            let pane = makePane(line.pane, in: layout)
+            let room = max(Self.minSummaryColumns, area.columns - heading.columns)
+            let fitting = pane.summary(within: room)
+            // If no form of the summary fits, the longest form is cut off at the end of the line.
+            let summary = fitting.columns > 0 ? fitting : pane.summary(within: .max)
+            canvas.writeLine(heading + summary, in: area)
+        }
+    }
+
+    /// Writes a hint in the body's last row, if the summary lines leave that row free.
+    private func askForLargerWindow(in layout: ScreenLayout, on canvas: inout Canvas) {
+        guard let lastLine = layout.lines.last, lastLine.row + 1 < layout.body.endRow else {
+            return
+        }
+
+        let size = canvas.columns >= Self.minColumnsToAskForHeight ? "taller" : "larger"
+        let subject = state.run.views.current == .map ? "map needs" : "panes need"
+        let hint = StyledText.faint("The \(subject) a \(size) window.")
+        canvas.writeLine(hint, in: layout.body.lowest(1).inset(columns: 1))
+    }
+
+    // MARK: From kinds to panes
+
+    /// Returns the protocol's own chart that takes the place of a pane; nil if there is none.
+    private func chart(replacing kind: PaneKind) -> ProtocolChartPane? {
+        ProtocolChartPane(
+            replacing: kind, from: cluster.snapshot.protocolState, in: state.run.views.current)
+    }
+
+    /// Returns the name before a pane's summary line.
+    private func name(of kind: PaneKind) -> String {
+        chart(replacing: kind)?.name ?? kind.source.name(cluster) ?? kind.name
+    }
+
+    private func makePane(_ kind: PaneKind, in layout: ScreenLayout) -> any Pane {
+        chart(replacing: kind) ?? kind.source.pane(state, layout)
+    }
+}
