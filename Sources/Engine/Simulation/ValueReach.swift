@@ -12,6 +12,13 @@
 /// `member`. After a long partition, groups of such nodes may have declared each other dead. That
 /// is a *split brain*, and it can outlast the partition.
 final class ValueReach {
+    /// The answer to the question whether a value can get to another node.
+    enum Answer {
+        case yes, no, unknown
+
+        init(_ isPossible: Bool) { self = isPossible ? .yes : .no }
+    }
+
     /// The largest cluster whose pairs of nodes are examined. The cost can grow with its square.
     private static let maxExaminedCount = 300
 
@@ -20,7 +27,7 @@ final class ValueReach {
     private let nodeCount: Int
     private let hasOneWayCut: Bool
 
-    // The answers so far of `canPush`, `canExchange` and `isEnclosedByTopology`, by the holders.
+    // The cached answers of `canPush`, `canExchange` and `isEnclosedByTopology`, by the holders.
     private var pushAnswers: [NodeSet: Bool] = [:]
     private var exchangeAnswers: [NodeSet: Bool] = [:]
     private var enclosureAnswers: [NodeSet: Bool] = [:]
@@ -32,7 +39,7 @@ final class ValueReach {
         NodeSet($0)
     }
     /// True if a split brain may still end: a paused or crashed node may come back, or some node
-    /// still gossips to the dead, who can then refute their death.
+    /// still gossips to nodes that it has declared dead, which can then reply that they are alive.
     private lazy var mayReunite: Bool =
         cluster.simulation.outages.areAnyStopped
         || cluster.nodes.all.contains { $0.member?.gossipsToDead(at: cluster.now) == true }
@@ -48,26 +55,33 @@ final class ValueReach {
         }
     }
 
-    /// The `parts` into which no message passes. Under a one-way cut, a part may still receive
+    // MARK: Sending
+
+    /// The `parts` that no message is able to enter. Under a one-way cut, a part may still receive
     /// messages, so each part is examined; the list is empty if the cluster is too large for that.
     var closedParts: [NodeSet] {
         guard hasOneWayCut else { return parts }
         guard nodeCount <= Self.maxExaminedCount else { return [] }
         return parts.filter { part in
             let outsiders = part.complement(nodeCount: nodeCount)
-            let isKnownToBeClosed = canPush(from: outsiders) == false
-            return isKnownToBeClosed
+            return canPush(from: outsiders) == .no
+        }
+    }
+
+    /// Answers whether a message of one of the `holders` can reach another node.
+    func canPush(from holders: NodeSet) -> Answer {
+        guard hasOneWayCut else { return Answer(hasMixedGroup(in: parts, holders: holders)) }
+        return examinePairs(across: holders, cache: &pushAnswers) { senderIsHolder, _ in
+            senderIsHolder
         }
     }
 
     /// Returns true if values travel along the topology, and none of its links leads from `holders`
     /// to another node, whatever the faults are. O(links of the holders).
     func isEnclosedByTopology(_ holders: NodeSet) -> Bool {
-        let usesNeighbors = protocolInUse.routing == .given || protocolInUse.gossipsWithNeighbors
-        let followsTopology = usesNeighbors && !protocolInUse.fileIgnoresTopology
-        guard followsTopology, !holders.isEmpty else { return false }
+        guard isBoundToTopology, !holders.isEmpty else { return false }
 
-        // A complete graph links all nodes. If it is implicit, those links are not stored.
+        // The stored links cannot answer for a complete graph whose links are only implied.
         if cluster.simulation.current.overlay.isImplicitCompleteGraph(nodeCount: nodeCount) {
             return false
         }
@@ -80,60 +94,68 @@ final class ValueReach {
         return isEnclosed
     }
 
-    /// Returns true if a message of one of the `holders` can reach another node; nil if unknown.
-    func canPush(from holders: NodeSet) -> Bool? {
-        guard hasOneWayCut else { return hasMixedGroup(in: parts, holders: holders) }
-        return examinePairs(across: holders, cache: &pushAnswers) { senderIsHolder, _ in
-            senderIsHolder
-        }
+    /// True if nodes send along the given topology, or draw their random peers from it.
+    private var isBoundToTopology: Bool {
+        // A protocol written in Python (a protocol file) may never look at its neighbours.
+        if protocolInUse.fileIgnoresTopology { return false }
+        return protocolInUse.routing == .given || protocolInUse.gossipsWithNeighbors
     }
 
-    /// Returns true if anti-entropy, the periodic exchange with random peers, can take a value from
-    /// `holders` to another node; nil if unknown.
-    func canExchange(from holders: NodeSet) -> Bool? {
+    // MARK: Repair
+
+    /// Answers whether the protocol's repair of losses can take a value from `holders` to another
+    /// node. The usual repair is anti-entropy, a periodic exchange with random peers.
+    func canExchange(from holders: NodeSet) -> Answer {
+        // The `parts` ignore the direction of links, which decides who can begin an exchange.
         let hasOneWayLinks =
             protocolInUse.gossipsWithNeighbors && !cluster.simulation.current.overlay.isUndirected
         if hasOneWayCut || hasOneWayLinks { return canAnyPairExchange(across: holders) }
 
-        guard hasMixedGroup(in: parts, holders: holders) else { return false }
+        guard hasMixedGroup(in: parts, holders: holders) else { return .no }
 
-        // Two nodes count as one part even if their own link is cut, as long as a third node joins
-        // them. If that third node is down or paused, the value cannot take the detour.
+        // Two nodes may be in one part although their own link is cut, because both have open links
+        // to a third node. If that node is down or paused, the value cannot take the detour.
         let mayLackDetour =
             cluster.simulation.outages.areAnyStopped
             && !cluster.simulation.network.blockedLinks.isEmpty
-        guard mayLackDetour else { return true }
+        guard mayLackDetour else { return .yes }
 
-        // If the pairs give no answer, the answer of the parts stands.
-        return canAnyPairExchange(across: holders) ?? true
+        // Only a definite answer of the pairs overrules that of the parts.
+        return canAnyPairExchange(across: holders) == .no ? .no : .yes
     }
 
     /// Answers `canExchange` by examining the pairs of nodes.
-    private func canAnyPairExchange(across holders: NodeSet) -> Bool? {
-        // Two protocols repair losses without anti-entropy. Push-sum, which computes a result (its
-        // goal), pushes its values. The hub's repair depends on which node leads, so the answer is
-        // unknown.
+    private func canAnyPairExchange(across holders: NodeSet) -> Answer {
         guard let antiEntropy = protocolInUse.antiEntropy else {
+            // Push-sum, the protocol that computes a result (its goal), repairs by pushing. The hub
+            // protocol repairs through its leader, so its answer depends on which node leads.
             let isPushSum = protocolInUse.traits.goal != nil
-            return isPushSum ? canPush(from: holders) : nil
+            return isPushSum ? canPush(from: holders) : .unknown
         }
 
-        // Memberlist's own exchange runs over a TCP connection, which needs both directions.
-        let needsConnection = anyMember?.gossip.exchangesValues == true
-        // With version vectors, the hub pushes values to a peer that does not answer.
+        // Memberlist's own exchange runs over a TCP connection, which needs both directions. All
+        // nodes have the same settings, so the first node stands for them.
+        let needsConnection = cluster.nodes.all.first?.member?.gossip.exchangesValues == true
+        // Some protocols push their values to a peer that does not answer their version vector.
         let fallsBackToPush =
             antiEntropy.usesVectors && protocolInUse.traits.recovery.pushesToSilentPeers
 
         // The sender is the node that begins the exchange.
         return examinePairs(across: holders, cache: &exchangeAnswers) { senderIsHolder, canReply in
             switch antiEntropy.mode {
+            // The first message carries the sender's values.
             case .push: senderIsHolder
+            // The reply carries the peer's values.
             case .pull: !senderIsHolder && canReply
+            // Both carry values, so without a reply this is a push.
             case .pushPull: canReply || (senderIsHolder && !needsConnection)
+            // The first message only summarizes the sender's values.
             case .pushPullDigest: canReply || (senderIsHolder && fallsBackToPush)
             }
         }
     }
+
+    // MARK: Split brain
 
     /// Returns the state of a value that a split brain confines to its `holders`; nil if no split
     /// brain is in the way.
@@ -144,16 +166,16 @@ final class ValueReach {
 
         // In the legacy model of memberlist, which is kept to replay old runs, nodes exchange
         // values even with the nodes that they have declared dead.
-        guard let member = anyMember, !member.gossip.isLegacy else { return nil }
+        guard let member = cluster.nodes.all.first?.member, !member.gossip.isLegacy else {
+            return nil
+        }
 
         let triesToRejoin = cluster.simulation.membership.rejoinInterval != nil
         if triesToRejoin { return .waiting(for: .rejoin) }
         return mayReunite ? .unknown : .splitBrain
     }
 
-    /// The failure detector of the first node, whose settings stand for those of all nodes; nil if
-    /// it has none.
-    private var anyMember: SWIMNode? { cluster.nodes.all.first?.member }
+    // MARK: Groups and pairs
 
     /// Returns true if one of the `groups` has both holders and other nodes.
     private func hasMixedGroup(in groups: [NodeSet], holders: NodeSet) -> Bool {
@@ -163,20 +185,20 @@ final class ValueReach {
         }
     }
 
-    /// Returns true if the value can pass between some holder and some other node; nil if the
-    /// cluster is too large to examine.
+    /// Answers whether the value can pass between some holder and some other node. The answer is
+    /// unknown if the cluster is too large to examine.
     ///
     /// For a pair in which one node can send to the other, `delivers` decides whether the protocol
     /// transfers the value. `canReply` is true if the link back to the sender is open too.
     private func examinePairs(
         across holders: NodeSet, cache: inout [NodeSet: Bool],
         where delivers: (_ senderIsHolder: Bool, _ canReply: Bool) -> Bool
-    ) -> Bool? {
-        guard nodeCount <= Self.maxExaminedCount else { return nil }
-        if let answer = cache[holders] { return answer }
+    ) -> Answer {
+        guard nodeCount <= Self.maxExaminedCount else { return .unknown }
+        if let canPass = cache[holders] { return Answer(canPass) }
 
-        let answer = cluster.simulation.hasContact(across: holders, where: delivers)
-        cache[holders] = answer
-        return answer
+        let canPass = cluster.simulation.hasContact(across: holders, where: delivers)
+        cache[holders] = canPass
+        return Answer(canPass)
     }
 }

@@ -40,11 +40,13 @@ public struct EngineVersion: Hashable, Sendable {
     /// True if both versions give the same events, and their digests can be compared too.
     package func hasSameDigests(as other: EngineVersion) -> Bool {
         if self == other { return true }
-        return hasSameEvents(as: other) && min(number, other.number) >= Self.firstWithPresentDigests
+        return hasSameEvents(as: other)
+            && min(number, other.number) >= Self.firstWithComparableDigests
     }
 
-    /// The earliest engine whose digests are compared with those of later engines.
-    private static let firstWithPresentDigests = 3
+    /// The earliest engine whose digests are compared with those of later engines. A digest of
+    /// engine 1 or 2 is compared only with digests of the same engine.
+    private static let firstWithComparableDigests = 3
 
     /// The latest engine that counts as having the same events as engine 1.
     private static let lastWithOriginalEvents = 4

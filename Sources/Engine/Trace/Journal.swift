@@ -78,7 +78,8 @@ public struct Journal: Sendable {
     }
 
     // The simulation also reports the three most frequent events directly through the next methods,
-    // which saves creating a `RunEvent`.
+    // which saves creating a `RunEvent`. They use only the header of a `QueuedMessage` (its number,
+    // time, sender and receiver), and take the content as an argument of its own.
 
     @inline(__always)
     mutating func recordSending(
@@ -115,8 +116,8 @@ public struct Journal: Sendable {
     private mutating func freeSlot(of event: Note.Event) {
         switch event {
         case .sent(let message), .delivered(let message):
-            let isInSlot = message.content.value == nil
-            if isInSlot { _ = contents.remove(message.content) }
+            let isOneNewValue = message.content.value != nil
+            if !isOneNewValue { _ = contents.remove(message.content) }
         case .learned: break
         case .other(let slot): _ = otherEvents.remove(slot)
         }
@@ -180,13 +181,17 @@ public struct Journal: Sendable {
     private func expand(_ note: Note) -> NumberedEvent {
         let event: RunEvent =
             switch note.event {
-            case .sent(let message): .sent(Message(message, contents.content(message.content)))
-            case .delivered(let message):
-                .delivered(Message(message, contents.content(message.content)))
+            case .sent(let message): .sent(restoreContent(of: message))
+            case .delivered(let message): .delivered(restoreContent(of: message))
             case .learned(let node, let value, let source): .learned(node, value, from: source)
             case .other(let slot): otherEvents[slot]
             }
         return NumberedEvent(number: note.number, instant: note.instant, event: event)
+    }
+
+    /// Returns the full message for a compact one, whose content may lie in a slot.
+    private func restoreContent(of message: QueuedMessage) -> Message {
+        Message(message, contents.content(message.content))
     }
 }
 

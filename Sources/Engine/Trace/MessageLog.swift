@@ -19,10 +19,10 @@ package struct MessageLog: Sendable {
     private var messages = MessageRecordPages(capacity: capacity)
     /// The requests of clients and the replies to them, in order. A quarter as many are kept.
     private var clientMessages = MessageRecordPages(capacity: capacity / 4)
-    /// The number of the message that was delivered last; -1 before the first delivery. A
+    /// The number of the message that was delivered last; nil before the first delivery. A
     /// `learned` event does not say which message brought the value. But it follows the delivery of
     /// that message, so the value is credited to this message.
-    private var lastDelivered = -1
+    private var lastDelivered: Int?
 
     package init() {}
 
@@ -34,11 +34,11 @@ package struct MessageLog: Sendable {
 
     // MARK: Recording
 
-    /// Records the next event of the run, whose event number is `number`.
-    package mutating func fold(_ event: RunEvent, number: Int, at instant: Instant) {
+    /// Records the next event of the run.
+    package mutating func fold(_ event: RunEvent, number eventNumber: Int, at instant: Instant) {
         switch event {
         // Messages between nodes.
-        case .sent(let message): recordSending(of: message, event: number)
+        case .sent(let message): recordSending(of: message, event: eventNumber)
         case .delivered(let message): recordDelivery(of: message.number, at: instant)
         case .learned(let node, let value, from: .some): recordLearning(of: value, by: node)
         case .duplicated(let message): recordDuplication(of: message.number)
@@ -46,23 +46,24 @@ package struct MessageLog: Sendable {
 
         // Requests of clients, and their replies.
         case .invoked(let operation):
-            addClientMessage(.request(operation), of: operation, event: number, at: instant)
+            addClientMessage(.request(operation), of: operation, event: eventNumber, at: instant)
         case .completed(let operation):
-            addClientMessage(.reply(operation, nil), of: operation, event: number, at: instant)
+            addClientMessage(.reply(operation, nil), of: operation, event: eventNumber, at: instant)
         case .failed(let operation, let failure):
-            addClientMessage(.reply(operation, failure), of: operation, event: number, at: instant)
+            addClientMessage(
+                .reply(operation, failure), of: operation, event: eventNumber, at: instant)
         case .timedOut(let operation):
             // The reply that never came gets a record too.
-            addClientMessage(.reply(operation, nil), of: operation, event: number, at: instant)
-            let missingReply = clientMessages.end - 1
-            clientMessages.update(missingReply) { $0.fate = .timedOut }
+            addClientMessage(
+                .reply(operation, nil), of: operation, fate: .timedOut, event: eventNumber,
+                at: instant)
 
         default: break
         }
     }
 
-    /// Adds the record of a message, which was sent by the event with the number `event`.
-    mutating func recordSending(of message: Message, event: Int) {
+    /// Adds the record of a message, which was sent by the event with this number.
+    mutating func recordSending(of message: Message, event eventNumber: Int) {
         // A record is found by its position, so message numbers must be consecutive. A trace that
         // was read from an edited file may skip numbers. The log then forgets the earlier messages.
         let isConsecutive = message.number == messages.end
@@ -70,7 +71,7 @@ package struct MessageLog: Sendable {
 
         messages.append(
             MessageRecord(
-                event: event, kind: .message(message.number), source: message.source,
+                event: eventNumber, kind: .message(message.number), source: message.source,
                 destination: message.destination, content: message.content, sentAt: message.sentAt))
     }
 
@@ -87,6 +88,7 @@ package struct MessageLog: Sendable {
 
     /// Credits a new value to the message that was delivered last, if `node` is its receiver.
     mutating func recordLearning(of value: ValueID, by node: NodeID) {
+        guard let lastDelivered else { return }
         messages.update(lastDelivered) { record in
             guard record.destination == node else { return }
             record.wasUseful = true
@@ -114,9 +116,10 @@ package struct MessageLog: Sendable {
         }
     }
 
-    /// Adds a request or a reply. The record shows it as delivered at the moment of its event.
+    /// Adds a request or a reply. It does not travel, so its fate is decided at once.
     private mutating func addClientMessage(
-        _ kind: MessageRecord.Kind, of operation: ClientOperation, event: Int, at instant: Instant
+        _ kind: MessageRecord.Kind, of operation: ClientOperation,
+        fate: MessageRecord.Fate = .delivered, event eventNumber: Int, at instant: Instant
     ) {
         // Every record needs a content. A broadcast shows its value; any other operation gets an
         // empty list of values.
@@ -125,12 +128,14 @@ package struct MessageLog: Sendable {
 
         clientMessages.append(
             MessageRecord(
-                event: event, kind: kind, source: operation.node, destination: operation.node,
-                content: content, sentAt: instant, fate: .delivered, endedAt: instant,
+                event: eventNumber, kind: kind, source: operation.node, destination: operation.node,
+                content: content, sentAt: instant, fate: fate, endedAt: instant,
                 copiesInFlight: 0))
     }
 
     // MARK: Facts that no event contains
+
+    // In these methods, `number` is a message number.
 
     /// Records that a message has reached a paused node, where it waits. If several copies of the
     /// message wait, the time of the first is kept.
@@ -175,10 +180,13 @@ package struct MessageLog: Sendable {
         // Take up to `count` records from each list, and then the first `count` of them all.
         var found: [MessageRecord] = []
         for pages in [messages, clientMessages] {
-            let limit = found.count + count
-            var index = pages.firstIndex { $0.event >= start }
-            while index < pages.end, found.count < limit {
-                if isMatch(pages[index]) { found.append(pages[index]) }
+            var takenCount = 0
+            var index = pages.firstNumber { $0.event >= start }
+            while index < pages.end, takenCount < count {
+                if isMatch(pages[index]) {
+                    found.append(pages[index])
+                    takenCount += 1
+                }
                 index += 1
             }
         }
@@ -194,11 +202,14 @@ package struct MessageLog: Sendable {
         // Take up to `count` records from each list, and then the last `count` of them all.
         var found: [MessageRecord] = []
         for pages in [messages, clientMessages] {
-            let limit = found.count + count
-            let first = pages.firstIndex { $0.sentAt >= instant }
-            var index = pages.firstIndex { $0.event >= end } - 1
-            while index >= first, found.count < limit {
-                if isMatch(pages[index]) { found.append(pages[index]) }
+            var takenCount = 0
+            let first = pages.firstNumber { $0.sentAt >= instant }
+            var index = pages.firstNumber { $0.event >= end } - 1
+            while index >= first, takenCount < count {
+                if isMatch(pages[index]) {
+                    found.append(pages[index])
+                    takenCount += 1
+                }
                 index -= 1
             }
         }
@@ -208,7 +219,7 @@ package struct MessageLog: Sendable {
     /// Calls `body` with the last `count` messages between nodes that were sent at `instant` or
     /// later, newest first.
     func forEachNewest(_ count: Int, since instant: Instant, _ body: (MessageRecord) -> Void) {
-        let first = max(messages.end - count, messages.firstIndex { $0.sentAt >= instant })
+        let first = max(messages.end - count, messages.firstNumber { $0.sentAt >= instant })
         for number in (first..<messages.end).reversed() { body(messages[number]) }
     }
 
@@ -216,7 +227,7 @@ package struct MessageLog: Sendable {
     /// if no such message is kept.
     func firstEvent(since instant: Instant) -> Int {
         func firstEvent(in pages: MessageRecordPages) -> Int {
-            let index = pages.firstIndex { $0.sentAt >= instant }
+            let index = pages.firstNumber { $0.sentAt >= instant }
             return index < pages.end ? pages[index].event : .max
         }
         return min(firstEvent(in: messages), firstEvent(in: clientMessages))

@@ -57,7 +57,7 @@ struct MessageRecordPages: Sendable {
     /// Discards the oldest pages while a limit is exceeded, but never the newest page. Then adds an
     /// empty page.
     private mutating func beginPage() {
-        while pages.count > 1, end - start > capacity || totalBytes > Self.maxBytes {
+        while pages.count > 1, exceedsLimit {
             pages.removeFirst()
             totalBytes -= pageBytes.removeFirst()
             start += Self.pageLength
@@ -67,6 +67,8 @@ struct MessageRecordPages: Sendable {
         pages[pages.count - 1].reserveCapacity(Self.pageLength)
         pageBytes.append(0)
     }
+
+    private var exceedsLimit: Bool { end - start > capacity || totalBytes > Self.maxBytes }
 
     /// Changes a record in place; does nothing if it is not kept.
     @inline(__always)
@@ -78,7 +80,7 @@ struct MessageRecordPages: Sendable {
 
     /// Returns the number of the first record for which `isReached` is true, by binary search;
     /// `end` if there is none. `isReached` must also be true for all later records.
-    func firstIndex(where isReached: (MessageRecord) -> Bool) -> Int {
+    func firstNumber(where isReached: (MessageRecord) -> Bool) -> Int {
         (start..<end).partitioningIndex { isReached(self[$0]) }
     }
 

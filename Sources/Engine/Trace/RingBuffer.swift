@@ -19,6 +19,7 @@ struct RingBuffer<Element: Sendable>: Sendable {
     /// Returns the element that came `age` elements before the newest one.
     subscript(age age: Int) -> Element {
         // The newest element lies just before the oldest. A negative index counts from the end.
+        // Until the buffer is full, `oldest` is 0, so the newest is at -1: the last element.
         let newest = oldest - 1
         let index = newest - age
         return elements[index < 0 ? index + elements.count : index]

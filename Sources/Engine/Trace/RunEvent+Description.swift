@@ -131,8 +131,8 @@ extension Message.Content {
         case .digest: break
         }
 
-        // A real node's JSON for this message has further fields after the values, such as a
-        // digest or a protocol's control data. `members` lists them.
+        // The content's own `members` are the fields that follow the values in a real node's JSON,
+        // such as a protocol's control data. They become members of the event too.
         for (key, member) in members {
             switch member {
             // A flag, such as `repair` or `pull`, adds nothing to the kind and the other members.

@@ -9,28 +9,21 @@
 /// - A delivery also goes through `mix`, but the result is added to a sum, which does not depend on
 ///   the order. If two simultaneous deliveries are swapped, the digest changes only if other events
 ///   change as a result.
-/// - A rare event is folded field by field, with the digest as its `TraceEventWriter`.
+/// - A rare event is folded field by field; see `TraceDigest+RareEvents.swift`.
 ///
 /// The hash is not cryptographic: it detects only accidental differences. Digests are stored in
 /// files, so a change to any constant or order here needs a new `EngineVersion`.
 struct TraceDigest: Hashable, Sendable {
-    /// The hash of everything that has been folded, which excludes the deliveries. It starts as an
-    /// arbitrary constant, the fraction of the square root of 2.
-    private var state: UInt64 = 0x6A09_E667_F3BC_C908
+    /// An arbitrary constant with irregular bits: the fraction of the square root of 2.
+    private static var seed: UInt64 { 0x6A09_E667_F3BC_C908 }
+
+    /// The hash of everything that has been folded, which excludes the deliveries.
+    private var state = TraceDigest.seed
     /// The wrapping sum of the hashes of all deliveries.
     private var deliverySum: UInt64 = 0
 
     /// The digest of the events so far.
     var value: UInt64 { state ^ deliverySum }
-
-    /// Mixes one word into `state`. The multiplication by a large odd constant carries each bit
-    /// upwards, and the shift brings the high bits down again.
-    mutating func fold(_ word: UInt64) {
-        state = (state ^ word) &* 0x9E37_79B9_7F4A_7C15
-        state ^= state >> 29
-    }
-
-    mutating func fold(_ number: Int) { fold(UInt64(truncatingIfNeeded: number)) }
 
     /// Adds one event with its time.
     mutating func fold(_ event: RunEvent, at instant: Instant) {
@@ -46,15 +39,9 @@ struct TraceDigest: Hashable, Sendable {
             foldLearning(of: value, by: node, from: source, at: instant)
         // A node's view of other nodes is skipped: it follows from the messages and their times.
         case .believed: break
-        case .invoked(let operation): fold(.invocation, operation, instant)
-        case .completed(let operation): fold(.completion, operation, instant)
-        default:
-            fold(UInt64(truncatingIfNeeded: instant.microseconds))
-            fold(event.name)
-
-            // `writeMembers` would only approximate some changes, such as a custom topology.
-            if case .changed(let change) = event { return fold(change) }
-            event.writeMembers(to: &self)
+        case .invoked(let operation): foldOperation(.invocation, operation, instant)
+        case .completed(let operation): foldOperation(.completion, operation, instant)
+        default: foldRareEvent(event, at: instant)
         }
     }
 
@@ -80,7 +67,7 @@ struct TraceDigest: Hashable, Sendable {
     mutating func foldRelay(
         of value: ValueID, by node: NodeID, _ firstMessageNumber: Int, at instant: Instant
     ) {
-        fold(.relay, instant, firstMessageNumber, Self.pack(node.rawValue, value.rawValue))
+        foldFrequent(.relay, instant, firstMessageNumber, Self.pack(node.rawValue, value.rawValue))
     }
 
     /// Adds the sending of the message with this number.
@@ -88,9 +75,9 @@ struct TraceDigest: Hashable, Sendable {
         of content: Message.Content, _ number: Int, from source: NodeID, to destination: NodeID,
         at instant: Instant
     ) {
-        fold(.sending, instant, number, Self.pack(source.rawValue, destination.rawValue))
+        foldFrequent(.sending, instant, number, Self.pack(source.rawValue, destination.rawValue))
         fold(Self.word(for: content.payload))
-        if let controlMessage = content.controlMessage { fold(controlMessage) }
+        if let controlMessage = content.controlMessage { foldControl(controlMessage) }
     }
 
     /// Adds that `node` has learned a value; `source` is nil if no other node sent it.
@@ -100,7 +87,7 @@ struct TraceDigest: Hashable, Sendable {
     ) {
         let noSource: Int32 = -1
         let nodes = Self.pack(node.rawValue, source?.rawValue ?? noSource)
-        fold(.learning, instant, value.index, nodes)
+        foldFrequent(.learning, instant, value.index, nodes)
     }
 
     /// Adds the arrival of the message with this number.
@@ -114,7 +101,9 @@ struct TraceDigest: Hashable, Sendable {
     }
 
     /// Adds the start or the completion of a client's operation.
-    private mutating func fold(_ kind: Kind, _ operation: ClientOperation, _ instant: Instant) {
+    private mutating func foldOperation(
+        _ kind: Kind, _ operation: ClientOperation, _ instant: Instant
+    ) {
         let noValue: Int32 = -1
         let value: Int32 =
             switch operation.action {
@@ -122,35 +111,13 @@ struct TraceDigest: Hashable, Sendable {
             case .read: noValue
             case .call(let argument): argument
             }
-        fold(kind, instant, operation.number, Self.pack(operation.node.rawValue, value))
+        foldFrequent(kind, instant, operation.number, Self.pack(operation.node.rawValue, value))
     }
 
-    /// Adds a frequent event. `number` is that of its message, value or operation, and `pair` holds
-    /// two more of its numbers, from `pack`.
-    @inline(__always)
-    private mutating func fold(_ kind: Kind, _ instant: Instant, _ number: Int, _ pair: UInt64) {
-        state = Self.mix(state, kind, instant, number, pair)
-    }
+    // MARK: Contents of messages
 
-    /// Mixes an event into `word` as wyhash does (Wang, 2019): it multiplies two 64-bit words,
-    /// each scrambled with a constant, and combines the two halves of the 128-bit product.
-    @inline(__always)
-    private static func mix(
-        _ word: UInt64, _ kind: Kind, _ instant: Instant, _ number: Int, _ pair: UInt64
-    ) -> UInt64 {
-        let time = UInt64(truncatingIfNeeded: instant.microseconds)
-        let timeAndNumber = time ^ (UInt64(truncatingIfNeeded: number) << 32)
-        let product = (word ^ timeAndNumber ^ 0x6A09_E667_F3BC_C908)
-            .multipliedFullWidth(by: pair ^ kind.rawValue)
-        return product.high ^ product.low
-    }
-
-    /// Returns two 32-bit numbers as the halves of one word.
-    private static func pack(_ high: Int32, _ low: Int32) -> UInt64 {
-        (UInt64(UInt32(bitPattern: high)) << 32) | UInt64(UInt32(bitPattern: low))
-    }
-
-    private mutating func fold(_ controlMessage: ControlMessage) {
+    /// Adds a protocol's own data in a message, such as an offer that names some values.
+    private mutating func foldControl(_ controlMessage: ControlMessage) {
         fold(controlMessage.verb)
         for value in controlMessage.named { fold(value.index) }
         for number in controlMessage.numbers { fold(number) }
@@ -158,7 +125,7 @@ struct TraceDigest: Hashable, Sendable {
     }
 
     /// Returns one word that stands for the values of a message. A list contributes each of its
-    /// values, but a set contributes only its size.
+    /// values, but a set (`all`, `held` or `wanted`) contributes only its size.
     private static func word(for payload: Message.Payload) -> UInt64 {
         var hash = TraceDigest()
         // No value has this number, so it can mark where a list ends and the size of a set follows.
@@ -181,63 +148,51 @@ struct TraceDigest: Hashable, Sendable {
         }
         return hash.value
     }
-}
 
-/// The fields of rare events. Their keys are not hashed. The number -1 stands for nil, and marks
-/// the end of a list of nodes or values.
-extension TraceDigest: TraceEventWriter {
-    mutating func write(_ key: String, _ number: Int?) { fold(number ?? -1) }
+    // MARK: Mixing
 
-    mutating func write(_ key: String, _ text: String) { fold(text) }
-
-    mutating func write(_ key: String, _ node: NodeID?) { fold(node?.index ?? -1) }
-
-    mutating func write(_ key: String, _ nodes: NodeSet) {
-        for node in nodes { fold(node.index) }
-        fold(-1)
+    /// Adds a frequent event. `number` is that of its message, value or operation, and `pair` holds
+    /// two more of its numbers, from `pack`.
+    @inline(__always)
+    private mutating func foldFrequent(
+        _ kind: Kind, _ instant: Instant, _ number: Int, _ pair: UInt64
+    ) {
+        state = Self.mix(state, kind, instant, number, pair)
     }
 
-    mutating func write(_ key: String, _ values: some Sequence<ValueID>) {
-        for value in values { fold(value.index) }
-        fold(-1)
+    /// Mixes an event into `word` as wyhash does (Wang, 2019): it multiplies two 64-bit words,
+    /// each scrambled with a constant, and combines the two halves of the 128-bit product.
+    @inline(__always)
+    private static func mix(
+        _ word: UInt64, _ kind: Kind, _ instant: Instant, _ number: Int, _ pair: UInt64
+    ) -> UInt64 {
+        let time = UInt64(truncatingIfNeeded: instant.microseconds)
+        let timeAndNumber = time ^ (UInt64(truncatingIfNeeded: number) << 32)
+        let product = (word ^ timeAndNumber ^ seed)
+            .multipliedFullWidth(by: pair ^ kind.rawValue)
+        return product.high ^ product.low
     }
 
-    mutating func write(_ key: String, _ links: BlockedLinks) {
-        for pair in links.pairs {
-            write(key, pair.sources)
-            write(key, pair.destinations)
-        }
+    /// Returns two 32-bit numbers as the halves of one word.
+    private static func pack(_ high: Int32, _ low: Int32) -> UInt64 {
+        (UInt64(UInt32(bitPattern: high)) << 32) | UInt64(UInt32(bitPattern: low))
     }
 
-    mutating func write(_ key: String, _ faults: [Fault]) {
-        for fault in faults { fold("\(fault)") }
+    /// Mixes one word into `state`. The multiplication by a large odd constant carries each bit
+    /// upwards, and the shift brings the high bits down again.
+    mutating func fold(_ word: UInt64) {
+        state = (state ^ word) &* 0x9E37_79B9_7F4A_7C15
+        state ^= state >> 29
     }
 
-    mutating func write(_ key: String, _ change: ScenarioChange) { fold(LiveChange(change)) }
-
-    private mutating func fold(_ change: LiveChange) {
-        switch change {
-        case .overlay(let overlay): fold(overlay.name)
-        case .broadcastProtocol(let broadcastProtocol): fold(broadcastProtocol)
-        case .network(let network):
-            fold(network.latency.distribution.rawValue)
-            fold(network.latency.meanMilliseconds)
-            fold(network.loss.bitPattern)
-        case .rate(let rate): fold(rate.bitPattern)
-        case .pace(.rest(let pause)): fold("rest \(pause.microseconds)")
-        case .pace(.interval(let gap)): fold("value-interval \(gap.microseconds)")
-        case .nemesis(let nemesis):
-            for family in nemesis.families { fold(family.rawValue) }
-            fold(Int(nemesis.interval.microseconds))
-        }
-    }
+    mutating func fold(_ number: Int) { fold(UInt64(truncatingIfNeeded: number)) }
 
     /// Adds a text, seven bytes at a time. Each word begins as a marker, the number 1, and each new
     /// byte is shifted in from the right. The word is full when the marker reaches its top byte:
     ///
     ///     "ab"        00 00 00 00 00 01 61 62
     ///     "abcdefg"   01 61 62 63 64 65 66 67
-    private mutating func fold(_ text: String) {
+    mutating func fold(_ text: String) {
         let marker: UInt64 = 1
         var word = marker
         for byte in text.utf8 {
@@ -249,29 +204,5 @@ extension TraceDigest: TraceEventWriter {
             word = (word << 8) | UInt64(byte)
         }
         fold(word)
-    }
-
-    /// Adds the name and the main settings of the protocol to which a run changes.
-    private mutating func fold(_ broadcastProtocol: BroadcastProtocol) {
-        fold(broadcastProtocol.rule.name)
-        if broadcastProtocol.rule.receivers == .random, let fanout = broadcastProtocol.rule.fanout {
-            fold(fanout)
-        }
-
-        if case .every(let interval, let sendsEmpty) = broadcastProtocol.batching {
-            fold(Int(interval.microseconds))
-            fold(sendsEmpty ? 1 : 0)
-        }
-
-        if let antiEntropy = broadcastProtocol.antiEntropy {
-            fold(antiEntropy.usesVectors ? AntiEntropyMode.vectorsName : antiEntropy.mode.rawValue)
-            fold(antiEntropy.clock.rawValue)
-            fold(Int(antiEntropy.interval.microseconds))
-            fold(antiEntropy.fanout)
-            fold(antiEntropy.relays ? 1 : 0)
-            if antiEntropy.hasStrictRounds { fold("strict-rounds") }
-        }
-
-        if broadcastProtocol.gossipsWithNeighbors { fold("neighbors") }
     }
 }

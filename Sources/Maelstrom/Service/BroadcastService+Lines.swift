@@ -23,42 +23,9 @@ extension BroadcastService {
         receiveAny(line, at: now)
     }
 
-    /// The general, slower path of `receive(_:at:)`, which handles any line.
-    mutating func receiveAny(_ line: ArraySlice<UInt8>, at now: Instant) {
-        let packet: Packet
-        do throws(PacketError) {
-            packet = try Packet(parsing: line)
-        } catch {
-            return host.output.report("line skipped: \(error)")
-        }
-        // The node waits for no replies, so it ignores them.
-        if packet.isReply { return }
+    // MARK: The fast path
 
-        do throws(RequestError) {
-            // A fragment is a piece of a line that was too long to be sent whole. Only nodes of the
-            // cluster may send fragments. For any other sender, `serve` reports an unknown request.
-            if packet.body["type"] == Fragment.type,
-                let source = host.member?.names.number(of: packet.source)
-            {
-                return try receive(Fragment(body: packet.body), from: source, at: now)
-            }
-
-            let reply = try serve(packet, lineLength: line.count, at: now)
-            if let reply { host.reply(reply, to: packet) }
-        } catch {
-            // If the sender expects no reply, `host.reply` sends nothing, so the error is logged.
-            let expectsReply = packet.messageID != nil
-            if !expectsReply {
-                let source = JSONValue.string(packet.source).summary
-                host.output.report("request from \(source) skipped: \(error)")
-            }
-            host.reply(.error(error), to: packet)
-        }
-    }
-
-    // MARK: Requests
-
-    /// The fast path: carries out a request that was read without building JSON values.
+    /// Carries out a request that was read without building JSON values.
     ///
     /// Returns false, and changes nothing, if the request needs the general path.
     private mutating func serveIfPossible(_ request: PlainRequest, lineLength: Int, at now: Instant)
@@ -85,37 +52,61 @@ extension BroadcastService {
         return true
     }
 
+    // MARK: The general path
+
+    /// The general, slower path of `receive(_:at:)`, which handles any line.
+    mutating func receiveAny(_ line: ArraySlice<UInt8>, at now: Instant) {
+        let packet: Packet
+        do throws(PacketError) {
+            packet = try Packet(parsing: line)
+        } catch {
+            return host.output.report("line skipped: \(error)")
+        }
+        // The node waits for no replies, so it ignores them.
+        if packet.isReply { return }
+
+        do throws(RequestError) {
+            // A fragment is a piece of a line that was too long to be sent whole. Only nodes of the
+            // cluster may send fragments. For any other sender, `serve` reports an unknown request.
+            if packet.body["type"] == Fragment.type,
+                let source = host.member?.names.number(of: packet.source)
+            {
+                return try reassemble(Fragment(body: packet.body), from: source, at: now)
+            }
+
+            let reply = try serve(packet, lineLength: line.count, at: now)
+            if let reply { host.reply(reply, to: packet) }
+        } catch {
+            refuse(packet, with: error)
+        }
+    }
+
+    /// Sends `error` to the sender of `packet`, or logs it if the sender expects no reply.
+    private mutating func refuse(_ packet: Packet, with error: RequestError) {
+        let expectsReply = packet.messageID != nil
+        if !expectsReply {
+            let source = JSONValue.string(packet.source).summary
+            host.output.report("request from \(source) skipped: \(error)")
+        }
+        // This sends nothing unless a reply is expected.
+        host.reply(.error(error), to: packet)
+    }
+
     /// Carries out the request in `packet`, whose line has `lineLength` bytes. If it throws,
     /// nothing has changed.
     ///
     /// Returns the reply that the caller must send. It is nil for a broadcast or a read, because
     /// `broadcast` and `read` see to their own replies.
-    mutating func serve(
+    private mutating func serve(
         _ packet: Packet, lineLength: Int, at now: Instant
     ) throws(RequestError) -> Reply? {
         let request = try Request(body: packet.body)
-        if case .initialize(let name, let names) = request {
+        switch request {
+        case .initialize(let name, let names):
             try initialize(name, among: names, at: now)
             return .initializeOK
-        }
-
-        guard let member = host.member else {
-            throw RequestError(
-                code: .temporarilyUnavailable,
-                text: "the node is not initialized yet: send init first, then try again")
-        }
-
-        // Refuse a value that is too long to be passed on in a line of gossip. No value is longer
-        // than the line that it came in, so only long lines need the check.
-        if lineLength > member.messageSizeLimit {
-            try request.checkValues(sizeLimit: member.messageSizeLimit)
-        }
-
-        switch request {
-        case .initialize:
-            // Not reached, because `init` was served above.
-            return .initializeOK
         case .topology(let lists):
+            let member = try admit(request, lineLength: lineLength)
             let neighbors = try member.neighbors(in: lists)
             // A topology in the node's own settings overrides Maelstrom's suggestion.
             let hasOwnTopology = settings.overlay != nil
@@ -125,22 +116,44 @@ extension BroadcastService {
             advanceAndStartIfNeeded(to: now)
             return .topologyOK
         case .broadcast(let message):
+            try admit(request, lineLength: lineLength)
             let value = host.interner.number(of: message)
             broadcast(value, for: packet.sender, at: now)
             return nil
         case .read:
+            try admit(request, lineLength: lineLength)
             read(for: packet.sender, at: now)
             return nil
         case .gossip(let gossip):
-            receive(gossip, from: packet.source, at: now)
+            try admit(request, lineLength: lineLength)
+            deliverGossip(gossip, from: packet.source, at: now)
             return .gossipOK
         }
+    }
+
+    /// Throws unless the node is initialized, and the values of `request` are short enough to be
+    /// passed on in a line of gossip. Returns the node's name and cluster.
+    @discardableResult
+    private mutating func admit(_ request: Request, lineLength: Int) throws(RequestError)
+        -> ClusterMember
+    {
+        guard let member = host.member else {
+            throw RequestError(
+                code: .temporarilyUnavailable,
+                text: "the node is not initialized yet: send init first, then try again")
+        }
+
+        // No value is longer than the line that it came in, so only long lines need the check.
+        if lineLength > member.messageSizeLimit {
+            try request.checkValues(sizeLimit: member.messageSizeLimit)
+        }
+        return member
     }
 
     // MARK: Messages from other nodes
 
     /// Keeps a fragment, and serves its line if that is now complete.
-    private mutating func receive(
+    private mutating func reassemble(
         _ fragment: Fragment, from source: NodeID, at now: Instant
     ) throws(RequestError) {
         guard let line = fragments[source, default: ReassemblyBuffer()].add(fragment) else {
@@ -161,7 +174,7 @@ extension BroadcastService {
     ///
     /// If the sender is not a node of the cluster, its values are treated as a client's broadcasts,
     /// so that none is lost. Such a sender gets no values in return, even if it asks for them.
-    private mutating func receive(_ gossip: Gossip, from source: String, at now: Instant) {
+    private mutating func deliverGossip(_ gossip: Gossip, from source: String, at now: Instant) {
         let message = gossip.message(&host.interner)
         guard let sourceID = host.member?.names.number(of: source) else {
             let name = JSONValue.string(source).summary

@@ -28,7 +28,7 @@ public struct BroadcastService: Sendable {
     /// For each other node, the pieces received so far of the lines that were too long to be sent
     /// whole.
     var fragments: [NodeID: ReassemblyBuffer] = [:]
-    /// The node's values, timers and unwritten lines.
+    /// The surroundings through which `node` acts: its clock, values, timers and unwritten lines.
     var host: ServiceHost
 
     /// Creates a node that waits for its `init` request and writes to `output`.
@@ -123,7 +123,8 @@ public struct BroadcastService: Sendable {
     // MARK: Requests
 
     // In these methods, `client` is nil if no reply is expected, as for a request without `msg_id`.
-    // `host.register` turns the client into the request ID to which the reply is addressed.
+    // `host.register` turns the client into the request ID to which the reply is addressed. For a
+    // nil client, the host discards the reply.
 
     /// Gives the node a value from `client`. The node sends the reply.
     mutating func broadcast(_ value: ValueID, for client: Packet.Sender?, at now: Instant) {

@@ -1,0 +1,212 @@
+/// The signs that incomplete values are still spreading, from which a `ValueSurvey` draws its
+/// conclusions. There are two sources: the messages in flight, and the nodes' *plans*, which are
+/// the values that they will send on a timer (`PlannedSend`).
+///
+/// Each value keeps its strongest sign as its state: in flight, waiting, or blocked by a fault.
+///
+/// The *holders* of a value are the nodes that have it. A *cut* is a fault that blocks links. A
+/// *protocol file* is a protocol in Python, whose reactions cannot be foreseen.
+///
+/// It is a class because the compiler would copy a struct, with its simulation, for each message.
+final class ValueEvidence {
+    /// One entry for each incomplete value. Its state stays `unknown` until there is evidence.
+    private(set) var entries: [ValueStates.Entry]
+    /// True if some node may yet send any value in a way that no message or plan shows.
+    private(set) var hasUnforeseeableSends: Bool
+    /// The values that a plan brings to a *skipped peer*: a node that the sender would pass over
+    /// now, but may choose by the time that its timer fires.
+    private(set) var valuesForSkippedPeers = ValueSet()
+
+    private let simulation: Simulation
+    private let nodes: [HostedNode]
+    private let protocolInUse: BroadcastProtocol
+    private let runsProtocolFile: Bool
+
+    /// Begins without any evidence on the `incomplete` values, which must be in ascending order.
+    init(on incomplete: [ValueSpread], in cluster: SimulatedCluster) {
+        simulation = cluster.simulation
+        nodes = cluster.nodes.all
+        protocolInUse = simulation.current.broadcastProtocol
+        runsProtocolFile = protocolInUse.traits.file != nil
+        entries = incomplete.map { ValueStates.Entry($0.value, holders: $0.holders) }
+
+        // A paused node that has missed a change may still run the earlier protocol or topology.
+        let hasOutdatedNodes = !simulation.outdatedNodes.isEmpty
+        // A restarted node is dormant until its code starts, so it has no plans yet. It may send at
+        // its start if it is durable (it has stored its clients' values), or runs a protocol file.
+        let areNodesDurable = !simulation.stores.isEmpty
+        let maySendAtStart = areNodesDurable || runsProtocolFile
+        let hasDormantNodes = !simulation.dormantNodes.isEmpty
+        hasUnforeseeableSends = hasOutdatedNodes || (maySendAtStart && hasDormantNodes)
+    }
+
+    /// Gives the entry at `index` a state, unless its present state promises at least as much
+    /// progress.
+    private func raise(_ index: Int, to state: ValueState) {
+        // A wait for the repair of losses ranks below other waits, such as for the next batch.
+        func rank(_ state: ValueState) -> Int {
+            switch state {
+            case .inFlight: 4
+            case .waiting(let event): event.isRepair ? 2 : 3
+            case .blocked: 1
+            case .complete, .diedOut, .unreachable, .lost, .splitBrain, .unknown: 0
+            }
+        }
+        if rank(state) > rank(entries[index].state) { entries[index].state = state }
+    }
+
+    // MARK: Messages
+
+    /// Adds the evidence of a message in flight: for the values that it carries, for the values
+    /// that it names, and for those that a reply may bring.
+    func addMessage(_ transfer: Transfer) {
+        let source = transfer.message.source
+        let receiver = transfer.message.destination
+        let content = transfer.message.content
+        // A cut can no longer drop a message that has passed the link, such as a message that waits
+        // at a paused node. Only the state of its receiver matters then.
+        let obstacle =
+            transfer.canBeCut ? linkObstacle(from: source, to: receiver) : outage(of: receiver)
+        let state: ValueState = obstacle.map { .blocked(by: $0) } ?? .inFlight
+
+        addCarriedValues(content.payload, to: receiver, as: state)
+        if case .one = content.payload { return }
+
+        // A message may name a value without carrying it, to offer or to request it. That counts if
+        // just one of the two nodes has the value, or if a protocol file may react to it.
+        let named = content.controlMessage?.named ?? []
+        for index in named.compactMap(entries.index(of:)) {
+            let holders = entries[index].holders
+            if runsProtocolFile || holders.contains(source) != holders.contains(receiver) {
+                raise(index, to: state)
+            }
+        }
+
+        // A request of anti-entropy (the periodic repair of losses) may be answered with any value.
+        // So may a protocol file's message that mentions none. If the protocol repairs losses, the
+        // survey allows for such replies. But the repair may have been switched off meanwhile.
+        let isFileMessageWithoutValues =
+            runsProtocolFile && named.isEmpty && content.valueCount == 0
+        let mayBringAnyValue = content.kind == .request || isFileMessageWithoutValues
+        if mayBringAnyValue && !protocolInUse.repairsLosses { hasUnforeseeableSends = true }
+    }
+
+    /// Passes the `state` of a message, in flight or blocked, on to the values that it carries.
+    private func addCarriedValues(
+        _ payload: Message.Payload, to receiver: NodeID, as state: ValueState
+    ) {
+        let isInFlight = state == .inFlight
+
+        // A value counts if the receiver lacks it. A protocol file may also react to a value that
+        // it already has.
+        func addEntry(at index: Int) {
+            guard runsProtocolFile || !entries[index].holders.contains(receiver) else { return }
+            raise(index, to: state)
+            if isInFlight { entries[index].receivers.insert(receiver) }
+        }
+
+        switch payload {
+        case .one(let value):
+            if let index = entries.index(of: value) { addEntry(at: index) }
+        case .batch(let values), .difference(let values, _):
+            for value in values {
+                if let index = entries.index(of: value) { addEntry(at: index) }
+            }
+        case .all(let values):
+            for index in entries.indices where values.contains(entries[index].value) {
+                addEntry(at: index)
+            }
+        case .digest: break
+        }
+    }
+
+    // MARK: Plans
+
+    /// The nodes to which a plan may lead.
+    private enum Destination {
+        case anyNode
+        case nodes([NodeID])
+    }
+
+    /// Adds the evidence of the plans of all nodes that are not down.
+    func addPlans() {
+        // A node plans nothing if its protocol keeps no state, and sends each value at once.
+        let keepsOwnState = protocolInUse.strategyType != nil
+        guard keepsOwnState || protocolInUse.batching != .eager else { return }
+
+        for (node, nodeState) in zip(nodes, simulation.outages.states) where nodeState != .down {
+            if runsProtocolFile && node.maySendLater { hasUnforeseeableSends = true }
+            for plan in node.plannedSends where !plan.values.isEmpty {
+                addPlan(plan, of: node.id, isPaused: nodeState == .paused)
+            }
+        }
+    }
+
+    /// Adds the evidence of one plan of `node`. A value waits if the plan can bring it to some node
+    /// that lacks it, and is blocked if a fault is in the way.
+    private func addPlan(_ plan: PlannedSend, of node: NodeID, isPaused: Bool) {
+        let destination = destination(of: plan, at: node)
+        let waiting = ValueState.waiting(for: plan.event)
+        let needsConnections = protocolInUse.traits.sending.hasMesh
+
+        func obstacle(towards receiver: NodeID) -> ValueState.Obstacle? {
+            if isPaused { return .pause }
+            if let obstacle = linkObstacle(from: node, to: receiver) { return obstacle }
+            // GossipSub's mesh of peers runs over connections, which a cut in either direction
+            // closes.
+            return needsConnections ? linkObstacle(from: receiver, to: node) : nil
+        }
+
+        for index in plan.values.compactMap(entries.index(of:)) {
+            // Skip a value whose evidence is already as strong as this plan could make it.
+            if entries[index].state == .inFlight || entries[index].state == waiting { continue }
+
+            // If the plan may lead to any node, only a pause of its own node counts as an obstacle.
+            guard case .nodes(let receivers) = destination else {
+                raise(index, to: isPaused ? .blocked(by: .pause) : waiting)
+                continue
+            }
+            for receiver in receivers where !entries[index].holders.contains(receiver) {
+                if let obstacle = obstacle(towards: receiver) {
+                    raise(index, to: .blocked(by: obstacle))
+                } else if plan.skippedPeers.contains(receiver) {
+                    _ = valuesForSkippedPeers.insert(entries[index].value)
+                } else {
+                    raise(index, to: waiting)
+                    break
+                }
+            }
+        }
+    }
+
+    private func destination(of plan: PlannedSend, at node: NodeID) -> Destination {
+        if let receiver = plan.receiver { return .nodes([receiver]) }
+
+        // A node that is still validating (checking) a value chooses the receivers afterwards.
+        if plan.event == .validation { return .anyNode }
+
+        let followsTopology = protocolInUse.routing == .given
+        guard followsTopology,
+            !simulation.current.overlay.isImplicitCompleteGraph(nodeCount: nodes.count)
+        else { return .anyNode }
+        return .nodes(simulation.links.neighbors(of: node) + plan.skippedPeers)
+    }
+
+    // MARK: Faults
+
+    /// Returns the kind of fault that keeps a message of `source` from `receiver`; nil if there is
+    /// none.
+    private func linkObstacle(from source: NodeID, to receiver: NodeID) -> ValueState.Obstacle? {
+        if source != receiver, simulation.network.isCut(from: source, to: receiver) { return .cut }
+        return outage(of: receiver)
+    }
+
+    /// Returns the kind of fault that has stopped `receiver`; nil if it is running.
+    private func outage(of receiver: NodeID) -> ValueState.Obstacle? {
+        switch simulation.outages.states[receiver.index] {
+        case .running: nil
+        case .paused: .pause
+        case .down: .crash
+        }
+    }
+}
