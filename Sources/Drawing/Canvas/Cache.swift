@@ -7,8 +7,8 @@ import Synchronization
 package final class Cache<Key: Equatable & Sendable, Value: Sendable>: Sendable {
     /// The entries, most recently used first.
     private let entries = Mutex<[(key: Key, value: Value)]>([])
-    /// The maximum number of entries. A race shows up to four clusters side by side, and this is
-    /// enough for the layout of each in two sizes.
+    /// The maximum number of entries. The dashboard shows up to four clusters side by side, and
+    /// this is enough for the layout of each in two sizes.
     private let capacity = 8
 
     package init() {}

@@ -61,7 +61,7 @@ package struct Canvas: Hashable, Sendable {
     package func row(_ row: Int) -> ArraySlice<Cell> { cells[row * columns..<(row + 1) * columns] }
 
     /// Writes `text` from a position, clipped to `width` cells if given. Combining marks are
-    /// omitted.
+    /// omitted, and characters that would control the terminal are made `visible` as escapes.
     package mutating func write(
         _ text: String, column: Int, row: Int, style: Style = .plain, width: Int? = nil
     ) {
@@ -114,6 +114,7 @@ package struct Canvas: Hashable, Sendable {
         let end = row * columns + shown.upperBound
         guard first < end else { return first..<end }
 
+        // At each edge, a right half just after the edge shows that a wide glyph straddles it.
         if cells[first].glyph == Cell.covered { cells[first - 1].glyph = " " }
         if shown.upperBound < columns, cells[end].glyph == Cell.covered { cells[end].glyph = " " }
         return first..<end

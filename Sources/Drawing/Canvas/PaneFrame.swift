@@ -41,8 +41,8 @@ extension Canvas {
         write(heading, column: area.column + 1, row: area.row, width: max(0, room))
     }
 
-    /// Returns `title` in its styles, with a blank at each end. The result may be wider than
-    /// `room`, but has no note if cutting it to `room` would leave no word of the note.
+    /// Returns `title` in its styles, with a blank at each end, for the caller to cut to `room`.
+    /// The note is left out if not even its first word would survive the cut.
     private static func heading(for title: String, toBeCutTo room: Int) -> StyledText {
         let words = title.split(separator: " ", omittingEmptySubsequences: false)
         let nameWords = words.prefix { $0 != "──" }
@@ -54,10 +54,9 @@ extension Canvas {
         let whole = name + StyledText("── ", .frame) + .label("\(note) ")
         if whole.columns <= room { return whole }
 
-        // The shortest useful cut has `── ` before the first word of the note (3 columns), and room
-        // for a blank and an ellipsis after that word (2 columns).
+        // The shortest useful cut is ` name ── word …`.
         let firstWord = note.prefix { $0 != " " }
-        let keepsFirstWord = name.columns + 3 + firstWord.count + 2 <= room
-        return keepsFirstWord ? whole : name
+        let shortestCut = name.columns + "── ".count + firstWord.count + " …".count
+        return shortestCut <= room ? whole : name
     }
 }

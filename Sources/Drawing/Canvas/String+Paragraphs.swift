@@ -2,7 +2,8 @@ import Text
 
 /// Wrapping and abridging of prose, for panes that have too little room for all of it.
 extension String {
-    /// Returns the text as a paragraph, in lines of at most `width` cells.
+    /// Returns the text as a paragraph, in lines of at most `width` cells. All lines but the last
+    /// are marked `isContinued`, by which `abridged(toRows:)` finds the paragraph again.
     package func wrapped(to width: Int, style: Style) -> [StyledText] {
         var lines = wrapped(to: width).map { StyledText($0, style) }
         for index in lines.indices.dropLast() { lines[index].isContinued = true }
@@ -51,13 +52,9 @@ extension [StyledText] {
 
     /// Returns the last good place to end the paragraph that continues beyond the first `rows`.
     private func lastCut(withinRows rows: Int) -> Cut {
-        // Collect the words of that paragraph. They include the first row that does not fit,
-        // because the word after a comma decides whether a clause ends there.
-        let endOfPreviousParagraph = self[..<rows].lastIndex { !$0.isContinued }
-        let firstRow = endOfPreviousParagraph.map { $0 + 1 } ?? 0
-        let words = (firstRow...rows).flatMap { row in
-            self[row].text.split { $0 == " " }.map { Word(row: row, text: $0) }
-        }
+        // The first row that does not fit is needed too, because the word after a comma decides
+        // whether a clause ends there.
+        let words = wordsOfParagraph(throughRow: rows)
 
         // Start with an ellipsis after the last row. Each end of a sentence or clause replaces it.
         var cut = Cut(row: rows - 1, length: self[rows - 1].text.count, ending: "…")
@@ -77,6 +74,16 @@ extension [StyledText] {
             }
         }
         return cut
+    }
+
+    /// Returns the words of the paragraph that continues into `lastRow`, from its start to the end
+    /// of that row.
+    private func wordsOfParagraph(throughRow lastRow: Int) -> [Word] {
+        let endOfPreviousParagraph = self[..<lastRow].lastIndex { !$0.isContinued }
+        let firstRow = endOfPreviousParagraph.map { $0 + 1 } ?? 0
+        return (firstRow...lastRow).flatMap { row in
+            self[row].text.split { $0 == " " }.map { Word(row: row, text: $0) }
+        }
     }
 
     /// Returns true if the first `words` of a sentence are complete without `next` and the rest:

@@ -50,6 +50,7 @@ extension Theme {
         switch style {
         case .frame, .faint, .link, .redundant: return Appearance(nil)
         case .crashed: return Appearance(.red, [.bold, .underline])
+        // These styles have no colour to make bold.
         case .plain, .label, .title, .metric, .key, .useful, .selected, .comparison:
             return terminalLook(of: style)
         default:
@@ -128,7 +129,8 @@ package struct Appearance: Hashable {
     /// The foreground; nil is the terminal's own.
     package let color: Color?
     package let attributes: Attributes
-    /// The background; nil for the terminal's default.
+    /// The background; nil for the terminal's default. A background brings its own colour of text,
+    /// so an appearance that has one has no `color` and no `attributes`.
     package private(set) var background: ArrivalColor?
 
     package init(_ color: Color?, _ attributes: Attributes = []) {

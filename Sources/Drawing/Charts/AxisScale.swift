@@ -70,13 +70,13 @@ package struct AxisScale {
     /// Returns the round values in `range` to be shown beside the axis, ascending, and about
     /// `count` at most.
     ///
-    /// A linear axis has evenly spaced ticks. A logarithmic axis takes the first of these kinds
-    /// that gives a suitable number of ticks:
+    /// A linear axis has evenly spaced ticks. A logarithmic axis takes the first of these sequences
+    /// that suits its range:
     ///
     ///     1, 2, 5, 10, 20 …
     ///     1, 10, 100 …
-    ///     30, 35, 40 …         for a range that is too short for powers of ten
     ///     1, 100, 10,000 …     for a range with too many powers of ten
+    ///     30, 35, 40 …         for a range with too few
     package func ticks(atMost count: Int = 10) -> [Double] {
         guard kind == .logarithmic else { return multiples(atMost: count) }
 
@@ -89,15 +89,15 @@ package struct AxisScale {
         let powers = powersOfTen(times: [1])
         if isSuitable(powers) { return powers }
 
-        let hasTooManyPowers = powers.count > count
-        guard hasTooManyPowers else { return multiples(atMost: min(count, Self.maxEvenTicks)) }
-
-        // Keep every `step`th power. The division rounds up.
-        let step = (powers.count + count - 1) / max(1, count)
-        return stride(from: 0, to: powers.count, by: step).map { powers[$0] }
+        if powers.count > count {
+            // Keep every `step`th power. The division rounds up.
+            let step = (powers.count + count - 1) / max(1, count)
+            return stride(from: 0, to: powers.count, by: step).map { powers[$0] }
+        }
+        return multiples(atMost: min(count, Self.maxEvenTicks))
     }
 
-    /// The fewest ticks of the first two kinds that are enough for a logarithmic axis.
+    /// The fewest ticks for which 1, 2, 5 … or 1, 10, 100 … suits a logarithmic axis.
     private static let minLogarithmicTicks = 3
     /// The most ticks on a logarithmic axis that falls back on evenly spaced values.
     private static let maxEvenTicks = 5
@@ -118,7 +118,8 @@ package struct AxisScale {
         let span = range.upperBound - range.lowerBound
         guard span > 0, count > 0 else { return [] }
 
-        // Try ever larger steps, from the power of ten at or below `span / count`.
+        // Try ever larger steps, from the power of ten at or below `span / count`. The last steps
+        // are longer than that quotient many times over, so the search need go no further.
         let leastPower = Int(log10(span / Double(count)).rounded(.down))
         for power in leastPower...(leastPower + 2) {
             for factor in [1.0, 2, 5] {
@@ -126,6 +127,7 @@ package struct AxisScale {
                 // The multiples in `range` run from `first * step` to `last * step`.
                 let first = (range.lowerBound / step).rounded(.up)
                 let last = (range.upperBound / step).rounded(.down)
+                // That makes `last - first + 1` ticks.
                 guard last - first < Double(count) else { continue }
                 return stride(from: first, through: last, by: 1).map {
                     Self.scaled($0 * factor, byPowerOfTen: power)

@@ -6,7 +6,8 @@ package import Engine
 /// `rows`. Each cell records the `Part` that it belongs to, so that the caller can colour it.
 ///
 /// In this example, `a` and `●` are points of two series, and the dots are the reference curve. The
-/// dashed corner encloses the results that a challenge, an exercise with limits, allows.
+/// dashed corner encloses the results that a challenge, an exercise with limits, allows. The axes
+/// show messages against latency, unless the user has chosen other quantities (`hasChosenAxes`).
 ///
 /// ```
 ///   50┤         a
@@ -40,9 +41,9 @@ package struct CellChart {
     private static let asciiCharacters: [Character: Character] = [
         "│": "|", "─": "-", "└": "+", "┤": "+", "┬": "+", "╌": "-", "┊": ":", "┐": "+", "·": "'",
     ]
-    /// The columns left of the plot: labels and the axis.
-    private static let margin = 6
-    /// The rows below the plot: the axis and its labels.
+    /// The room for the vertical axis and its labels.
+    private static let columnsLeftOfPlot = 6
+    /// The room for the horizontal axis and its labels.
     private static let rowsBelowPlot = 2
     /// The size of the plot if the grid has no room for more.
     private static let smallestPlot = (columns: 4, rows: 2)
@@ -54,26 +55,35 @@ package struct CellChart {
 
     /// The row of the horizontal axis.
     private var axisRow: Int { rows.count - Self.rowsBelowPlot }
+    /// The column of the vertical axis.
+    private var axisColumn: Int { Self.columnsLeftOfPlot - 1 }
+    /// The first column beyond the grid.
+    private var endColumn: Int { rows[0].count }
 
     /// Draws `chart` in a grid of this size, or a little more if that is too small for the axes.
     package init(_ chart: TradeOffChart, columns: Int, rows: Int, isASCII: Bool) {
         self.isASCII = isASCII
-        let plotColumns = max(Self.smallestPlot.columns, columns - Self.margin)
+        let plotColumns = max(Self.smallestPlot.columns, columns - Self.columnsLeftOfPlot)
         let plotRows = max(Self.smallestPlot.rows, rows - Self.rowsBelowPlot)
         let plot = ChartLayout.Box(
-            x: Double(Self.margin), y: 0, width: Double(plotColumns), height: Double(plotRows))
+            x: Double(Self.columnsLeftOfPlot), y: 0, width: Double(plotColumns),
+            height: Double(plotRows))
         layout = ChartLayout(chart, in: plot, unit: .cell)
-        let emptyRow = [Cell?](repeating: nil, count: Self.margin + plotColumns)
+        let emptyRow = [Cell?](repeating: nil, count: Self.columnsLeftOfPlot + plotColumns)
         self.rows = Array(repeating: emptyRow, count: plotRows + Self.rowsBelowPlot)
 
         // From the back to the front: each step may cover the steps before it.
         drawAxes()
+        drawVerticalTicks()
+        drawHorizontalTicks()
         for limits in chart.limits.reversed() { drawBorder(of: limits) }
         for place in layout.reference { draw("·", at: place, .reference) }
-        if chart.hasChosenAxes { drawLines() }
+        if chart.hasChosenAxes { connectPoints() }
         for mark in layout.marks { draw(mark) }
+
+        // Short labels may be joined to the signs, as in `a16`. The layout has placed all others.
         if layout.joinsLabels { writeLabelsAfterSigns() }
-        write(chart.caption, column: Self.margin + 1, row: 0, .tickLabel)
+        write(chart.caption, column: Self.columnsLeftOfPlot + 1, row: 0, .tickLabel)
         for label in layout.labels { write(label) }
     }
 
@@ -96,18 +106,20 @@ package struct CellChart {
     // MARK: Drawing
 
     private mutating func drawAxes() {
-        let axisColumn = Self.margin - 1
-        let endColumn = rows[0].count
         for row in 0..<axisRow { draw("│", column: axisColumn, row: row, .frame) }
         for column in axisColumn..<endColumn { draw("─", column: column, row: axisRow, .frame) }
         draw("└", column: axisColumn, row: axisRow, .frame)
+    }
 
+    private mutating func drawVerticalTicks() {
         for (tick, y) in layout.yTicks {
             let label = layout.chart.label(ofTick: tick)
             draw("┤", column: axisColumn, row: Int(y), .frame)
             write(label, column: max(0, axisColumn - label.count), row: Int(y), .tickLabel)
         }
+    }
 
+    private mutating func drawHorizontalTicks() {
         // The unit goes below the right end of the axis. No unit is longer than `ms`.
         let unitColumn = endColumn - "ms".count
         write(layout.chart.xUnit, column: unitColumn, row: axisRow + 1, .tickLabel)
@@ -130,14 +142,15 @@ package struct CellChart {
         let corner = layout.corner(of: limits)
         let column = Int(corner.x)
         let row = Int(corner.y)
-        for column in Self.margin..<column { draw("╌", column: column, row: row, .limit(limits)) }
+        for column in Self.columnsLeftOfPlot..<column {
+            draw("╌", column: column, row: row, .limit(limits))
+        }
         for row in row..<axisRow { draw("┊", column: column, row: row, .limit(limits)) }
         draw("┐", column: column, row: row, .limit(limits))
     }
 
-    /// Connects the points of each series with dots. In cells, a chart with the default axes goes
-    /// without these lines.
-    private mutating func drawLines() {
+    /// Connects the points of each series with dots, leaving out the points themselves.
+    private mutating func connectPoints() {
         for (start, end) in layout.lines.flatMap({ zip($0, $0.dropFirst()) }) {
             let width = end.x - start.x
             let height = end.y - start.y

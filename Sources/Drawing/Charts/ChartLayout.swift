@@ -6,8 +6,9 @@ import Engine
 /// The initializer places the points (`marks`) and the reference curve by their values, and then
 /// lets `ChartLabeler` find room for the labels.
 ///
-/// Besides points, a chart may have the `limits` of challenges, which are exercises with limits on
-/// messages and latency. The area that a challenge allows is the lower left part of the plot.
+/// The *reference curve* shows, for comparison, the cost of sending all values through an efficient
+/// hub. Besides that, a chart may have the `limits` of challenges, which are exercises with limits
+/// on messages and latency. The area that a challenge allows is the lower left part of the plot.
 struct ChartLayout {
     enum Unit {
         case pixel
@@ -73,8 +74,8 @@ struct ChartLayout {
     /// The area inside the axes.
     let plot: Box
     let unit: Unit
-    /// True if `CellChart` writes the label of each point right after its sign. These labels are
-    /// then not among the `labels`.
+    /// True if `CellChart` writes the label of each point right after its sign, as in `a16`. These
+    /// labels are then not among the `labels`.
     let joinsLabels: Bool
     /// The marks in the order to draw them: those on the Pareto front, which no other point beats,
     /// are last, and so on top.
@@ -109,13 +110,24 @@ struct ChartLayout {
 
     /// Returns the position in the picture of a pair of measured values, clamped to the plot.
     func place(of values: TradeOff) -> Point {
-        // `across` and `down` count squares of the size `unit.step`, from 0 to the last square.
-        let across = chart.xScale.position(of: values.x) * (plot.width / unit.step - 1)
-        let down = (1 - chart.yScale.position(of: values.y)) * (plot.height / unit.step - 1)
-        // Adding half a step gives the middle of the square.
-        return Point(
-            x: plot.x + (across.rounded() + 0.5) * unit.step,
-            y: plot.y + (down.rounded() + 0.5) * unit.step)
+        Point(x: x(of: values.x), y: y(of: values.y))
+    }
+
+    private func x(of value: Double) -> Double {
+        plot.x + snappedOffset(chart.xScale.position(of: value), along: plot.width)
+    }
+
+    private func y(of value: Double) -> Double {
+        // Values grow upwards, but y grows downwards.
+        plot.y + snappedOffset(1 - chart.yScale.position(of: value), along: plot.height)
+    }
+
+    /// Returns the offset of the middle of a square, where `fraction` 0 stands for the first square
+    /// and 1 for the last. Along 10 cells, the offsets run from 0.5 to 9.5.
+    private func snappedOffset(_ fraction: Double, along length: Double) -> Double {
+        let lastSquare = length / unit.step - 1
+        let square = (fraction * lastSquare).rounded()
+        return (square + 0.5) * unit.step
     }
 
     /// The values and positions of the horizontal ticks: at most one for every 8 characters of
@@ -123,7 +135,7 @@ struct ChartLayout {
     var xTicks: [(tick: Double, x: Double)] {
         let fittingCount = Int(plot.width / unit.letter.width / 8)
         return chart.xScale.ticks(atMost: min(10, max(2, fittingCount)))
-            .map { ($0, place(of: TradeOff(x: $0, y: 0)).x) }
+            .map { ($0, x(of: $0)) }
     }
 
     /// The values and positions of the vertical ticks: at most one for every 2 lines of height,
@@ -131,7 +143,7 @@ struct ChartLayout {
     var yTicks: [(tick: Double, y: Double)] {
         let fittingCount = Int(plot.height / unit.letter.height / 2)
         return chart.yScale.ticks(atMost: min(8, max(2, fittingCount)))
-            .map { ($0, place(of: TradeOff(x: 0, y: $0)).y) }
+            .map { ($0, y(of: $0)) }
     }
 
     /// The line through the points of each series; empty if the chart has no lines.
@@ -142,11 +154,13 @@ struct ChartLayout {
     /// Returns the corner of the area that `limits` allow.
     func corner(of limits: ChallengeLimits) -> Point { place(of: TradeOff(limits)) }
 
-    /// Returns the ends of the error bar of `point`; empty for a single run.
-    func xBar(of point: TradeOffChart.Point) -> [Point] {
+    /// Returns the two ends of the confidence interval of `point` in x; empty if it has none.
+    func horizontalErrorBar(of point: TradeOffChart.Point) -> [Point] {
         point.xBounds.map { place(of: TradeOff(x: $0, y: point.place.y)) }
     }
-    func yBar(of point: TradeOffChart.Point) -> [Point] {
+
+    /// Returns the two ends of the confidence interval of `point` in y; empty if it has none.
+    func verticalErrorBar(of point: TradeOffChart.Point) -> [Point] {
         point.yBounds.map { place(of: TradeOff(x: point.place.x, y: $0)) }
     }
 }

@@ -3,15 +3,19 @@
 ///
 /// Its SVG picture has two plots, one above the other: the time, and the messages. Both have the
 /// number of nodes on the horizontal axis, logarithmic scales, and a line for each series.
+///
+/// There are two pairs of measures, for which `Point` uses the same two fields:
+///
+///     countsRounds   latency                     messagesPerBroadcast
+///     false          maximum latency, in ms      messages per broadcast value
+///     true           rounds until convergence    messages per node
 package struct GrowthChart {
     /// The measurements of one cluster size.
     package struct Point: Hashable, Sendable {
         package let nodeCount: Int
-        /// The value in the upper plot: the maximum latency in milliseconds or, if the chart
-        /// `countsRounds`, the number of rounds until convergence.
+        /// The value in the upper plot.
         package let latency: Double
-        /// The value in the lower plot: the messages per broadcast value or, if the chart
-        /// `countsRounds`, the messages per node.
+        /// The value in the lower plot.
         package let messagesPerBroadcast: Double
 
         package init(nodeCount: Int, latency: Double, messagesPerBroadcast: Double) {
@@ -96,9 +100,9 @@ package struct GrowthChart {
         func y(of value: Double) -> Double { floor - scale.position(of: value) * Self.plotHeight }
 
         svg.writeVerticalAxisTitle(title, plotTop: top)
-        svg.drawAxes(
-            top: top, floor: floor, rows: scale.ticks(atMost: 6).map { ($0, y(of: $0)) },
-            columns: sizeTicks.map { ($0, x(of: $0)) })
+        let verticalTicks = scale.ticks(atMost: 6).map { ($0, y(of: $0)) }
+        let horizontalTicks = sizeTicks.map { ($0, x(of: $0)) }
+        svg.drawAxes(top: top, floor: floor, rows: verticalTicks, columns: horizontalTicks)
 
         for (index, series) in series.enumerated() {
             let positions = series.points.map {

@@ -10,7 +10,8 @@ import Text
 /// A message of a real node, which is a program under test, has a JSON `body`. A simulated node
 /// sends either plain gossip, which is only values, or a `controlMessage`, which has a verb.
 extension MessageRecord {
-    /// True for a client's request and for the reply to it; false for a message between nodes.
+    /// True for a client's request and for the reply to it; false for a message between nodes,
+    /// which is the only kind that has a `number`.
     var involvesClient: Bool { number == nil }
 
     package var sender: SequenceDiagram.Participant {
@@ -71,6 +72,7 @@ extension MessageRecord {
     private static func label(type: String, summary: String, within columns: Int) -> String {
         let whole: String
         if summary.hasPrefix(type) {
+            // The type is not repeated.
             whole = summary
         } else if summary == "ok" {
             // A bare acknowledgement adds nothing to a type such as `broadcast_ok`.

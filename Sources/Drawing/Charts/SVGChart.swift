@@ -16,7 +16,11 @@ extension TradeOffChart {
 /// A trade-off chart drawn as an SVG document. `ChartLayout` places the points and their labels.
 ///
 /// The initializer draws everything, from top to bottom: the title, a line that names the best
-/// points, a plot for each of the chart's `panels`, the key (legend) of the series, and the notes.
+/// points, a plot for each of the chart's `panels` (groups of points with a vertical scale of their
+/// own), the legend of the series, and the notes. In calls to `svg`, `as:` gives the CSS classes.
+///
+/// The axes show messages per operation against latency, unless the user has chosen other
+/// quantities (`hasChosenAxes`).
 ///
 /// A *challenge* is an exercise with limits on messages and latency; see `ChallengeLimits`. The
 /// *best* point for a challenge has the fewest messages among the points within its limits. All
@@ -33,13 +37,13 @@ private struct SVGChart {
     /// The height of each plot if there are several.
     private static let stackedPlotHeight = 210.0
     private static let gapBetweenPlots = 62.0
-    /// The distances from the bottom of the last plot to the title of the x axis, and to the key.
+    /// The distances from the bottom of the last plot to the x axis's title, and to the legend.
     private static let axisTitleOffset = 40.0
-    private static let keyOffset = 66.0
-    /// The height of a line of the key or of the notes.
+    private static let legendOffset = 66.0
+    /// The height of a line of the legend or of the notes.
     private static let lineHeight = 18.0
-    /// The distance from the last line of the key to the first note.
-    private static let keyToNotes = 22.0
+    /// The distance from the last line of the legend to the first note.
+    private static let legendToNotes = 22.0
 
     private let chart: TradeOffChart
     private var svg: SVGDocument
@@ -66,10 +70,10 @@ private struct SVGChart {
             let layout = ChartLayout(panel.chart, in: plot, unit: .pixel)
             draw(layout, called: panel.name, isLast: index == panels.count - 1)
             lastPlotHasCurve = !layout.reference.isEmpty
-            nextLineY = plot.y + height + Self.keyOffset
+            nextLineY = plot.y + height + Self.legendOffset
         }
 
-        drawKey()
+        drawLegend()
         drawNotes(explainsCurve: lastPlotHasCurve)
     }
 
@@ -104,7 +108,7 @@ private struct SVGChart {
             svg.draw(SVGDocument.line(line), as: "line", color: SVGDocument.color(ofSeries: index))
         }
 
-        for mark in layout.marks { draw(mark, in: layout) }
+        for mark in layout.marks { svg.elements.append(SVGChartMark(mark, in: layout).element) }
         for label in layout.labels { write(label) }
     }
 
@@ -146,7 +150,7 @@ private struct SVGChart {
     }
 
     /// Names the series below the plots, side by side, and in as many lines as they need.
-    private mutating func drawKey() {
+    private mutating func drawLegend() {
         let markerAndGapWidth = 30.0
         let characterWidth = 7.0
 
@@ -162,17 +166,26 @@ private struct SVGChart {
             x += width
             isLineEmpty = false
         }
-        if !isLineEmpty { nextLineY += Self.keyToNotes }
+        if !isLineEmpty { nextLineY += Self.legendToNotes }
     }
 
-    /// Writes the limits and the meaning of the symbols, and optionally of the reference curve.
     private mutating func drawNotes(explainsCurve: Bool) {
+        for note in notes(explainsCurve: explainsCurve) {
+            svg.write(note, at: Point(x: Self.left, y: nextLineY), as: "note")
+            nextLineY += Self.lineHeight
+        }
+    }
+
+    /// Returns the limits and the meaning of the symbols, and optionally of the reference curve.
+    private func notes(explainsCurve: Bool) -> [String] {
         var notes = chart.limits.map { limits in
             "\(limits.name): below \(limits.messagesPerOperation.fixed(0)) msgs/op, "
                 + "median below \(limits.median.inMilliseconds.fixed(0)) ms, "
                 + "maximum below \(limits.maximum.inMilliseconds.fixed(0)) ms."
         }
         if let name = chart.labelName { notes.append("Beside each point: the value of \(name).") }
+
+        // A symbol is explained only if some point has it.
         let points = chart.points
         if points.contains(where: \.isBest) {
             notes.append("Ringed: fewest messages with every run within the limits.")
@@ -190,67 +203,12 @@ private struct SVGChart {
             // The axes need not cover these points. A point beyond an axis is drawn at the edge.
             notes.append("Crosses: values were lost or not measured; at an edge, beyond it.")
         }
+
         if explainsCurve {
             // The curve shows the true time until all nodes have a value. The points show an
             // estimate of it from the clients' reads, which tends to be lower.
             notes.append("Grey curve: a well-run hub by true latencies, which are never lower.")
         }
-        for note in notes {
-            svg.write(note, at: Point(x: Self.left, y: nextLineY), as: "note")
-            nextLineY += Self.lineHeight
-        }
-    }
-
-    // MARK: Points
-
-    /// Draws a point as a group of its tooltip, its error bars, its marker or a cross, and a ring
-    /// if it is the best for a challenge.
-    private mutating func draw(_ mark: ChartLayout.Mark, in layout: ChartLayout) {
-        let point = mark.point
-
-        // The error bars and the cross of a point that cannot be compared form one path.
-        let hasCross = point.rank == .incomparable
-        let bars = [layout.xBar(of: point), layout.yBar(of: point)]
-        var strokes = bars.filter { !$0.isEmpty }.map(SVGDocument.line).joined()
-        if hasCross {
-            let moveToCenter = SVGDocument.line([mark.place])
-            let diagonals = "m-4 -4l8 8m0 -8l-8 8"
-            strokes += moveToCenter + diagonals
-        }
-
-        // On axes that the user chose, error bars can be long. They are faint, so that they do not
-        // hide the lines. A path that includes a cross keeps its full strength.
-        let isFaint = chart.hasChosenAxes && !hasCross
-        let opacity = isFaint ? #" opacity="0.35""# : ""
-
-        // The radius 0 hides the marker of a point that has a cross.
-        let radius =
-            switch point.rank {
-            case .front: 5.5
-            case .dominated: 3.2
-            case .incomparable: 0.0
-            }
-        let marker = SVGDocument.marker(ofSeries: mark.series, at: mark.place, radius: radius)
-
-        let x = mark.place.x
-        let y = mark.place.y
-        let ring = #"<circle cx="\#(x)" cy="\#(y)" r="10" fill="none" stroke-width="2"/>"#
-
-        let color = SVGDocument.color(ofSeries: mark.series)
-        let title = tooltip(of: point).escapedForXML
-        svg.elements.append(
-            #"<g fill="\#(color)" stroke="\#(color)"><title>\#(title)</title>"#
-                + #"<path d="\#(strokes)"\#(opacity)/>\#(marker)"#
-                + "\(point.isBest ? ring : "")</g>")
-    }
-
-    /// Returns the name of a point and its two measured values.
-    private func tooltip(of point: TradeOffChart.Point) -> String {
-        let mean = point.place
-        let values =
-            chart.hasChosenAxes
-            ? "\(chart.yHeading): \(mean.y.fixed(2)); \(chart.xHeading): \(mean.x.fixed(2))"
-            : "\(mean.y.fixed(2)) msgs/op, \(mean.x.fixed(0)) ms"
-        return "\(point.name): \(values)"
+        return notes
     }
 }
