@@ -19,6 +19,7 @@ struct AnswersPane: Pane {
         snapshot.answers ?? NodeAnswers(nodeCount: snapshot.neighbors.count)
     }
 
+    /// All nodes; the snapshot has a list of neighbours for each.
     private var nodeIndices: Range<Int> { snapshot.neighbors.indices }
 
     private var replyCount: Int { answers.counts.reduce(0, +) }
@@ -61,7 +62,8 @@ struct AnswersPane: Pane {
 
     /// Returns the node's latest read, `57 of 60, -3`; empty until some counter has been read.
     private func latestRead(of node: Int) -> StyledText {
-        guard answers.hasNumbers else { return .empty }
+        let hasCounterBeenRead = answers.hasNumbers
+        guard hasCounterBeenRead else { return .empty }
         guard let number = answers.numbers[node] else { return .faint("not read yet") }
 
         // A faulty program may reply with any number, so the difference can overflow.

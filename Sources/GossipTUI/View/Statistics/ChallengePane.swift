@@ -50,20 +50,31 @@ struct ChallengePane: Pane {
     /// 2. The run exceeds a limit.
     /// 3. The run cannot be judged, or all is well.
     private var text: String {
-        let missing = snapshot.missingValues
-        if !missing.isEmpty {
-            let advice = snapshot.repairAdvice.map { " \($0)" } ?? ""
-            return missing.map { "\($0.text)." }.joined(separator: " ") + advice
-        }
+        if let textOnMissingValues { return textOnMissingValues }
 
         let verdicts = challenges.map { $0.result(of: [ChallengeEvidence(snapshot)]).verdict }
+        if let text = textOnExcesses(in: verdicts) { return text }
+        return verdicts.first.map(textWithoutExcess) ?? ""
+    }
+
+    /// A sentence for each group of missing values, and advice; nil if none are missing.
+    private var textOnMissingValues: String? {
+        let missing = snapshot.missingValues
+        if missing.isEmpty { return nil }
+        let advice = snapshot.repairAdvice.map { " \($0)" } ?? ""
+        return missing.map { "\($0.text)." }.joined(separator: " ") + advice
+    }
+
+    /// Returns a cause for each challenge whose limits the run exceeds; nil if there is none.
+    /// `verdicts` are in the order of `challenges`.
+    private func textOnExcesses(in verdicts: [ChallengeVerdict]) -> String? {
         var causes: [(challenge: String, text: String)] = []
         for (challenge, verdict) in zip(challenges, verdicts) {
             if let cause = causeOfFirstExcess(in: verdict) {
                 causes.append((challenge.name, cause))
             }
         }
-        guard let first = causes.first else { return verdicts.first.map(textWithoutExcess) ?? "" }
+        guard let first = causes.first else { return nil }
 
         // If every challenge fails for the same cause, the cause is given once, without names.
         let isCommonCause = causes.count { $0.text == first.text } == challenges.count
@@ -90,12 +101,14 @@ struct ChallengePane: Pane {
     /// The largest group of values that are waiting at nodes to be sent later; nil if there are
     /// none. Values in flight, or in validation, count as moving.
     private var heldBackValues: ValueStates.Group? {
+        // The groups are ordered largest first.
         snapshot.valueStates.groups.first { $0.state.isUnderWay && !$0.state.isMoving }
     }
 
     /// Returns why a run that exceeds no limit is not judged, or else that all is well.
     private func textWithoutExcess(_ verdict: ChallengeVerdict) -> String {
         let gaps = verdict.gaps
+        // This gap means that a metric with a limit has no value.
         let lacksMeasurement = gaps.contains(.unmeasured)
         // The groups are those of the values that some node still lacks, by their state.
         if lacksMeasurement, let largestGroup = snapshot.valueStates.groups.first {
@@ -123,10 +136,12 @@ extension ClusterSnapshot {
     /// A sentence that says what would deliver the values that have stopped; nil if there are none,
     /// or if nothing would.
     var repairAdvice: String? {
+        // In a split brain, two groups of nodes have declared each other dead, and make no contact.
         if valueStates.incomplete.contains(where: { $0.state == .splitBrain }) {
             return "Only a rejoin repairs that: try :rejoin-interval 30s."
         }
 
+        // A value that has stopped can be sent again only if some node still holds it.
         let isRepairable = valueStates.incomplete.contains {
             $0.state.hasStopped && !$0.holders.isEmpty
         }

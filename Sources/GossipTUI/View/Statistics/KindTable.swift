@@ -21,8 +21,10 @@ struct KindTable {
     private static let maxNameColumns = 14
     /// The blanks between two columns.
     private static let gap = 2
-    /// The width of a bar for all bytes. With less room than the lower bound, there are no bars.
-    private static let fullBarColumns = 4...30
+    /// The least room in which the table has bars.
+    private static let minBarColumns = 4
+    /// The greatest length of a bar, which a kind reaches if it has all the bytes.
+    private static let maxBarColumns = 30
 
     /// Creates the table of `traffic`. The protocol's `rule` decides what the kinds are called.
     init(_ traffic: TrafficCounts, under rule: DisseminationRule) {
@@ -57,8 +59,8 @@ struct KindTable {
         // The bars get the rest of the width.
         let headingLine = line(heading, .label)
         let freeColumns = columns - headingLine.columns - Self.gap
-        let hasBars = freeColumns >= Self.fullBarColumns.lowerBound
-        let barColumns = hasBars ? min(freeColumns, Self.fullBarColumns.upperBound) : 0
+        let hasBars = freeColumns >= Self.minBarColumns
+        let barColumns = hasBars ? min(freeColumns, Self.maxBarColumns) : 0
         let totalBytes = max(1, shown.reduce(0) { $0 + $1.byteCount })
         let kindLines = shown.map { row -> StyledText in
             // Adding half the divisor rounds to the nearest column.

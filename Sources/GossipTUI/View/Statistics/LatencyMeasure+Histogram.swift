@@ -37,13 +37,13 @@ extension LatencyChart.Growth {
 }
 
 extension Scenario {
-    /// The time of each hop, for the axis of a histogram; zero if it varies.
+    /// The time of each hop, for the axis of a histogram; zero if it varies. A hop takes just the
+    /// mean latency if all links always take that time, and nothing delays a value at its sender:
+    /// no batching, no bandwidth limit and no validation.
     var constantHop: TimeSpan {
-        let sendsWithoutBatches = broadcastProtocol.batching == .eager
-        guard network.latency.distribution == .constant, network.hasEqualLinks,
-            sendsWithoutBatches, !hasSlowSenders
-        else { return .zero }
-        return network.latency.mean
+        let areLinksUniform = network.latency.distribution == .constant && network.hasEqualLinks
+        let sendsAtOnce = broadcastProtocol.batching == .eager && !hasSlowSenders
+        return areLinksUniform && sendsAtOnce ? network.latency.mean : .zero
     }
 }
 

@@ -10,6 +10,9 @@ import Text
 ///  2 values are missing                      a warning
 ///  true    median 500  max 800 ms            those of a second measure
 /// ```
+///
+/// The *true* latency is the time until the last node has a value, and the *stable* latency is an
+/// estimate of it from the clients' reads. A *delivery* is the arrival of one value at one node.
 extension LatencyPane {
     /// The narrowest pane in which the first line of figures begins with the name of its measure.
     private static let minColumnsForName = 44
@@ -17,18 +20,18 @@ extension LatencyPane {
     /// Returns the lines, the most important first: the last lines are cut if rows are short.
     func figureLines(width: Int) -> [StyledText] {
         let warning = warning(within: width)
-        var lines = [
-            ownLine(width: width, hasWarning: warning != nil),
-            earlierLatencies.map { earlierLine(of: $0, width: width) },
-            secondMeasureLine(width: width),
-        ].compactMap(\.self)
+        let own = ownLine(width: width, hasWarning: warning != nil)
+        let earlier = earlierLatencies.map { earlierLine(of: $0, width: width) }
+        let secondMeasure = secondMeasureLine(width: width)
 
-        // At most two lines are more important than the warning.
+        // The warning follows the first two lines of figures that are present.
+        var lines = [own, earlier, secondMeasure].compactMap(\.self)
         if let warning { lines.insert(warning, at: min(2, lines.count)) }
         return lines
     }
 
-    /// True if a second measure is given for comparison, as in the challenges and in judged runs.
+    /// True if a second measure is given for comparison, as in the challenges and once real nodes
+    /// have got their verdict. One of the two measures is always the stable latency.
     private var showsTwoMeasures: Bool {
         (isChallengeLoad || isJudged) && !isBrief && areTrueLatenciesKnown
     }
@@ -48,19 +51,19 @@ extension LatencyPane {
 
     /// Returns the quantiles or, while the first values spread, their outstanding deliveries.
     private func ownLine(width: Int, hasWarning: Bool) -> StyledText? {
-        guard measure == .delivery, let outstandingDeliveries else {
+        guard measure == .delivery, let outstandingDeliveriesLine else {
             return quantilesAndLateCount(width: width)
         }
 
         // The warning already reports the values whose deliveries are held up.
         let heldUpCount = firstValues?.backlog.heldUp.deliveries ?? 0
         let isCoveredByWarning = hasWarning && heldUpCount > 0
-        return isCoveredByWarning ? nil : outstandingDeliveries
+        return isCoveredByWarning ? nil : outstandingDeliveriesLine
     }
 
     /// The line that replaces the quantiles while the first values spread: `12 deliveries pending`
     /// or, if a fault holds some up, `5 deliveries blocked`. Nil if neither applies.
-    var outstandingDeliveries: StyledText? {
+    var outstandingDeliveriesLine: StyledText? {
         guard let firstValues else { return nil }
         let pending = firstValues.backlog.pending
         let heldUp = firstValues.backlog.heldUp
@@ -77,6 +80,8 @@ extension LatencyPane {
 
     /// Returns the quantiles of the histogram, and the number of deliveries that a fault delayed.
     private func quantilesAndLateCount(width: Int) -> StyledText {
+        // A median could seem to give away the answer to a lesson's question (`omitsMedian`), or to
+        // contradict the median that the lesson's text quotes (`isNarrated`).
         let showsOnlyMaximum = omitsMedian || (isNarrated && measure == .delivery)
         let figures =
             showsOnlyMaximum
@@ -132,18 +137,18 @@ extension LatencyPane {
     private func warning(within width: Int) -> StyledText? {
         let groups = snapshot.missingValues
         guard let largest = groups.first else { return nil }
-        // The verdict has its own count of lost values, from the clients' reads. The count here
-        // could differ from that, so the warning just says that the stable latency includes them.
+        // Once real nodes are judged, the verdict counts the lost values, from the clients' reads.
+        // A second count could differ from it, so this warning gives no number.
         if isJudged { return StyledText("lost values are only in stable", .fail) }
 
         let count = groups.reduce(0) { $0 + $1.count }
-        let whole = groups.map(\.text).joined(separator: ", ")
+        let detailed = groups.map(\.text).joined(separator: ", ")
         let isFinal = snapshot.phase == .finished || groups.allSatisfy(\.state.hasStopped)
         let brief =
             "\(count.grouped("value is", plural: "values are")) \(isFinal ? "missing" : "held up")"
         // A value that has died out, with no message lost and no link cut, gets the milder style.
         let hasDiedOutByItself = largest.state == .diedOut(isCutOff: false)
         return StyledText(
-            whole.columns <= width ? whole : brief, hasDiedOutByItself ? .warning : .fail)
+            detailed.columns <= width ? detailed : brief, hasDiedOutByItself ? .warning : .fail)
     }
 }

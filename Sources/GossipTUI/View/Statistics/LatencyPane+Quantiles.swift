@@ -9,6 +9,13 @@ import Text
 ///  median 470 max 700
 /// ```
 extension LatencyPane {
+    /// A form of the line: the percentiles before the maximum, and their spacing.
+    private struct Form {
+        let percents: [Int]
+        /// True for single spaces and no unit.
+        var isTight = false
+    }
+
     /// Returns `start`, followed by as many quantiles as fit into `width`, and at least by the
     /// maximum.
     func fittingQuantiles(
@@ -16,12 +23,13 @@ extension LatencyPane {
     ) -> StyledText {
         if showsMean, let text = lineWithMean(start, latencies, width: width) { return text }
 
-        // The forms of the line, longest first. A brief pane skips those with more than the median.
-        let choices: [(percents: [Int], isTight: Bool)] = [
-            ([50, 95, 99], false), ([50, 95], false), ([50, 95], true), ([50], false), ([50], true),
+        let detailedForms: [Form] = [
+            Form(percents: [50, 95, 99]), Form(percents: [50, 95]),
+            Form(percents: [50, 95], isTight: true),
         ]
-        for (percents, isTight) in choices where !isBrief || percents == [50] {
-            let text = start + quantiles(percents, of: latencies, isTight: isTight)
+        let medianForms: [Form] = [Form(percents: [50]), Form(percents: [50], isTight: true)]
+        for form in isBrief ? medianForms : detailedForms + medianForms {
+            let text = start + quantiles(form.percents, of: latencies, isTight: form.isTight)
             if text.columns <= width { return text }
         }
         return start + maximum(of: latencies)
@@ -69,8 +77,8 @@ extension LatencyPane {
         }
     }
 
-    /// True if times may be rounded to whole hops, such as 612 ms to 600 ms; see `nominalTime`.
-    /// Stable latencies are estimates, and not multiples of a hop. Challenges and verdicts count
-    /// the jitter, so their times stay as measured too.
+    /// True if times may be rounded to whole hops, such as 612 ms to 600 ms, which is what
+    /// `nominalTime` does. Stable latencies are estimates from the clients' reads, not multiples
+    /// of a hop. Challenges and verdicts count the jitter, so their times stay as measured too.
     private var removesJitter: Bool { measure != .stable && !isChallengeLoad && !isJudged }
 }

@@ -28,7 +28,7 @@ struct LatencyPane: Pane {
     var earlierRun: EarlierRun?
     /// True if real nodes (programs under test) have got their verdict, which reports lost values.
     var isJudged = false
-    /// The measure that the user has chosen; nil for the standard measure.
+    /// The measure that the user has chosen; nil to let the scenario decide.
     var chosenMeasure: LatencyMeasure?
 
     // The remaining inputs choose the figures below the chart and in the summary.
@@ -42,8 +42,8 @@ struct LatencyPane: Pane {
     /// True while a lesson withholds the answer to its question, in a run without a steady load.
     /// Such a run has few values, and their median would look like that answer.
     var omitsMedian = false
-    /// True if the statistics count per delivery. The figures of the deliveries then begin with
-    /// their mean.
+    /// True if the statistics count per delivery of a value to a node, and not per client
+    /// operation. The figures of the deliveries then begin with their mean.
     var measuresDeliveries = false
     /// The progress of the first values, until one of them has reached every node; nil afterwards.
     var firstValues: ComparedValues?
@@ -81,14 +81,17 @@ struct LatencyPane: Pane {
             earlierRun.map { Self.outlineLegend + quantiles(of: $0.statistics.propagation) }
             ?? .empty
 
-        // A pane that shows the mean of the deliveries has the same figures in its summary.
-        let hasMeanToShow = showsMean && latencies.count > 0 && outstandingDeliveries == nil
-        if hasMeanToShow {
-            let deliveries = fittingQuantiles(of: latencies, width: columns)
-            return .joining([deliveries, earlier], within: columns)
-        }
+        // A pane that shows the mean of the deliveries has the same figures in its summary. While
+        // it counts outstanding deliveries in their place, there is no mean to repeat.
+        let hasMeanToShow = showsMean && latencies.count > 0 && outstandingDeliveriesLine == nil
+        guard hasMeanToShow else { return lastNodeSummary(earlier: earlier, within: columns) }
+        let deliveries = fittingQuantiles(of: latencies, width: columns)
+        return .joining([deliveries, earlier], within: columns)
+    }
 
-        // Otherwise the summary is about the true latency, whichever measure the histogram has.
+    /// Returns the times until the last node had a value, whichever measure the histogram has. They
+    /// are followed by the figures of the `earlier` run and, for the challenges, the stable times.
+    private func lastNodeSummary(earlier: StyledText, within columns: Int) -> StyledText {
         let propagation = snapshot.statistics.propagation
         guard propagation.count > 0 else {
             return .joining([.faint("no value complete yet"), earlier], within: columns)

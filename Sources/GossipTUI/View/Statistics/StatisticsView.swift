@@ -4,9 +4,9 @@ import Engine
 /// The dashboard's statistics view: latencies, traffic, the verdict, the path of a value and the
 /// trade-off of settings.
 ///
-/// As a `DashboardView`, it declares how each of its panes is made from the state, where the panes
-/// go on the screen, and which keys the footer offers. The *main pane* is the pane that the user
-/// has asked for.
+/// As a `DashboardView`, it declares how each of its panes is made from the state, and which keys
+/// the footer offers. `StatisticsView+Layout.swift` places the panes on the screen. The *main pane*
+/// is the pane that the user has asked for.
 enum StatisticsView: DashboardView {
     static let kind = ViewKind.statistics
 
@@ -61,81 +61,6 @@ enum StatisticsView: DashboardView {
             ?? LatencyPane(run.cluster, run.mode, state.preferences, in: run.views.current)
     }
 
-    // MARK: Layout
-
-    /// The narrowest screen on which the trade-off chart fits beside other panes.
-    private static let minColumnsForTradeOff = 96
-
-    static func layOut(_ layout: inout ScreenLayout) {
-        let isTradeOffMain = layout.content.mainPane == .tradeOff
-        if isTradeOffMain, layout.columns < minColumnsForTradeOff {
-            return layout.fillWithMainPane()
-        }
-
-        // If rows are short, earlier panes of a column have priority. Each point of the trade-off
-        // chart that the user runs adds a row to the table of topologies. The map comes first in
-        // that case, so that the growing table does not displace the map that shows the runs.
-        let claims = Claims(in: layout)
-        let mapAndTable = isTradeOffMain ? [claims.map, claims.table] : [claims.table, claims.map]
-        if layout.isWide {
-            let left = [claims.latency, claims.traffic]
-            let middle = [claims.path, claims.value, claims.tradeOff]
-            let right = [claims.verdict] + mapAndTable
-            layout.layOutColumns([left, middle, right])
-        } else {
-            let left = [claims.latency, claims.traffic] + mapAndTable
-            let right = [claims.verdict, claims.path, claims.value, claims.tradeOff]
-            layout.layOutColumns([left, right])
-        }
-    }
-
-    /// The room that each pane asks for. Its `rows` are the fewest in which it is useful, and its
-    /// `weight` is its share of the spare rows. A claim of 0 rows omits the pane.
-    private struct Claims {
-        let latency: PaneClaim
-        let traffic: PaneClaim
-        /// The table of topologies.
-        let table: PaneClaim
-        let verdict: PaneClaim
-        let value: PaneClaim
-        let path: PaneClaim
-        let tradeOff: PaneClaim
-        let map = PaneClaim.map
-
-        init(in layout: ScreenLayout) {
-            let content = layout.content
-
-            // `answerRows` is set if the latency pane shows replies, for lack of broadcast values.
-            let broadcastsValues = content.answerRows == nil
-            if let answerRows = content.answerRows {
-                latency = PaneClaim(.latency, rows: min(max(2, answerRows), 12))
-            } else {
-                latency = PaneClaim(.latency, rows: 8, weight: 3)
-            }
-            value = PaneClaim(.value, rows: broadcastsValues ? 6 : 0, weight: 2)
-            path = PaneClaim(.path, rows: content.hasPath ? PathPane.rows.usual : 0, weight: 1)
-
-            // A run that is measured per delivery needs more rows, for the table of message kinds.
-            traffic = PaneClaim(.traffic, rows: content.measuresDeliveries ? 8 : 4, weight: 1)
-
-            let maxTableRows = max(4, layout.body.rows / 4)
-            table = PaneClaim(.topologies, rows: min(content.topologyRows, maxTableRows))
-
-            // The verdict explains the result that the `OutcomeBar` shows.
-            let hasOutcomeBar = content.outcomeRows > 0
-            verdict = PaneClaim(.challenge, rows: hasOutcomeBar ? content.verdictRows : 0)
-
-            // The trade-off chart counts messages per client operation. A run that is measured per
-            // delivery does not count in that way, so it has the chart only if the user asks.
-            let wantsChart =
-                (content.hasTradeOff && !content.measuresDeliveries)
-                || content.mainPane == .tradeOff
-            let hasRoomForChart = layout.columns >= minColumnsForTradeOff
-            let showsChart = broadcastsValues && wantsChart && hasRoomForChart
-            tradeOff = PaneClaim(.tradeOff, rows: showsChart ? 14 : 0, weight: 2)
-        }
-    }
-
     // MARK: Keys
 
     /// The keys for choosing a point of the Pareto front: the settings in the trade-off chart that
@@ -149,6 +74,9 @@ enum StatisticsView: DashboardView {
         guard state.run.cluster.snapshot.protocolState.hasValues else {
             return FooterKeys(actions: actions)
         }
+
+        // The trade-off chart counts messages per client operation. A run that counts per delivery
+        // of a value instead gets the keys for that chart only if the user has asked for it.
         let countsPerOperation = !state.run.cluster.measuresDeliveries
         if countsPerOperation || state.run.views.mainPane == .tradeOff {
             actions += [.cluster(.cycleBatchInterval), .pareto(.toggleSearch)]
@@ -170,6 +98,7 @@ enum StatisticsView: DashboardView {
     /// Returns true if the Pareto front is on the screen, so that the arrow keys select from it.
     private static func showsFront(in state: DashboardState) -> Bool {
         guard state.run.views.mainPane == .tradeOff else { return false }
+        // The search has a chosen point as soon as it has found a front.
         let hasFront = state.paretoSearch.choice != nil
         return hasFront && ScreenLayout(state).shows(.tradeOff)
     }

@@ -3,7 +3,12 @@ import Drawing
 import Engine
 
 /// The chart of `TradeOffPane`: its points, their signs and labels, and the ranges of its axes. A
-/// *combination* is a set of settings that the search has tried.
+/// *combination* is a set of settings that the search has tried. The *Pareto front* consists of the
+/// combinations that no other beats in both messages and latency. On the front, `best` is the one
+/// that the search recommends, and `choice` the one under the user's cursor.
+///
+/// A chart that shows the limits of the challenges (`showsLimits`) has the *stable* latency, an
+/// estimate from the clients' reads. Any other has the *true* time until the last node has a value.
 extension TradeOffPane {
     /// The narrowest chart whose label of the best point also names its settings.
     private static let minColumnsForLongLabel = 60
@@ -101,7 +106,8 @@ extension TradeOffPane {
         switch layer {
         case .dominated: return search.others.map { TradeOffChart.Point($0) }
         case .front:
-            return search.combinations.filter { $0 != best && $0 != choice }
+            let front = search.combinations
+            return front.filter { $0 != best && $0 != choice }
                 .map { Self.point(at: $0.place, label: $0.label, claim: .usual) }
         case .best:
             guard let best, best != choice else { return [] }
@@ -114,7 +120,7 @@ extension TradeOffPane {
         case .run:
             guard let runPlace else { return [] }
             let nodeCount = snapshot.scenario.nodeCount
-            let differsFromFront = choice != nil && nodeCount != search.plan.subject.nodeCount
+            let differsFromFront = hasFront && nodeCount != searchedNodeCount
             let label = differsFromFront ? "now, \(nodeCount) nodes" : "now"
             return [Self.point(at: runPlace, label: label, claim: .high)]
         }

@@ -55,22 +55,31 @@ extension TradeOffPane {
         return .joining([.joining(marks, by: " ")] + provisos)
     }
 
-    /// The key that starts a search, or the reason why the last search found nothing, in ever
-    /// shorter forms. For a protocol defined in a file, the hint names the sweep command instead.
+    /// The hint while there is neither a front nor a search, in ever shorter forms.
     private var hints: [String] {
         if snapshot.runsProtocolFile { return ["gossip-lab sweep compares settings"] }
-        if search.hasFailed && search.plan.isAbout(snapshot.scenario) {
-            return snapshot.scenario.broadcastProtocol.repairsLosses
-                ? [
-                    "no settings bring every value to every node within 10 s",
-                    "no settings are fast enough",
-                ]
-                : [
-                    "every choice loses values: turn on repair in the menu",
-                    "every choice loses values",
-                ]
-        }
+        return search.hasFailed && isSearchCurrent ? reasonsForFailure : invitationsToSearch
+    }
 
+    /// True if the latest search still applies to the run's cluster and load.
+    private var isSearchCurrent: Bool { search.plan.isAbout(snapshot.scenario) }
+
+    /// The reason why the search found nothing, in ever shorter forms.
+    private var reasonsForFailure: [String] {
+        guard snapshot.scenario.broadcastProtocol.repairsLosses else {
+            return [
+                "every choice loses values: turn on repair in the menu",
+                "every choice loses values",
+            ]
+        }
+        return [
+            "no settings bring every value to every node within 10 s",
+            "no settings are fast enough",
+        ]
+    }
+
+    /// The key that starts a search, and what it does, in ever shorter forms.
+    private var invitationsToSearch: [String] {
         let wouldSearchForChallenge = ParetoPlan.isChallenge(snapshot.scenario)
         let short =
             "\(keys.label(for: .pareto(.toggleSearch))) finds the best "
@@ -81,13 +90,14 @@ extension TradeOffPane {
 
     /// A hint to search again if the front was computed for a different cluster.
     private var searchAgain: StyledText {
-        search.isSearching || search.plan.isAbout(snapshot.scenario)
+        search.isSearching || isSearchCurrent
             ? .empty : .faint("\(keys.label(for: .pareto(.toggleSearch))) searches for yours")
     }
 
     private var progressBar: StyledText {
-        let filled = Int(search.share * Double(Self.progressColumns))
+        let progress = search.share
+        let filled = Int(progress * Double(Self.progressColumns))
         return .bar(filled, of: Self.progressColumns, .bar, isThin: true)
-            + .metric(" \(Int(search.share * 100))") + .label(" %")
+            + .metric(" \(Int(progress * 100))") + .label(" %")
     }
 }

@@ -42,11 +42,14 @@ struct TradeOffPane: Pane {
         guard hasFront else { return "trade-off ── messages against latency" }
         let key = keys.label(for: .view(.show(.tradeOff)))
         let hint = isMain ? "← → choose, Enter runs" : "press \(key) to choose"
-        return "best for \(search.plan.subject.nodeCount) nodes ── \(hint)"
+        return "best for \(searchedNodeCount) nodes ── \(hint)"
     }
 
+    /// The size of the cluster that the search is about. The run may have another size by now.
+    var searchedNodeCount: Int { search.plan.subject.nodeCount }
+
     /// True once the search has found a front, which always has a chosen point.
-    private var hasFront: Bool { search.choice != nil }
+    var hasFront: Bool { search.choice != nil }
 
     /// True if the run has the cluster and the load for which the challenges' limits are meant.
     private var isRunOfChallenge: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
@@ -73,6 +76,7 @@ struct TradeOffPane: Pane {
         guard let place = runPlace else { return .faint("nothing measured yet") }
         let verdicts = (isRunOfChallenge ? BroadcastChallenge.withLimits : []).map { challenge in
             let status = Outcome(of: snapshot, in: challenge).status
+            // A proviso qualifies a pass, as in "without partitions".
             let proviso = challenge.result(of: [ChallengeEvidence(snapshot)]).proviso
             let parts: [StyledText] = [
                 .label("challenge \(challenge.name)"), StyledText(status.glyph, status.style),

@@ -16,7 +16,9 @@ import Text
 ///
 /// * The usual form, above, begins with a `headline`: the messages per client operation, or per
 ///   value. It has the `KindTable`, the traffic by kind of message, only if rows are left over.
-/// * The form *by kind* begins with a `total`, and gives the `KindTable` the room of the details.
+/// * The form *by kind* is for runs that have no cost per operation to show: those without values,
+///   and those that count per delivery. It begins with a `total`, and has the `KindTable` in place
+///   of the lines of details.
 struct TrafficPane: Pane {
     let snapshot: ClusterSnapshot
     /// True if the statistics count per delivery of a value to a node, and not per operation.
@@ -40,6 +42,8 @@ struct TrafficPane: Pane {
         snapshot.protocolState.hasValues ? snapshot.duplicatesText : snapshot.sentText
     }
 
+    // MARK: The two forms
+
     var title: String { "traffic ── messages between nodes" + statistics.sinceNote }
 
     func summary(within columns: Int) -> StyledText {
@@ -50,6 +54,10 @@ struct TrafficPane: Pane {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         if isByKind { return drawByKind(on: &canvas, in: area) }
+        drawUsualForm(on: &canvas, in: area)
+    }
+
+    private func drawUsualForm(on canvas: inout Canvas, in area: Rect) {
         guard let headline else {
             let text = "This pane will show the messages per client operation, after a few values."
             return canvas.write(text, wrappedIn: area)
@@ -63,7 +71,8 @@ struct TrafficPane: Pane {
         for parts in [costDetails, payload] where rest.rows > 1 && !parts.isEmpty {
             canvas.append([.joining(parts, by: "   ", within: area.columns)], to: &rest)
         }
-        let kinds = KindTable(statistics.traffic, under: snapshot.scenario.broadcastProtocol.rule)
+
+        let kinds = kindTable
         if kinds.kindCount > 1, rest.rows >= kinds.kindCount + Self.rowsBesideKinds {
             canvas.append(kinds.lines(columns: area.columns, rows: rest.rows), to: &rest)
         }
@@ -74,35 +83,38 @@ struct TrafficPane: Pane {
         var rest = area
         let first = StyledText.joining([total, lost], within: area.columns)
         canvas.append([first], to: &rest)
-        let kinds = KindTable(statistics.traffic, under: snapshot.scenario.broadcastProtocol.rule)
         canvas.append(outcomeLines(columns: area.columns), to: &rest)
-        canvas.append(kinds.lines(columns: area.columns, rows: rest.rows), to: &rest)
+        canvas.append(kindTable.lines(columns: area.columns, rows: rest.rows), to: &rest)
         drawRate(on: &canvas, in: rest)
     }
 
-    /// The messages per client operation; nil until there are enough samples.
-    private var cost: Cost? { Cost(snapshot) }
-
-    /// The messages per value, if the headline shows them instead of the messages per operation;
-    /// otherwise nil.
-    ///
-    /// It does so if every operation is a broadcast, and the clients do not send at a steady rate
-    /// regardless of earlier values. The two figures then measure the same thing, and the pane
-    /// shows just one. That figure is `settled`, or known, once the first value has spread.
-    private var headlineMessagesPerValue: Double? {
-        let traffic = statistics.traffic
-        let hasOnlyBroadcasts =
-            !snapshot.scenario.workload.isConcurrent
-            && traffic.operationCount == traffic.broadcastCount
-        return hasOnlyBroadcasts ? snapshot.settled(.messagesPerValue) : nil
+    private var kindTable: KindTable {
+        KindTable(statistics.traffic, under: snapshot.scenario.broadcastProtocol.rule)
     }
+
+    // MARK: The headline
 
     /// `27.8 messages per operation  1,015 lost`; nil before there are enough values.
     private var headline: StyledText? {
         if let count = headlineMessagesPerValue { return .joining([Self.perValue(count), lost]) }
-        guard let cost else { return nil }
+        guard let cost = Cost(snapshot) else { return nil }
         return .joining([.metric(cost.text) + .label(" messages per operation"), lost])
     }
+
+    /// The messages per value, if the headline shows them; nil if it shows those per operation.
+    private var headlineMessagesPerValue: Double? { isOperationOneValue ? messagesPerValue : nil }
+
+    /// True if the messages per operation and per value measure the same thing, so that the pane
+    /// needs just one of them: every operation is a broadcast, and the clients do not send at a
+    /// steady rate regardless of earlier values.
+    private var isOperationOneValue: Bool {
+        let traffic = statistics.traffic
+        return !snapshot.scenario.workload.isConcurrent
+            && traffic.operationCount == traffic.broadcastCount
+    }
+
+    /// The messages per value; nil until some value has finished spreading.
+    private var messagesPerValue: Double? { snapshot.settled(.messagesPerValue) }
 
     private var isHeadlinePerValue: Bool { headlineMessagesPerValue != nil }
 
@@ -116,8 +128,10 @@ struct TrafficPane: Pane {
         return count == 0 ? .empty : StyledText("\(count.grouped) lost", .cut)
     }
 
-    /// True if the run spreads values. Without values, every message would count as a control
-    /// message, so outcomes are not shown.
+    // MARK: Outcomes and details
+
+    /// True if the protocol has values, and the workload spreads them. Otherwise every message
+    /// would count as a control message, so outcomes are not shown.
     private var spreadsValues: Bool {
         snapshot.protocolState.hasValues && snapshot.hasSpreadingWorkload
     }
@@ -157,8 +171,7 @@ struct TrafficPane: Pane {
 
     /// The messages per value, unless the headline gives them or they are not known yet.
     private var costDetails: [StyledText] {
-        guard !isHeadlinePerValue, let count = snapshot.settled(.messagesPerValue)
-        else { return [] }
+        guard !isHeadlinePerValue, let count = messagesPerValue else { return [] }
         return [Self.perValue(count)]
     }
 
@@ -179,6 +192,8 @@ struct TrafficPane: Pane {
         }
         return [.label("bytes ") + bytes, values]
     }
+
+    // MARK: The rate
 
     /// The message rate over the last second of simulated time; empty for the first 250 ms.
     private var rateText: StyledText {

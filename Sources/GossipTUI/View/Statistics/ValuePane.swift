@@ -2,7 +2,7 @@ import Drawing
 import Engine
 import Text
 
-/// The path of one value: the nodes reached at each hop, the nodes that lack it, and the route to
+/// The spread of one value: the nodes reached at each hop, the nodes that lack it, and the route to
 /// the last node. If there is room, a chart shows its coverage over time.
 ///
 /// The value is the one that the user follows. A node's *hop* is the number of messages that
@@ -60,33 +60,37 @@ struct ValuePane: Pane {
         guard let arrivals else { return canvas.write(placeholder, wrappedIn: area) }
         let lacking = lackingNodes(of: arrivals)
         var lines = [headline(of: arrivals, lackingCount: lacking.count, within: area.columns)]
-        let allPathLines = pathLines(of: arrivals, within: area.columns)
+        let allRouteLines = routeLines(of: arrivals, within: area.columns)
         let showsSlowestHop = area.rows >= Self.minRowsForSlowestHop
-        let path = showsSlowestHop ? allPathLines : Array(allPathLines.prefix(1))
-
-        // Rows are reserved for the chart, and for the free line above it, only if there is an
-        // earlier run. No other part of the pane shows that run.
-        let smallestChart = CoverageChart.smallest
-        let reservesChart =
-            earlierRun != nil && area.rows > Self.minRowsForSlowestHop + smallestChart.rows
-        let chartRows = reservesChart ? smallestChart.rows + 1 : 0
+        let route = showsSlowestHop ? allRouteLines : Array(allRouteLines.prefix(1))
 
         // The hops get the rows that are left.
         let lackingRows = lacking.isEmpty ? 0 : 1
-        let hopRows = area.rows - lines.count - lackingRows - path.count - chartRows
+        let hopRows =
+            area.rows - lines.count - lackingRows - route.count - reservedChartRows(in: area)
         lines += hopLines(hops(of: arrivals), columns: area.columns, rows: hopRows)
         if !lacking.isEmpty {
             lines.append(line("lacks", nodes: lacking, latency: nil, columns: area.columns))
         }
-        lines += path
+        lines += route
 
         // The chart takes what is left, below a free line.
         let rest = area.droppingRows(lines.count + 1)
+        let smallestChart = CoverageChart.smallest
         if rest.rows >= smallestChart.rows && rest.columns >= smallestChart.columns {
             CoverageChart(arrivals: arrivals, snapshot: snapshot, comparison: earlierRun)
                 .draw(on: &canvas, in: rest)
         }
         canvas.write(lines, in: area)
+    }
+
+    /// Returns the rows that the hops must leave for the chart and the free line above it. Rows are
+    /// reserved only for the sake of an earlier run, which no other part of the pane shows, and
+    /// only if the text keeps enough rows for the slowest hop.
+    private func reservedChartRows(in area: Rect) -> Int {
+        guard earlierRun != nil else { return 0 }
+        let chartRows = CoverageChart.smallest.rows + 1
+        return area.rows - chartRows >= Self.minRowsForSlowestHop ? chartRows : 0
     }
 
     private var placeholder: String {
@@ -128,9 +132,10 @@ struct ValuePane: Pane {
 
     /// Returns the live nodes that lack the value.
     private func lackingNodes(of arrivals: ValueArrivals) -> [NodeID] {
-        let held = arrivals.held(by: snapshot.nodeStates)
-        return held.indices.filter { held[$0] == nil && snapshot.nodeStates[$0] != .down }.map(
-            NodeID.init)
+        let arrivalByNode = arrivals.held(by: snapshot.nodeStates)
+        return arrivalByNode.indices
+            .filter { arrivalByNode[$0] == nil && snapshot.nodeStates[$0] != .down }
+            .map(NodeID.init)
     }
 
     /// Returns the hops at which live nodes got the value, from the origin on.
@@ -177,65 +182,4 @@ struct ValuePane: Pane {
         return start + .label(names.shortened(to: max(0, columns - start.columns)))
     }
 
-    /// Returns up to three lines: the route to the last node, the slowest hop on that route, and
-    /// when that hop was sent. The last two are left out if all hops took equally long.
-    private func pathLines(of arrivals: ValueArrivals, within columns: Int) -> [StyledText] {
-        guard let lastNode = arrivals.arrivals.last?.node else { return [] }
-        let validationTime = snapshot.scenario.broadcastProtocol.validationTime
-        let steps = arrivals.path(to: lastNode, validationTime: validationTime)
-        // Each step is one hop of the route. There are no steps if the last node is the origin.
-        guard let last = steps.last, let origin = steps[0].arrival.source,
-            let slowest = steps.max(by: { $0.times.total < $1.times.total })
-        else { return [] }
-
-        let names = snapshot.names
-        let route = ([origin] + steps.map(\.arrival.node)).map { names[$0] }.joined(
-            separator: arrow)
-        let start = StyledText.label("last \(names[last.arrival.node]): ")
-        let routeLine = start + .metric(route.shortened(to: max(0, columns - start.columns)))
-
-        // Compare the nominal times, so that a hop does not count as slower by its jitter alone.
-        let time = snapshot.nominalTime(slowest.times.total)
-        let hasFasterHop = steps.contains { snapshot.nominalTime($0.times.total) < time }
-        guard hasFasterHop else { return [routeLine] }
-
-        let link = names[slowest.arrival.source ?? origin] + arrow + names[slowest.arrival.node]
-        let hop: StyledText =
-            .label("slowest hop: ") + .metric(link) + .label(", \(time.wholeMilliseconds) ms")
-        let timed: StyledText = hop + .label(", until ") + .metric(slowest.arrival.at.fineClock)
-        let sending = sendingLine(of: slowest.arrival, slowest.times, within: columns)
-        return [routeLine, timed.columns <= columns ? timed : hop, sending]
-    }
-
-    /// Returns when the value left its sender, and how long the sender had held it: `gossiped at
-    /// 0:05.63, after 2,102 ms`.
-    private func sendingLine(
-        of arrival: ValueArrivals.Arrival, _ times: HopTimes, within columns: Int
-    ) -> StyledText {
-        guard let sentAt = arrival.sentAt, let kind = arrival.kind else { return .empty }
-
-        // Any message that is not ordinary dissemination belongs to a repair. A repair of all
-        // values, as by anti-entropy, "gossips". A repair of only some values, such as GossipSub's
-        // IHAVE and IWANT, "serves".
-        let repairScope = snapshot.scenario.broadcastProtocol.repair?.scope ?? .allValues
-        let verb =
-            if kind == .dissemination {
-                "forwarded"
-            } else if repairScope == .allValues {
-                "gossiped"
-            } else {
-                "served"
-            }
-
-        let wait = times[.validation] + times[.waiting] + times[.queue]
-        // A message that has been sent still waits in the queue of its sender's uplink.
-        let departure = sentAt + times[.queue]
-        let start = StyledText.label("\(verb) at ") + .metric(departure.fineClock)
-        guard wait >= .milliseconds(1) else { return start + .label(", at once") }
-        let end = StyledText.label(" after ") + .metric("\(wait.wholeMilliseconds) ms")
-        let whole = start + .label(",") + end
-        return whole.columns <= columns ? whole : .label(verb) + end
-    }
-
-    private var arrow: String { glyphs == .ascii ? ">" : "→" }
 }

@@ -82,10 +82,7 @@ struct VerdictPane: Pane {
         // Only the first mistake is shown, because later mistakes may be its consequences. They
         // appear in the details of their nodes.
         if let mistake = nodes.mistakes.first {
-            let reason = nodes.verdict?.reason.lowercased() ?? ""
-            let briefWithoutFullStop = mistake.brief.dropLast()
-            let isNamedByVerdict = reason.contains(briefWithoutFullStop.lowercased())
-            if !isNamedByVerdict {
+            if !isNamedByVerdict(mistake.brief) {
                 report.finding += mistake.brief.wrapped(to: area.columns, style: .fail)
             }
             if !mistake.evidenceLine.isEmpty {
@@ -96,6 +93,13 @@ struct VerdictPane: Pane {
             report.finding.append(.faint(placeholder))
         }
         return report
+    }
+
+    /// Returns true if the reason for the verdict already contains `sentence`, apart from its full
+    /// stop and its capitals, so that the pane need not repeat it.
+    private func isNamedByVerdict(_ sentence: String) -> Bool {
+        let reason = nodes.verdict?.reason.lowercased() ?? ""
+        return reason.contains(sentence.dropLast().lowercased())
     }
 
     private var placeholder: String {
