@@ -49,7 +49,8 @@ public struct JSONNumber: Hashable, Sendable {
 
     /// True if the number has neither a fraction nor an exponent. It may be too large for an `Int`.
     package var isWhole: Bool {
-        // Setting the bit 0x20 turns `E` into `e`.
-        text.utf8.allSatisfy { $0 != UInt8(ascii: ".") && ($0 | 0x20) != UInt8(ascii: "e") }
+        !text.utf8.contains {
+            $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: "e") || $0 == UInt8(ascii: "E")
+        }
     }
 }

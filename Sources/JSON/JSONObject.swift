@@ -27,7 +27,8 @@ public struct JSONObject: Sendable {
     /// Setting a value replaces that of the last member with this key, or appends a new member.
     /// Setting nil removes all members with this key.
     public subscript(key: String) -> JSONValue? {
-        // `isName` is a fast comparison of strings, which is exact if `key` is ASCII.
+        // `isName` is a fast test for equality. If `key` is not ASCII, it also accepts another
+        // Unicode spelling of `key` with the same number of bytes.
         get { members.last { $0.key.isName(key) }?.value }
         set {
             guard let newValue else { return members.removeAll { $0.key.isName(key) } }
@@ -58,6 +59,7 @@ public struct JSONObject: Sendable {
 extension JSONObject: Hashable {
     /// Returns true if both objects have the same members in any order.
     public static func == (left: JSONObject, right: JSONObject) -> Bool {
+        // `JSONValue` compares the texts of the objects, written with `sortedMembers`.
         JSONValue.object(left) == .object(right)
     }
 

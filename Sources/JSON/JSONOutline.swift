@@ -15,10 +15,13 @@ package struct JSONOutline: Sendable {
     /// The outline so far.
     package private(set) var text: [UInt8] = []
 
-    /// The number of nesting levels that are kept. Text is copied while `level <= keptLevels`.
+    /// The number of nesting levels that are kept.
     private let keptLevels: Int
     /// The current nesting level: the number of arrays and objects that have not been closed yet.
     private var level = 0
+    private var isAtKeptLevel: Bool { level <= keptLevels }
+
+    // The state of the string that is being read.
     private var isInString = false
     /// The number of bytes left in the current escape sequence.
     private var escapeBytesLeft = 0
@@ -27,7 +30,7 @@ package struct JSONOutline: Sendable {
     /// True if the rest of the string is left out.
     private var isTruncated = false
 
-    /// Creates an empty outline, which will keep the outermost `keptLevels` levels of nesting.
+    /// Creates an empty outline, which will keep the outermost `depth` levels of nesting.
     package init(depth: Int) {
         keptLevels = depth
     }
@@ -36,7 +39,7 @@ package struct JSONOutline: Sendable {
     package mutating func append(_ piece: ArraySlice<UInt8>) {
         var position = piece.startIndex
         while position < piece.endIndex {
-            if level > keptLevels, !isInString {
+            if !isAtKeptLevel, !isInString {
                 // Omitted text is skipped in a tight loop. A string in it may contain brackets, so
                 // the loop stops there, and `handleByteInString` finds the end of the string.
                 position = skipOmittedText(in: piece, from: position)
@@ -78,17 +81,17 @@ package struct JSONOutline: Sendable {
     private mutating func handleByteOutsideStrings(_ byte: UInt8) {
         switch byte {
         case UInt8(ascii: "["), UInt8(ascii: "{"):
-            if level <= keptLevels { text.append(byte) }
+            if isAtKeptLevel { text.append(byte) }
             level += 1
         case UInt8(ascii: "]"), UInt8(ascii: "}"):
             level -= 1
-            if level <= keptLevels { text.append(byte) }
+            if isAtKeptLevel { text.append(byte) }
         case UInt8(ascii: "\""):
             isInString = true
             stringLength = 0
-            fallthrough
+            if isAtKeptLevel { text.append(byte) }
         default:
-            if level <= keptLevels { text.append(byte) }
+            if isAtKeptLevel { text.append(byte) }
         }
     }
 
@@ -100,6 +103,7 @@ package struct JSONOutline: Sendable {
             escapeBytesLeft = byte == UInt8(ascii: "u") ? 4 : escapeBytesLeft - 1
         } else if byte == UInt8(ascii: "\"") {
             isInString = false
+            // The closing quotation mark is kept even if the string was truncated.
             isTruncated = false
         } else {
             if stringLength >= Self.stringLimit, !UTF8.isContinuation(byte) { isTruncated = true }
@@ -107,6 +111,6 @@ package struct JSONOutline: Sendable {
         }
 
         stringLength += 1
-        if level <= keptLevels, !isTruncated { text.append(byte) }
+        if isAtKeptLevel, !isTruncated { text.append(byte) }
     }
 }

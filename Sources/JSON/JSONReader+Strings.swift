@@ -3,9 +3,7 @@
 ///     "n1"    "two\nlines"    "caf\u00e9"    "\ud83d\ude00"
 ///
 /// A `\u` escape is a UTF-16 code unit. A character above U+FFFF takes two such escapes, a high and
-/// a low surrogate, as in the last example. A surrogate without its partner is called lone, and is
-/// an error unless `isLenient` is true. A lenient reader also accepts control characters, but it
-/// limits the number of combining marks (such as accents) in a row.
+/// a low surrogate, as in the last example. A surrogate without its partner is called lone.
 extension JSONReader {
     /// Reads the string that starts with the quotation mark at `position`.
     mutating func readString() throws(JSONSyntaxError) -> String {
@@ -14,15 +12,15 @@ extension JSONReader {
 
         // A combining mark takes at least two bytes. A string of at most `2 * markLimit` bytes thus
         // cannot have too many marks, and is not searched.
-        if isLenient, text.utf8.count > 2 * Self.markLimit, Self.hasTooManyMarks(text) {
+        if limitsCombiningMarks, text.utf8.count > 2 * Self.markLimit, Self.hasTooManyMarks(text) {
             position = start
             throw unexpected("a string with at most \(Self.markLimit) combining marks in a row")
         }
         return text
     }
 
-    /// The most combining marks in a row that a lenient reader accepts. Comparing or hashing a
-    /// `String` takes quadratic time in their number.
+    /// The most combining marks (such as accents) in a row, if they are limited. Comparing or
+    /// hashing a `String` takes quadratic time in their number.
     private static let markLimit = 100
 
     private static func hasTooManyMarks(_ text: String) -> Bool {
@@ -76,12 +74,12 @@ extension JSONReader {
         }
     }
 
-    /// Skips plain characters: everything but a quotation mark, a backslash and, unless the reader
-    /// is lenient, a control character.
+    /// Skips plain characters: everything but a quotation mark, a backslash and, unless those are
+    /// allowed, a control character.
     private mutating func skipPlainCharacters() {
-        while let byte = nextByte,
-            byte >= 0x20 || isLenient, byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\\")
-        {
+        while let byte = nextByte {
+            if byte < 0x20, !allowsControlCharacters { return }
+            if byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\") { return }
             position += 1
         }
     }
@@ -144,16 +142,23 @@ extension JSONReader {
         if let scalar = Unicode.Scalar(unit) { return scalar }
 
         // `unit` is a surrogate, because any other code unit is a scalar by itself.
-        if isLenient {
+        if allowsLoneSurrogates {
             return takeLowSurrogate(after: unit) ?? Self.standIn(forLoneSurrogate: unit)
         }
 
-        // A strict reader needs a high ("lead") surrogate, and then a low ("trail") surrogate.
+        // Swift calls a high surrogate a lead surrogate, and a low one a trail surrogate.
         guard UTF16.isLeadSurrogate(unit) else {
             position = firstDigits
             throw unexpected("no low surrogate without a high one before it")
         }
+        return try readLowSurrogate(after: unit)
+    }
 
+    /// Reads the escape of the low surrogate that must follow `high`, and returns the character of
+    /// the pair.
+    private mutating func readLowSurrogate(
+        after high: UInt16
+    ) throws(JSONSyntaxError) -> Unicode.Scalar {
         guard take("\\"), take("u") else { throw unexpected("the escape of a low surrogate") }
         let lowDigits = position
         let low = try readHexDigits()
@@ -161,11 +166,10 @@ extension JSONReader {
             position = lowDigits
             throw unexpected("a low surrogate, dc00 to dfff")
         }
-        return UTF16.decode(UTF16.EncodedScalar([unit, low]))
+        return UTF16.decode(UTF16.EncodedScalar([high, low]))
     }
 
-    /// Reads the escape of the low surrogate that belongs to `high`, and returns the character of
-    /// the pair. Returns nil, and reads nothing, if they do not form a pair.
+    /// Like `readLowSurrogate`, but returns nil, and reads nothing, if there is no pair.
     private mutating func takeLowSurrogate(after high: UInt16) -> Unicode.Scalar? {
         var lookahead = self
         guard UTF16.isLeadSurrogate(high), lookahead.take("\\"), lookahead.take("u"),

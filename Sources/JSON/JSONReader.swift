@@ -24,7 +24,9 @@ extension JSONValue {
         in bytes: ArraySlice<UInt8>
     ) throws(JSONSyntaxError) -> (value: JSONValue, rest: ArraySlice<UInt8>) {
         var reader = JSONReader(bytes)
-        reader.isLenient = true
+        reader.allowsControlCharacters = true
+        reader.allowsLoneSurrogates = true
+        reader.limitsCombiningMarks = true
         let value = try reader.readFirstValue()
         return (value, bytes[reader.position...])
     }
@@ -41,9 +43,11 @@ struct JSONReader {
     let bytes: ArraySlice<UInt8>
     /// The index in `bytes` of the next byte to read.
     var position: Int
-    /// True if strings follow the rules of `JSONValue.first(in:)`: they may contain control
-    /// characters and lone surrogates, but only a limited number of combining marks in a row.
-    var isLenient = false
+
+    // The rules for strings that `JSONValue.first(in:)` turns on.
+    var allowsControlCharacters = false
+    var allowsLoneSurrogates = false
+    var limitsCombiningMarks = false
 
     init(_ bytes: ArraySlice<UInt8>) {
         self.bytes = bytes
@@ -65,6 +69,8 @@ struct JSONReader {
         return value
     }
 
+    // MARK: Arrays and objects
+
     /// Reads the value at `position`.
     ///
     /// `container` is the innermost array or object that is being read, and `parents` holds the
@@ -76,14 +82,11 @@ struct JSONReader {
         var parents: [OpenContainer] = []
 
         while true {
-            try readScalars(into: &container)
-
-            // `readScalars` has stopped at a nested container, or else at the closing bracket.
-            if isAtContainer {
-                // Descend into a nested container.
+            switch try readScalars(into: &container) {
+            case .nestedContainer:
                 parents.append(container)
                 container = try openContainer(depth: parents.count + 1)
-            } else {
+            case .closingBracket:
                 // Skip the closing bracket, and go back up to the parent.
                 position += 1
                 let finished = container.value
@@ -109,17 +112,23 @@ struct JSONReader {
         return OpenContainer(isObject: nextByte == UInt8(ascii: "{"))
     }
 
+    /// The token before which `readScalars` has stopped.
+    private enum Stop {
+        case nestedContainer
+        case closingBracket
+    }
+
     /// Reads values into `container`, and stops before its closing bracket or a nested container.
     ///
     ///     {"type":"gossip","messages":[1,2]}
     ///      ^ from here                ^ to here, with "messages" in `container.pendingKey`
     private mutating func readScalars(
         into container: inout OpenContainer
-    ) throws(JSONSyntaxError) {
+    ) throws(JSONSyntaxError) -> Stop {
         let closing = container.isObject ? UInt8(ascii: "}") : UInt8(ascii: "]")
         while true {
             skipWhitespace()
-            if nextByte == closing { return }
+            if nextByte == closing { return .closingBracket }
 
             if !container.isEmpty {
                 guard take(",") else { throw unexpected("',' or '\(Unicode.Scalar(closing))'") }
@@ -127,7 +136,7 @@ struct JSONReader {
             }
             if container.isObject { container.pendingKey = try readKey(isFirst: container.isEmpty) }
 
-            if isAtContainer { return }
+            if isAtContainer { return .nestedContainer }
             container.append(try readScalar())
         }
     }
@@ -144,6 +153,8 @@ struct JSONReader {
         skipWhitespace()
         return key
     }
+
+    // MARK: Scalars
 
     /// Reads a value that is not a container: `"n1"`, `-1.5`, `true`, `false` or `null`.
     private mutating func readScalar() throws(JSONSyntaxError) -> JSONValue {
@@ -170,43 +181,8 @@ struct JSONReader {
         return value
     }
 
-    /// Skips spaces, line feeds, carriage returns and tabs.
-    private mutating func skipWhitespace() {
-        while let byte = nextByte, byte == 0x20 || byte == 0x0A || byte == 0x0D || byte == 0x09 {
-            position += 1
-        }
-    }
-
-    // MARK: Bytes
-
-    /// The byte at `position`; nil at the end.
-    var nextByte: UInt8? { position < bytes.endIndex ? bytes[position] : nil }
-
-    /// Skips `character` if it comes next. Returns true if it did.
-    mutating func take(_ character: Unicode.Scalar) -> Bool {
-        guard nextByte == UInt8(ascii: character) else { return false }
-        position += 1
-        return true
-    }
-
-    /// Returns the error that `position` does not hold what was `expected`. The error shows a
-    /// visible ASCII character in quotes, and any other byte as two hexadecimal digits.
-    func unexpected(_ expected: String) -> JSONSyntaxError {
-        let found =
-            switch nextByte {
-            case nil: "the end"
-            case .some(let byte) where (UInt8(ascii: "!")...UInt8(ascii: "~")).contains(byte):
-                "'\(Unicode.Scalar(byte))'"
-            case .some(let byte): "the byte 0x\(byte < 16 ? "0" : "")\(String(byte, radix: 16))"
-            }
-        return JSONSyntaxError(
-            offset: position - bytes.startIndex, expected: expected, found: found)
-    }
-}
-
-extension JSONReader {
     /// Reads a number such as `7`, `-0.25` or `1E+9`, and preserves its spelling.
-    mutating func readNumber() throws(JSONSyntaxError) -> JSONNumber {
+    private mutating func readNumber() throws(JSONSyntaxError) -> JSONNumber {
         let start = position
 
         // The whole part: an optional minus, and then a single 0, or digits that begin with 1 to 9.
@@ -230,6 +206,39 @@ extension JSONReader {
             position += 1
         }
         guard position > start else { throw unexpected("a digit") }
+    }
+
+    // MARK: Bytes
+
+    /// The byte at `position`; nil at the end.
+    var nextByte: UInt8? { position < bytes.endIndex ? bytes[position] : nil }
+
+    /// Skips `character` if it comes next. Returns true if it did.
+    mutating func take(_ character: Unicode.Scalar) -> Bool {
+        guard nextByte == UInt8(ascii: character) else { return false }
+        position += 1
+        return true
+    }
+
+    /// Skips spaces, line feeds, carriage returns and tabs.
+    private mutating func skipWhitespace() {
+        while let byte = nextByte, byte == 0x20 || byte == 0x0A || byte == 0x0D || byte == 0x09 {
+            position += 1
+        }
+    }
+
+    /// Returns the error that `position` does not hold what was `expected`. The error shows a
+    /// visible ASCII character in quotes, and any other byte as two hexadecimal digits.
+    func unexpected(_ expected: String) -> JSONSyntaxError {
+        let found =
+            switch nextByte {
+            case nil: "the end"
+            case .some(let byte) where (UInt8(ascii: "!")...UInt8(ascii: "~")).contains(byte):
+                "'\(Unicode.Scalar(byte))'"
+            case .some(let byte): "the byte 0x\(byte < 16 ? "0" : "")\(String(byte, radix: 16))"
+            }
+        return JSONSyntaxError(
+            offset: position - bytes.startIndex, expected: expected, found: found)
     }
 }
 
@@ -260,19 +269,4 @@ private struct OpenContainer {
     private mutating func reserveCapacity() {
         if isObject { object.reserveCapacity(4) } else { elements.reserveCapacity(4) }
     }
-}
-
-/// A syntax error in a JSON text.
-public struct JSONSyntaxError: Error, Hashable, Sendable {
-    /// The offset of the first wrong byte, counted from 0.
-    public let offset: Int
-    /// A description of the expected syntax.
-    public let expected: String
-    /// A description of the text found instead.
-    public let found: String
-}
-
-extension JSONSyntaxError: CustomStringConvertible {
-    /// A message such as `byte 17: expected ',' or ']', found the end`.
-    public var description: String { "byte \(offset): expected \(expected), found \(found)" }
 }

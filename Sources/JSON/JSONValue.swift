@@ -39,8 +39,8 @@ public enum JSONValue: Sendable {
     public var depth: Int {
         guard isContainer else { return 0 }
 
-        // Recursion could overflow a small stack, so go down level by level. `containers` holds the
-        // arrays and objects that are one level deeper than `depth`.
+        // Recursion could overflow a small stack, so go down level by level. `depth` counts the
+        // levels so far, and `containers` holds the arrays and objects of the next level.
         var depth = 1
         var containers = innerContainers
         while !containers.isEmpty {
@@ -90,11 +90,14 @@ extension JSONValue: Hashable {
     private static func areEqual(_ left: [JSONValue], _ right: [JSONValue]) -> Bool {
         var pair = (left: left, right: right)
         var pending: [(left: [JSONValue], right: [JSONValue])] = []
-        while pair.left.count == pair.right.count {
-            for (left, right) in zip(pair.left, pair.right) {
-                if case .array(let left) = left, case .array(let right) = right {
-                    pending.append((left, right))
-                } else if left != right {
+        while true {
+            guard pair.left.count == pair.right.count else { return false }
+            for (leftElement, rightElement) in zip(pair.left, pair.right) {
+                if case .array(let leftArray) = leftElement,
+                    case .array(let rightArray) = rightElement
+                {
+                    pending.append((leftArray, rightArray))
+                } else if leftElement != rightElement {
                     return false
                 }
             }
@@ -102,9 +105,6 @@ extension JSONValue: Hashable {
             guard let next = pending.popLast() else { return true }
             pair = next
         }
-
-        // The loop has ended at two arrays of different lengths.
-        return false
     }
 
     /// Hashes the content that `==` compares.

@@ -57,9 +57,8 @@ private struct JSONWriter {
         }
 
         let items: Items
-        /// The number of items that are written or being written, which is also the index of the
-        /// next item.
-        var startedItemCount = 0
+        /// The index of the item at which writing resumes after a nested container.
+        var nextIndex = 0
     }
 
     var bytes: [UInt8]
@@ -115,41 +114,41 @@ private struct JSONWriter {
     ) -> OpenContainer? {
         switch container.items {
         case .elements(let elements):
-            for index in container.startedItemCount..<elements.count {
-                beginItem(&container, depth: depth)
+            for index in container.nextIndex..<elements.count {
+                writeSeparator(beforeItem: index, depth: depth)
+                container.nextIndex = index + 1
                 if let child = begin(elements[index]) { return child }
             }
-            close(container, with: "]", depth: depth)
+            close(with: "]", isEmpty: elements.isEmpty, depth: depth)
         case .members(let members):
-            for index in container.startedItemCount..<members.count {
-                beginItem(&container, depth: depth)
+            for index in container.nextIndex..<members.count {
+                writeSeparator(beforeItem: index, depth: depth)
+                container.nextIndex = index + 1
                 bytes.append(json: members[index].key)
                 append(":")
-                if depth <= indentedLevels { append(" ") }
+                if isIndented(depth) { append(" ") }
                 if let child = begin(members[index].value) { return child }
             }
-            close(container, with: "}", depth: depth)
+            close(with: "}", isEmpty: members.isEmpty, depth: depth)
         }
         return nil
     }
 
-    /// Writes the comma and the line break before the next item, and counts the item.
-    private mutating func beginItem(_ container: inout OpenContainer, depth: Int) {
-        if container.startedItemCount > 0 { append(",") }
-        if depth <= indentedLevels { breakLine(indentation: depth) }
-        container.startedItemCount += 1
+    /// Writes the comma and the line break that precede the item at `index`, where it needs them.
+    private mutating func writeSeparator(beforeItem index: Int, depth: Int) {
+        if index > 0 { append(",") }
+        if isIndented(depth) { breakLine(indentation: depth) }
     }
 
     /// Writes the closing bracket. In indented text it gets its own line, unless the container is
     /// empty.
-    private mutating func close(
-        _ container: OpenContainer, with bracket: Unicode.Scalar, depth: Int
-    ) {
-        if depth <= indentedLevels, container.startedItemCount > 0 {
-            breakLine(indentation: depth - 1)
-        }
+    private mutating func close(with bracket: Unicode.Scalar, isEmpty: Bool, depth: Int) {
+        if isIndented(depth), !isEmpty { breakLine(indentation: depth - 1) }
         append(bracket)
     }
+
+    /// Returns true if the items of a container at `depth` get a line each.
+    private func isIndented(_ depth: Int) -> Bool { depth <= indentedLevels }
 
     /// Begins a new line, with two spaces for each level of `indentation`.
     private mutating func breakLine(indentation: Int) {
@@ -159,77 +158,5 @@ private struct JSONWriter {
 
     private mutating func append(_ character: Unicode.Scalar) {
         bytes.append(UInt8(ascii: character))
-    }
-}
-
-/// The JSON texts of numbers and strings, for code that writes a line without building a
-/// `JSONValue`.
-extension [UInt8] {
-    /// Appends a whole number in decimal digits, such as `-42`.
-    package mutating func append(decimal number: Int) {
-        if number < 0 { append(UInt8(ascii: "-")) }
-
-        var first = count
-        var rest = number.magnitude
-        repeat {
-            append(UInt8(ascii: "0") + UInt8(truncatingIfNeeded: rest % 10))
-            rest /= 10
-        } while rest > 0
-
-        // The loop has appended the lowest digit first, so reverse the digits.
-        var last = count - 1
-        while first < last {
-            swapAt(first, last)
-            first += 1
-            last -= 1
-        }
-    }
-
-    /// Appends a string as JSON, with only the escapes that it requires: `"café \"A\"\n"`.
-    package mutating func append(json string: String) {
-        append(UInt8(ascii: "\""))
-        let start = count
-        self += string.utf8
-        // The string was copied unescaped, and the copy is now searched for bytes to escape. That
-        // is several times as fast as searching the string itself.
-        if let first = self[start...].firstIndex(where: Self.needsEscape) {
-            escapeBytes(from: first)
-        }
-        append(UInt8(ascii: "\""))
-    }
-
-    /// Replaces the text from `start` on with its escaped form.
-    private mutating func escapeBytes(from start: Int) {
-        // Take the text out, and append it again: a run of plain bytes, an escape, and so on.
-        var rest = Array(self[start...])[...]
-        removeSubrange(start...)
-        while let index = rest.firstIndex(where: Self.needsEscape) {
-            self += rest[..<index]
-            append(escaping: rest[index])
-            rest = rest[(index + 1)...]
-        }
-        self += rest
-    }
-
-    /// Returns true for a control character, a quotation mark or a backslash.
-    private static func needsEscape(_ byte: UInt8) -> Bool {
-        byte < 0x20 || byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\")
-    }
-
-    /// Appends the escape of a byte that needs it, such as `\n`, `\u001b` or `\"`.
-    private mutating func append(escaping byte: UInt8) {
-        append(UInt8(ascii: "\\"))
-        switch byte {
-        case 0x08: append(UInt8(ascii: "b"))
-        case 0x09: append(UInt8(ascii: "t"))
-        case 0x0A: append(UInt8(ascii: "n"))
-        case 0x0C: append(UInt8(ascii: "f"))
-        case 0x0D: append(UInt8(ascii: "r"))
-        case ..<0x20:
-            // Any other control character is `\u` and four hexadecimal digits.
-            self += (byte < 0x10 ? "u000" : "u00").utf8
-            self += String(byte, radix: 16).utf8
-        default: append(byte)
-        }
     }
 }
