@@ -18,7 +18,8 @@ final class ClusterMember: Sendable {
     /// `gossipStarts[i]` follows `lineStart` in all gossip to node i, up to the first value.
     let gossipStarts: [[UInt8]]
     /// The maximum length of a broadcast value (which Maelstrom calls a message), in bytes of JSON.
-    /// Gossip with one such value and no control message still fits in `Packet.lineLimit`.
+    /// Gossip with one such value still fits in `Packet.lineLimit`, unless a protocol adds fields
+    /// of its own.
     ///
     /// That line limit applies only between nodes, because our nodes refuse longer lines. A reply
     /// to a client may be longer: the reply to a read holds all values, and cannot be split.
@@ -35,8 +36,8 @@ final class ClusterMember: Sendable {
             return start
         }
 
-        // A value may take the room that an empty line leaves in the worst case. That is a line
-        // with the longest node names and a digest, whose extra keys take the most room.
+        // A value may take the room that a line without values leaves in the worst case. That line
+        // has the longest node names, and the most extra keys: `"repair":true,"digest":[]`.
         let digest = Message.Content(kind: .request, payload: .digest(ValueSet()))
         let emptyLine = Gossip.line(
             digest, from: names.longest, to: names.longest, MessageInterner())
@@ -53,6 +54,7 @@ final class ClusterMember: Sendable {
             // These two calls throw at an unknown name, so they also run for other nodes' lists.
             _ = try number(of: list.node)
             let neighbors = try distinctNumbers(of: list.neighbors)
+            // Unlike `==`, this tells different Unicode spellings apart, as `names` does.
             if list.node.hasSameScalars(as: name) { own = neighbors }
         }
 

@@ -13,6 +13,8 @@ struct ServiceHost: Sendable {
     /// The size of `lines`, in bytes, above which they are written without waiting for a flush.
     private static var bufferLimit: Int { 256 << 10 }
 
+    // MARK: The node's state
+
     /// The node's name and cluster; nil before `init`.
     var member: ClusterMember?
     /// The JSON text of each value. The node knows a value only by its number.
@@ -29,22 +31,27 @@ struct ServiceHost: Sendable {
     /// `deadlines[i]` is the time at which timer i fires; nil if it is not set.
     var deadlines: [Instant?] = []
 
+    /// The file that keeps the clients' values through a crash; nil if the node has none.
+    var valueStore: ValueStore?
+
+    // MARK: The current request
+
     /// The sender of the request that the node is serving; nil if no reply is expected.
     private var client: Packet.Sender?
     /// The number of requests so far, which is also the ID of the request that is being served.
     private var requestCount = 0
 
+    // MARK: The state of the output
+
     /// The number of the latest line that was sent in fragments (see `Fragment.line`).
     private var fragmentedLineNumber = 0
-    /// Complete lines that have not been written yet.
+    /// The bytes of the complete lines that have not been written yet.
     private var lines: [UInt8] = []
     /// The first fatal error; nil if there was none. It comes from writing to `output`, from
     /// syncing the disk, or from a protocol file (a protocol written in Python). After such an
     /// error, no more lines are written.
     private(set) var failure: (any Error)?
     var output: any ServiceOutput
-    /// The values of clients that survive a crash; nil if the node is not durable.
-    var valueStore: ValueStore?
 
     init(output: any ServiceOutput, valueStore: ValueStore?) {
         self.output = output
@@ -90,7 +97,7 @@ struct ServiceHost: Sendable {
         lines += lineStart
         lines.append(json: sender.name)
         reply.writeRest(inReplyTo: sender.messageID, interner, into: &lines)
-        writeLines(ifMoreThan: Self.bufferLimit)
+        writeLinesIfFull()
     }
 
     // MARK: Messages to other nodes
@@ -121,7 +128,7 @@ struct ServiceHost: Sendable {
                 fragmentLine(at: start, from: member.name, to: member.names.name(destination))
             }
         }
-        writeLines(ifMoreThan: Self.bufferLimit)
+        writeLinesIfFull()
     }
 
     /// Replaces the last line, which begins at `start`, with its fragments.
@@ -144,9 +151,13 @@ struct ServiceHost: Sendable {
 
     // MARK: Output
 
-    /// Writes the waiting lines to `output` if they have more than `byteCount` bytes.
-    mutating func writeLines(ifMoreThan byteCount: Int = 0) {
-        guard failure == nil, lines.count > byteCount else { return }
+    private mutating func writeLinesIfFull() {
+        if lines.count > Self.bufferLimit { writeLines() }
+    }
+
+    /// Writes the waiting lines to `output`. An error is kept in `failure`.
+    mutating func writeLines() {
+        guard failure == nil, !lines.isEmpty else { return }
         do {
             // Sync first: the lines may acknowledge or forward new values, which must be on the
             // disk by then. One sync covers all requests since the last write (group commit).
@@ -159,18 +170,22 @@ struct ServiceHost: Sendable {
     }
 }
 
-/// The services that the protocol's node asks of its host. `NodeHost` documents each of them.
+/// The services that the protocol's node asks of its host, apart from `send` above.
 extension ServiceHost: NodeHost {
     /// The margin by which a time-critical message is sent early, because real processes run late.
     /// The value is tuned: without a margin, messages missed their deadline by up to 20 ms when 25
     /// nodes ran on two busy cores.
     var headStart: TimeSpan { .milliseconds(30) }
 
+    // MARK: Values
+
+    /// The clients' values that are in the node's file.
     var storedValues: [ValueID] { valueStore.map { Array($0.values) } ?? [] }
 
+    /// Returns the fixed number under which a value from before a restart is spread again.
     func sequenceNumber(ofStored value: ValueID) -> Int? { valueStore?.sequenceNumber(of: value) }
 
-    /// Writes a client's value to the file of a durable node. If that fails, it replies with an
+    /// Writes a client's value to the node's file, if it has one. If that fails, it replies with an
     /// error and returns false.
     mutating func store(_ value: ValueID, _ request: RequestID) -> Bool {
         do throws(ValueStore.Failure) {
@@ -190,12 +205,27 @@ extension ServiceHost: NodeHost {
 
     func size(of value: ValueID) -> Int { interner.size(of: value) }
 
+    /// Adds a value to `values`. Returns false if the node already held it.
     mutating func learn(_ value: ValueID, from source: NodeID?) -> Bool { values.insert(value) }
+
+    // MARK: Clients and timers
+
+    /// Replies to a broadcast.
+    mutating func acknowledge(_ request: RequestID) {
+        replyToClient(of: request, with: .broadcastOK)
+    }
+
+    /// Replies to a read.
+    mutating func answer(_ request: RequestID) {
+        replyToClient(of: request, with: .readOK(messages: values))
+    }
 
     mutating func set(_ timer: Int, at deadline: Instant?) {
         while deadlines.count <= timer { deadlines.append(nil) }
         deadlines[timer] = deadline
     }
+
+    // MARK: Protocol files
 
     var hasFailed: Bool { failure != nil }
 
@@ -208,11 +238,4 @@ extension ServiceHost: NodeHost {
 
     mutating func log(_ line: NodeLogLine) { output.report(line.text) }
 
-    mutating func acknowledge(_ request: RequestID) {
-        replyToClient(of: request, with: .broadcastOK)
-    }
-
-    mutating func answer(_ request: RequestID) {
-        replyToClient(of: request, with: .readOK(messages: values))
-    }
 }

@@ -7,14 +7,14 @@
 ///
 ///     be7f3b4a "three"
 ///
-/// The file begins with a header, `firstLine`. Each value has a line: the CRC-32 of its JSON text
-/// in eight hexadecimal digits, a space, and the text. Blank lines divide the values into segments;
-/// `ValueStore` may begin a new segment after a restart, and explains why.
+/// The file begins with `header`. Each value has a line: the CRC-32 of its JSON text in eight
+/// hexadecimal digits, a space, and the text. Blank lines divide the values into groups, called
+/// segments, which `ValueStore` uses to tell the values of different runs of the node apart.
 ///
 /// A crash may leave the last line incomplete. Such a torn write is dropped. A damaged line
 /// anywhere else is an error, because a client may have been told that its value is stored.
 enum ValueFileFormat {
-    static let firstLine = "values of maelstrom-broadcast, format 1"
+    static let header = "values of maelstrom-broadcast, format 1"
     static let lineBreak = UInt8(ascii: "\n")
     /// The number of hexadecimal digits of a checksum.
     private static let checksumLength = 8
@@ -23,7 +23,7 @@ enum ValueFileFormat {
 
     /// A file that cannot be read without losing values.
     enum Corruption: Error, Hashable {
-        /// The file does not begin with `firstLine`.
+        /// The file does not begin with `header`.
         case otherFormat
         /// The line with this number, counted from 1, is corrupt.
         case damaged(line: Int)
@@ -41,16 +41,21 @@ enum ValueFileFormat {
 
     // MARK: Reading
 
-    /// The values in a file, and the state needed to append to it. The defaults describe a new
-    /// file.
+    /// The values in a file, and the state needed to append to it.
     struct Contents {
-        /// The values, by segment. The last segment is empty unless a value ends the file.
+        /// The values, by segment. Each header or blank line begins a segment, so the first segment
+        /// is empty, and so is the last unless a value ends the file.
         var segments: [[JSONValue]] = [[]]
         /// The length of the valid part, in bytes. Anything after it is a torn write.
-        var validLength = 0
+        var validLength: Int
         /// The bytes that the file lacks before a value can be appended: the header in a new file,
         /// a line break if the last line has none, and otherwise nothing.
-        var missingBytes = Array("\(firstLine)\n".utf8)
+        var missingBytes: [UInt8]
+
+        /// The contents of a file that has no header yet.
+        static var newFile: Contents {
+            Contents(validLength: 0, missingBytes: Array("\(header)\n".utf8))
+        }
 
         /// Adds the value of a line or, if the line has none, begins a new segment.
         fileprivate mutating func add(_ line: Line) {
@@ -78,18 +83,19 @@ enum ValueFileFormat {
     /// 3. Anything else is damage, and an error.
     static func read(_ file: [UInt8]) throws(Corruption) -> Contents {
         // Ignore zeros at the end: after a power failure, unsynced bytes may read as zeros.
-        let end = file.lastIndex { $0 != 0 }.map { $0 + 1 } ?? 0
+        var end = file.count
+        while end > 0, file[end - 1] == 0 { end -= 1 }
+
         var lines = file[..<end].split(separator: lineBreak, omittingEmptySubsequences: false)
         // The text after the last line break, which is normally empty.
         let tail = lines.removeLast()
 
         // The header. A file that is empty, or was cut off within the header, counts as new.
-        let openingLine = lines.first ?? tail
-        let hasHeader = trimmed(openingLine).elementsEqual(firstLine.utf8)
-        guard hasHeader else {
-            let endsWithinHeader = lines.isEmpty && firstLine.utf8.starts(with: tail)
+        let firstLine = lines.first ?? tail
+        guard trimmed(firstLine).elementsEqual(header.utf8) else {
+            let endsWithinHeader = lines.isEmpty && header.utf8.starts(with: tail)
             guard endsWithinHeader else { throw .otherFormat }
-            return Contents()
+            return .newFile
         }
 
         // The complete lines, which must all be intact.
@@ -100,28 +106,30 @@ enum ValueFileFormat {
         }
         if tail.isEmpty { return contents }
 
-        // The tail is an intact line without its line break, a torn write, or damage.
         if let line = parse(tail) {
+            // The line lacks only its line break.
             contents.add(line)
             contents.validLength = end
             contents.missingBytes = [lineBreak]
-        } else if !isTornWrite(tail) {
-            throw .damaged(line: lines.count + 1)
+            return contents
         }
+
+        // A torn write needs no further step, because `validLength` already ends before it.
+        guard isTornWrite(tail) else { throw .damaged(line: lines.count + 1) }
         return contents
     }
 
     /// Reads a line such as `83dcefb7 1`, without its line break; nil if the line is damaged.
     private static func parse(_ bytes: ArraySlice<UInt8>) -> Line? {
         let line = trimmed(bytes)
-        if line.isEmpty || line.elementsEqual(firstLine.utf8) { return .separator }
+        if line.isEmpty || line.elementsEqual(header.utf8) { return .separator }
 
-        // To verify the checksum, write the line for `text` again, and compare the two lines
-        // without the new line's line break.
+        // The checksum is right if writing `text` anew gives the same line.
         let text = line.dropFirst(textOffset)
-        var expected: [UInt8] = []
-        append(Array(text), to: &expected)
-        guard line.elementsEqual(expected.dropLast()) else { return nil }
+        var rewritten: [UInt8] = []
+        append(Array(text), to: &rewritten)
+        rewritten.removeLast()  // The line break.
+        guard line.elementsEqual(rewritten) else { return nil }
 
         guard let value = try? JSONValue(parsing: text) else { return nil }
         return .value(value)
@@ -140,20 +148,28 @@ enum ValueFileFormat {
     /// Returns true if `tail`, which is not an intact line, is a possible prefix of a line, such as
     /// `be7f` or `be7f3b4a "thr`.
     private static func isTornWrite(_ tail: ArraySlice<UInt8>) -> Bool {
-        // As far as it goes, the tail must begin with the digits of a checksum and a space.
+        beginsWithChecksum(tail) && !hasDamagedLineBreak(tail)
+            && mayBeCutOff(tail.dropFirst(textOffset))
+    }
+
+    /// Returns true if `tail`, as far as it goes, has the digits of a checksum and then a space.
+    private static func beginsWithChecksum(_ tail: ArraySlice<UInt8>) -> Bool {
         let digits = tail.prefix(checksumLength)
         guard digits.allSatisfy({ Character(Unicode.Scalar($0)).isHexDigit }) else { return false }
-        if tail.count > checksumLength, tail[digits.endIndex] != UInt8(ascii: " ") { return false }
+        guard let separator = tail.dropFirst(checksumLength).first else { return true }
+        return separator == UInt8(ascii: " ")
+    }
 
-        // If the tail is an intact line plus one byte, nothing was cut off. That byte is a damaged
-        // line break.
-        if case .value? = parse(tail.dropLast()) { return false }
+    /// Returns true if `tail` is a value's intact line, plus one byte in place of its line break.
+    private static func hasDamagedLineBreak(_ tail: ArraySlice<UInt8>) -> Bool {
+        if case .value? = parse(tail.dropLast()) { true } else { false }
+    }
 
-        // Text that was cut off is normally not valid JSON. Valid JSON is thus complete, and its
-        // wrong checksum means damage. The exception is a number: `12` may be the start of `123`.
-        guard let value = try? JSONValue(parsing: tail.dropFirst(textOffset)) else { return true }
-        if case .number = value { return true }
-        return false
+    /// Returns true if `text` may be an incomplete value. Valid JSON is complete, unless it is a
+    /// number: `12` may be the start of `123`.
+    private static func mayBeCutOff(_ text: ArraySlice<UInt8>) -> Bool {
+        guard let value = try? JSONValue(parsing: text) else { return true }
+        return if case .number = value { true } else { false }
     }
 
     // MARK: Checksum

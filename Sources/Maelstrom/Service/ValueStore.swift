@@ -7,17 +7,19 @@ import Text
 /// Call `open` first, then `insert` for each value, and `synchronize` before the node sends or
 /// acknowledges the value.
 ///
-/// In protocols with version vectors, a node gives each of its values a sequence number, and peers
-/// ask for the numbers that they lack. A stored value must get the same number after each restart,
-/// but the file holds no numbers, so they are computed from the values. The values that were added
-/// between two restarts form a segment of the file. The hash of the segment gives the number of its
-/// first value, and the other values count up from there.
+/// In some protocols (those with version vectors), a node gives each of its values a sequence
+/// number, and peers ask for the numbers that they lack. The file does not hold these numbers. So
+/// after a restart the store computes new numbers, which must come out the same after each restart:
 ///
-/// Line numbers could not serve as sequence numbers. If someone deleted a line, a number that the
-/// peers already have would stand for another value, and they would never ask for that value.
+/// - The values that were added between two restarts form a segment of the file.
+/// - The hash of a segment gives the number of its first value, and the others count up from there.
+///
+/// If someone deletes a line, the hash changes, and the whole segment gets numbers that are new to
+/// the peers. With line numbers instead, a number that the peers already have would stand for
+/// another value, and they would never ask for that value.
 struct ValueStore: Sendable {
-    /// The lowest sequence number of a stored value. New values take their numbers from the clock
-    /// in microseconds, which stays far below this.
+    /// The lowest sequence number that the store computes. The protocol numbers a newly broadcast
+    /// value by the clock in microseconds, which stays far below this.
     private static let lowestSequenceNumber = 1 << 52
     /// The number of bits of a segment's hash that are added to `lowestSequenceNumber`. The sum
     /// stays below 2^53, so that even a JSON reader that uses `Double` reads it exactly.
@@ -57,36 +59,18 @@ struct ValueStore: Sendable {
     /// Reads the values that `node` stored before a restart. Returns a warning if the last line was
     /// incomplete, and has been removed.
     ///
-    /// `interner` must be empty, so that the stored values get the IDs 0, 1, 2 …, by which
-    /// `sequenceNumbers` is indexed.
+    /// `interner` assigns the IDs of values. It must be empty, so that the stored values get the
+    /// IDs 0, 1, 2 …, by which `sequenceNumbers` is indexed.
     mutating func open(
         for node: String, _ interner: inout MessageInterner
     ) throws(Failure) -> String? {
         path = storage.path(of: node)
         do {
-            let file = try storage.open(node)
-            let contents = try ValueFileFormat.read(file)
-            let tornWrite = file[contents.validLength...]
-            if !tornWrite.isEmpty { try storage.truncate(to: contents.validLength) }
-
-            for segment in contents.segments { load(segment, &interner) }
-
-            missingBytes = contents.missingBytes
-            // If new values joined the last segment, its hash and so its sequence numbers would be
-            // different after the next restart. A blank line makes them begin a new segment.
-            let lastSegment = contents.segments.last ?? []
-            if needsSequenceNumbers, !lastSegment.isEmpty {
-                missingBytes.append(ValueFileFormat.lineBreak)
-            }
-
-            // The previous process may have been killed between writing and syncing, so a file
-            // that is not empty is synced again.
-            needsSync = contents.validLength > 0
-            return tornWrite.isEmpty ? nil : warning(on: tornWrite)
+            return try recover(from: storage.open(node), &interner)
         } catch ValueFileFormat.Corruption.otherFormat {
             throw Failure(
                 description:
-                    "'\(path)' does not begin with '\(ValueFileFormat.firstLine)': if that "
+                    "'\(path)' does not begin with '\(ValueFileFormat.header)': if that "
                     + "line was damaged, write it again; otherwise move the file away, or let the "
                     + "node use another folder")
         } catch ValueFileFormat.Corruption.damaged(let line) {
@@ -98,12 +82,36 @@ struct ValueStore: Sendable {
         }
     }
 
-    /// Adds the values of a segment, and numbers them.
+    /// Loads the values in `file`, and prepares for appending to it. Returns the warning of `open`.
+    private mutating func recover(
+        from file: [UInt8], _ interner: inout MessageInterner
+    ) throws -> String? {
+        let contents = try ValueFileFormat.read(file)
+        let tornWrite = file[contents.validLength...]
+        if !tornWrite.isEmpty { try storage.truncate(to: contents.validLength) }
+
+        for segment in contents.segments { load(segment, &interner) }
+
+        missingBytes = contents.missingBytes
+        // If new values joined the last segment, its hash and so its sequence numbers would be
+        // different after the next restart. A blank line makes them begin a new segment.
+        let lastSegment = contents.segments.last ?? []
+        if needsSequenceNumbers, !lastSegment.isEmpty {
+            missingBytes.append(ValueFileFormat.lineBreak)
+        }
+
+        // The previous process may have been killed between writing and syncing, so a file that is
+        // not empty is synced again.
+        needsSync = contents.validLength > 0
+        return tornWrite.isEmpty ? nil : warning(on: tornWrite)
+    }
+
+    /// Adds the values of a segment, and gives them sequence numbers if those are needed.
     private mutating func load(_ segment: [JSONValue], _ interner: inout MessageInterner) {
         // A value that is in the file twice counts only the first time.
         var added: [ValueID] = []
         for json in segment {
-            let value = interner.number(of: json)
+            let value: ValueID = interner.number(of: json)
             let isNew = values.insert(value)
             if isNew { added.append(value) }
         }

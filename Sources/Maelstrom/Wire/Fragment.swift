@@ -78,16 +78,18 @@ struct ReassemblyBuffer: Sendable {
     /// The line that has waited longest for its next fragment comes first.
     private var unfinished: [(line: Int, texts: [Int: String])] = []
 
-    /// Adds a fragment. Returns its line if that is now complete.
+    /// Adds a fragment. Returns the text of its line if that is now complete.
     mutating func add(_ fragment: Fragment) -> [UInt8]? {
-        // Take the line's texts out of the list, or start with none, and add the new text.
-        let position = unfinished.firstIndex { $0.line == fragment.line }
-        var texts = position.map { unfinished.remove(at: $0).texts } ?? [:]
+        var texts: [Int: String] = [:]
+        if let position = unfinished.firstIndex(where: { $0.line == fragment.line }) {
+            texts = unfinished.remove(at: position).texts
+        }
         texts[fragment.index] = fragment.text
 
         guard texts.count == fragment.count else {
-            // Put the line back at the end. If the list is full, its first line is dropped.
-            unfinished = unfinished.suffix(Self.capacity - 1) + [(fragment.line, texts)]
+            // The line goes to the end of the list, since it has now waited least.
+            unfinished.append((fragment.line, texts))
+            if unfinished.count > Self.capacity { unfinished.removeFirst() }
             return nil
         }
         return texts.sorted { $0.key < $1.key }.flatMap(\.value.utf8)

@@ -55,21 +55,13 @@ package struct LineSplitter: Sendable {
             return nil
         }
 
-        defer {
-            lineStart = end + 1
-            searchStart = lineStart
-        }
-        return take(upTo: end)
+        return takeLine(upTo: end, nextLineStart: end + 1)
     }
 
     /// Returns the text after the last line break, once the stream has ended; nil if there is none.
     package mutating func takeRest() -> Line? {
-        guard droppedCount > 0 || lineStart < bytes.count else { return nil }
-        defer {
-            lineStart = bytes.count
-            searchStart = lineStart
-        }
-        return take(upTo: bytes.count)
+        guard unfinishedLength > 0 else { return nil }
+        return takeLine(upTo: bytes.count, nextLineStart: bytes.count)
     }
 
     /// The length of the line that has not ended yet, in bytes.
@@ -81,20 +73,22 @@ package struct LineSplitter: Sendable {
         bytes[lineStart...].prefix(count)
     }
 
-    /// Returns the current line, which ends before the index `end`, and resets `droppedCount` for
-    /// the next line. The caller moves `lineStart` on.
-    private mutating func take(upTo end: Int) -> Line {
-        let count = droppedCount + end - lineStart
+    /// Returns the current line, which ends before the index `end`, and moves on to the next line.
+    private mutating func takeLine(upTo end: Int, nextLineStart: Int) -> Line {
+        let start = lineStart
+        let length = droppedCount + end - start
+
+        lineStart = nextLineStart
+        searchStart = nextLineStart
         droppedCount = 0
-        return count > limit ? .tooLong(byteCount: count) : .whole(bytes[lineStart..<end])
+        return length > limit ? .tooLong(byteCount: length) : .whole(bytes[start..<end])
     }
 
     /// Drops the bytes of the unfinished line if it is over the limit, and only counts them.
     private mutating func dropLineIfTooLong() {
-        let count = bytes.count - lineStart
-        guard droppedCount + count > limit else { return }
+        guard unfinishedLength > limit else { return }
 
-        droppedCount += count
+        droppedCount = unfinishedLength
         bytes.removeAll()
         lineStart = 0
         searchStart = 0

@@ -5,6 +5,7 @@ extension Message.Content {
     /// Two shorter messages that replace this message, to be sent in this order. Nil if there is
     /// nothing left to divide, or if the message includes a protocol's own control message.
     var halves: (Message.Content, Message.Content)? {
+        // Only its protocol knows what the fields of a control message mean.
         if controlMessage != nil { return nil }
 
         switch payload {
@@ -12,7 +13,8 @@ extension Message.Content {
             return nil
 
         case .batch, .all:
-            guard let (first, second) = Self.halves(of: values) else { return nil }
+            // Both payloads simply deliver several values.
+            guard let (first, second) = Self.halves(of: self.values) else { return nil }
             // A message of the kind `.request` asks for a reply. One reply is enough, so the first
             // half of a request is sent as a `.repair`, which only delivers values.
             let kindWithoutReply: Message.Kind = kind == .dissemination ? .dissemination : .repair
@@ -31,12 +33,12 @@ extension Message.Content {
                 Self(kind: kind, payload: .digest(ValueSet(second)))
             )
 
-        case .difference(let values, let wanted):
-            // A difference, the reply to a digest, both carries `values` and asks for `wanted`.
+        case .difference(let delivered, let wanted):
+            // A difference, the reply to a digest, both delivers values and asks for others.
             // Separate the two lists first. The caller halves a part again if it is still too long.
-            if !values.isEmpty {
+            if !delivered.isEmpty {
                 return (
-                    Self(kind: .repair, payload: .batch(values)),
+                    Self(kind: .repair, payload: .batch(delivered)),
                     Self(kind: kind, payload: .difference([], wanted: wanted))
                 )
             }

@@ -19,9 +19,11 @@ public struct MessageInterner: Sendable {
     private var texts: [UInt8] = []
     /// The text of value i, with its comma, is in `bounds[i]..<bounds[i + 1]`.
     private var bounds = [0]
-    /// `smallIntegers[i]` is the number of the integer i; -1 if i has not been added. Maelstrom's
-    /// values are 0, 1, 2 …, and an array finds them several times as fast as a dictionary.
+    /// `smallIntegers[i]` is the number of the integer i, or `absent`. Maelstrom's values are
+    /// 0, 1, 2 …, and an array finds them several times as fast as a dictionary.
     private var smallIntegers: [Int32] = []
+    /// The entry of an integer that has not been added. An optional would double the array's size.
+    private static var absent: Int32 { -1 }
     /// The integers from 0 to just below this limit count as small. Their array takes up to 4 MB.
     private static let smallIntegerLimit = 1 << 20
     /// The numbers of the remaining integers that fit in an `Int`: negative and large integers.
@@ -30,8 +32,12 @@ public struct MessageInterner: Sendable {
     /// were the keys, each would be stored twice: here and in `texts`.
     private var numbersByHash: [Int: ValueID] = [:]
 
+    private var valueCount: Int { bounds.count - 1 }
+
     /// Creates an empty interner.
     public init() {}
+
+    // MARK: From values to numbers
 
     /// Returns the number of `message`, adding it if it is new. O(size of the message), plus
     /// sorting the members of objects.
@@ -67,9 +73,9 @@ public struct MessageInterner: Sendable {
         }
 
         if integer >= smallIntegers.count {
-            smallIntegers += repeatElement(-1, count: integer + 1 - smallIntegers.count)
+            smallIntegers += repeatElement(Self.absent, count: integer + 1 - smallIntegers.count)
         }
-        if smallIntegers[integer] < 0 { smallIntegers[integer] = add(integer).rawValue }
+        if smallIntegers[integer] == Self.absent { smallIntegers[integer] = add(integer).rawValue }
         return ValueID(Int(smallIntegers[integer]))
     }
 
@@ -81,13 +87,15 @@ public struct MessageInterner: Sendable {
 
     /// Ends the text that was added to `texts`, and returns its number.
     private mutating func finishText() -> ValueID {
+        let number = ValueID(valueCount)
         texts.append(UInt8(ascii: ","))
         bounds.append(texts.count)
-        // `bounds` has one more entry than there are values, and the values are numbered from 0.
-        return ValueID(bounds.count - 2)
+        return number
     }
 
-    /// Returns the message with this number, which must come from this interner.
+    // MARK: From numbers to values
+
+    /// Returns the value with this number, which must come from this interner.
     public func message(_ number: ValueID) -> JSONValue {
         do throws(JSONSyntaxError) {
             return try JSONValue(parsing: text(number))
@@ -109,7 +117,8 @@ public struct MessageInterner: Sendable {
 
     /// Appends the JSON texts of values with commas between them: `70,"a",[1]`.
     func write(_ numbers: some Sequence<ValueID>, into line: inout [UInt8]) {
-        // Adjacent texts are copied together. `pending` is the range that is still to be copied.
+        // Adjacent texts are copied together: the numbers 0, 1, 2, 7, 8 take two copies. `pending`
+        // is the range of `texts` that is still to be copied.
         var pending = 0..<0
         for number in numbers {
             let start = bounds[number.index]

@@ -41,13 +41,15 @@ public struct Packet: Hashable, Sendable {
             throw .wrong(key: "body", expected: "an object", found: bodyValue.summary)
         }
         guard body["type"] != nil else { throw .missing(key: "body.type") }
-        if let id = body["msg_id"], id != .null, id.integer == nil {
+
+        let id: JSONValue = body["msg_id"] ?? .null
+        guard id == .null || id.integer != nil else {
             throw .wrong(
                 key: "body.msg_id", expected: "a whole number of 64 bits", found: id.summary)
         }
 
         self.body = body
-        messageID = body["msg_id"]?.integer
+        messageID = id.integer
     }
 
     /// Returns the string at `key`. Throws if the key is missing or has another type.
@@ -61,11 +63,11 @@ public struct Packet: Hashable, Sendable {
         return string
     }
 
-    /// True if the packet is a reply, which a node ignores. The first rule that applies decides:
+    /// True if the packet is a reply, which a node ignores.
     ///
-    /// 1. Its type is not a string, or is a request that a node serves: false.
-    /// 2. Its type is a known reply, such as `read_ok`: true.
-    /// 3. Its type is unknown: true if it has an `in_reply_to` that is not null.
+    /// A known type decides, whatever other keys the body has: `read` is a request, and `read_ok`
+    /// a reply. With an unknown type, the packet is a reply if its `in_reply_to` is set. A type
+    /// that is not a string counts as a request, so that `Request` reports the error.
     var isReply: Bool {
         guard let type = body["type"], case .string = type else { return false }
         let isKnownRequest = Request.Kind(type) != nil

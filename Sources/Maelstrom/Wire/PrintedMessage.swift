@@ -46,9 +46,6 @@ package struct PrintedMessage: Sendable {
     }
 
     /// Returns the first JSON value of the line, and the text after it.
-    ///
-    /// Maelstrom runs on Java, which reads bytes that are not valid UTF-8 as the replacement
-    /// character U+FFFD. This function does the same.
     private static func firstValue(
         in line: ArraySlice<UInt8>
     ) throws(PrintedLineError) -> (value: JSONValue, rest: ArraySlice<UInt8>) {
@@ -58,19 +55,23 @@ package struct PrintedMessage: Sendable {
         if isBlank { throw .blank }
 
         do throws(JSONSyntaxError) {
+            return try firstValueReplacingInvalidUTF8(in: line)
+        } catch {
+            throw .notJSON(error)
+        }
+    }
+
+    /// Parses `line` as it is. If that fails and the line has invalid UTF-8, it tries again with
+    /// those bytes replaced by U+FFFD, which is how Java, and so Maelstrom, reads them.
+    private static func firstValueReplacingInvalidUTF8(
+        in line: ArraySlice<UInt8>
+    ) throws(JSONSyntaxError) -> (value: JSONValue, rest: ArraySlice<UInt8>) {
+        do throws(JSONSyntaxError) {
             return try JSONValue.first(in: line)
         } catch {
-            // The cause may be invalid UTF-8. Decoding replaces such bytes, so if it changes the
-            // text, parse the changed text.
-            let text = String(decoding: line, as: UTF8.self)
-            let wasValidUTF8 = text.utf8.elementsEqual(line)
-            if wasValidUTF8 { throw .notJSON(error) }
-
-            do throws(JSONSyntaxError) {
-                return try JSONValue.first(in: Array(text.utf8)[...])
-            } catch {
-                throw .notJSON(error)
-            }
+            let repaired = String(decoding: line, as: UTF8.self).utf8
+            if repaired.elementsEqual(line) { throw error }
+            return try JSONValue.first(in: Array(repaired)[...])
         }
     }
 

@@ -29,6 +29,7 @@ public enum Request: Hashable, Sendable {
 
         /// Creates a kind from the `type` of a request; nil if it is unknown.
         init?(_ type: JSONValue) {
+            // `isName` is a fast test for equality with a short ASCII string.
             guard case .string(let name) = type,
                 let kind = Self.allCases.first(where: { name.isName($0.rawValue) })
             else { return nil }
@@ -75,14 +76,20 @@ public enum Request: Hashable, Sendable {
 
     /// Throws if the JSON text of a broadcast value in the request has more than `sizeLimit` bytes.
     func checkValues(sizeLimit: Int) throws(RequestError) {
-        // The values to check, and the words with which an error message refers to them.
-        let (subject, values): (String, [JSONValue]) =
-            switch self {
-            case .initialize, .topology, .read: ("", [])
-            case .broadcast(let message): ("broadcast: message", [message])
-            case .gossip(let gossip): ("gossip: each value", gossip.allValues)
-            }
+        switch self {
+        case .initialize, .topology, .read:
+            break
+        case .broadcast(let message):
+            try Self.check([message], sizeLimit: sizeLimit, subject: "broadcast: message")
+        case .gossip(let gossip):
+            try Self.check(gossip.allValues, sizeLimit: sizeLimit, subject: "gossip: each value")
+        }
+    }
 
+    /// Throws if one of `values` is too long. The error's text begins with `subject`.
+    private static func check(
+        _ values: [JSONValue], sizeLimit: Int, subject: String
+    ) throws(RequestError) {
         var text: [UInt8] = []
         for value in values {
             text.removeAll(keepingCapacity: true)

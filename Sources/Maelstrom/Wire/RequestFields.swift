@@ -45,7 +45,7 @@ struct RequestFields {
     }
 
     func strings(_ key: String) throws(RequestError) -> [String] {
-        try strings(in: body[key], of: key)
+        try strings(in: body[key], called: key)
     }
 
     /// Returns the array at `key`; nil if the key is absent.
@@ -73,25 +73,25 @@ struct RequestFields {
         for list in lists.members {
             // An error refers to the list as, for example, `topology["n0"]`.
             let name = JSONValue.string(list.key).summary
-            let neighbors = try strings(in: list.value, of: "\(key)[\(name)]")
+            let neighbors = try strings(in: list.value, called: "\(key)[\(name)]")
             result.append(Request.NeighborList(node: list.key, neighbors: neighbors))
         }
         return result
     }
 
-    /// Returns the strings in the array `value`. An error refers to the array as `key`.
+    /// Returns the strings in the array `value`. An error refers to the array as `name`.
     private func strings(
-        in value: JSONValue?, of key: String
+        in value: JSONValue?, called name: String
     ) throws(RequestError) -> [String] {
         guard case .array(let elements) = value else {
-            throw wrongValue(at: key, expected: "an array of strings", found: value)
+            throw wrongValue(at: name, expected: "an array of strings", found: value)
         }
 
         var strings: [String] = []
         for element in elements {
             guard case .string(let string) = element else {
                 throw wrongValue(
-                    at: key, expected: "an array of strings",
+                    at: name, expected: "an array of strings",
                     foundText: "an array with \(element.summary)")
             }
             strings.append(string)
@@ -101,8 +101,9 @@ struct RequestFields {
 
     // MARK: Gossip
 
-    /// The body as gossip. Of the keys `pull`, `digest` and `wanted`, which ask for a reply (see
-    /// `Gossip`), it may have at most one:
+    /// The body as gossip. It may ask for a reply in at most one of three ways: `pull` asks for all
+    /// of the receiver's values, `digest` for the values missing from its list, and `wanted` for
+    /// those in its list. With `digest` or `wanted`, a control message is ignored.
     ///
     ///     {"type":"gossip","messages":[7,8],"repair":true,"pull":true}
     ///     {"type":"gossip","messages":[],"repair":true,"digest":[7,8]}
@@ -115,25 +116,25 @@ struct RequestFields {
             let digest = try optionalArray("digest")
             let wanted = try optionalArray("wanted")
 
-            switch (digest, wanted) {
-            case (nil, nil):
-                // A pull has `"repair":true` as well, so `pull` takes precedence.
-                let purposeWithoutPull: Gossip.Purpose = isRepair ? .repair : .dissemination
-                return Gossip(
-                    messages: messages, purpose: isPull ? .pull : purposeWithoutPull,
-                    controlMessage: try controlMessage)
-            case (let digest?, nil) where !isPull:
+            let questionCount = (isPull ? 1 : 0) + (digest == nil ? 0 : 1) + (wanted == nil ? 0 : 1)
+            guard questionCount <= 1 else {
+                throw .malformed("gossip: a request may have only one of pull, digest and wanted")
+            }
+
+            if let digest {
                 guard messages.isEmpty else {
                     throw .malformed(
                         "gossip: messages must be empty if there is a digest, "
                             + "not \(messages.count) long")
                 }
                 return Gossip(messages: [], purpose: .digest(digest))
-            case (nil, let wanted?) where !isPull:
-                return Gossip(messages: messages, purpose: .wanted(wanted))
-            default:
-                throw .malformed("gossip: a request may have only one of pull, digest and wanted")
             }
+            if let wanted { return Gossip(messages: messages, purpose: .wanted(wanted)) }
+
+            // A pull has `"repair":true` as well, so `pull` takes precedence.
+            let purpose: Gossip.Purpose =
+                if isPull { .pull } else if isRepair { .repair } else { .dissemination }
+            return Gossip(messages: messages, purpose: purpose, controlMessage: try controlMessage)
         }
     }
 
