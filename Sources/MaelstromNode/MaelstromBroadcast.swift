@@ -97,9 +97,13 @@ struct MaelstromBroadcast: DocumentedCommand {
         completion: .directory)
     var dataDir: String?
 
+    /// The options that the node shares with the simulator.
     @OptionGroup(title: "Protocol") var options: ScenarioOptions
 
-    /// Runs the command, and exits.
+    // MARK: Parsing
+
+    /// Runs the command, and exits. `runAndExit` parses the arguments first; `exit(after:)` runs
+    /// its closure without parsing.
     static func main() {
         let hasOnlyProgramName = CommandLine.arguments.count == 1
         guard hasOnlyProgramName else { runAndExit() }
@@ -115,17 +119,7 @@ struct MaelstromBroadcast: DocumentedCommand {
     /// and then checks all options.
     mutating func validate() throws {
         let challenges = words.filter(isChallenge)
-        for word in words where !challenges.contains(word) {
-            let option = try BareWord.requireOption(for: word)
-            // A word stands for `--scenario` if it names a file that does not describe a graph.
-            guard option != "--scenario" else {
-                throw ValidationError(
-                    "'\(word)' is not a graph, and a node cannot repeat a stored run: name a "
-                        + "preset, a topology or a protocol.")
-            }
-            // If two words choose the same thing, the error suggests comparing them with `race`.
-            try options.add(option, word, race: "gossip-lab race")
-        }
+        for word in words where !challenges.contains(word) { try addOption(for: word) }
         words = []
 
         try nodeOptions.validate()
@@ -134,18 +128,35 @@ struct MaelstromBroadcast: DocumentedCommand {
         if let name = challenges.first { throw nodeOptions.error(forChallenge: name) }
     }
 
+    /// Adds the option that a bare word stands for.
+    private mutating func addOption(for word: String) throws {
+        let option = try BareWord.requireOption(for: word)
+        // A file that is neither a protocol nor a graph is taken for a stored run (`--scenario`),
+        // which only the simulator can repeat.
+        guard option != "--scenario" else {
+            throw ValidationError(
+                "'\(word)' is not a graph, and a node cannot repeat a stored run: name a "
+                    + "preset, a topology or a protocol.")
+        }
+
+        // Two words for one option are an error, which suggests comparing them with this command.
+        try options.add(option, word, race: "gossip-lab race")
+    }
+
     /// Returns true if `word` can only mean a challenge, such as `3c`. The word `3d` is also the
     /// name of a topology, and counts as the topology unless the command names another.
     private func isChallenge(_ word: String) -> Bool {
         guard BroadcastChallenge.named(word) != nil else { return false }
+        let hasSecondMeaning = BareWord.option(for: word) != nil
+        guard hasSecondMeaning else { return true }
+
         let hasOtherTopology =
             options.given.contains("topology")
             || words.contains { $0 != word && BareWord.option(for: $0) == "--topology" }
-        if hasOtherTopology { return true }
-
-        let hasSecondMeaning = BareWord.option(for: word) != nil
-        return !hasSecondMeaning
+        return hasOtherTopology
     }
+
+    // MARK: Running
 
     func run() throws {
         let scenario = try nodeOptions.scenario()
@@ -156,14 +167,15 @@ struct MaelstromBroadcast: DocumentedCommand {
     }
 
     /// Runs the node until its input ends.
-    private static func serve(_ scenario: Scenario, with options: NodeOptions) throws {
-        let settings = options.settings(in: scenario)
+    private static func serve(_ scenario: Scenario, with nodeOptions: NodeOptions) throws {
+        let settings = nodeOptions.settings(in: scenario)
         var process = NodeProcess(
-            settings: settings, introduction: options.introduction(of: settings),
-            folder: try options.dataFolder.map(folder))
+            settings: settings, introduction: nodeOptions.introduction(of: settings),
+            folder: try nodeOptions.dataFolder.map(folder))
         do {
             try process.run()
         } catch let failure as ProtocolFailure {
+            // A protocol written in Python has failed. This error is printed without the usage.
             throw InputFailure("\(failure)")
         }
     }

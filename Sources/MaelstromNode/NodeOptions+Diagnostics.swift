@@ -5,10 +5,16 @@ import Maelstrom
 
 /// The node's errors and warnings about its options.
 ///
-/// The node accepts the simulator's options, many of which mean nothing for a real node or for the
-/// chosen protocol. Where it can, a message ends in "Try:" and a whole command, which comes from
-/// `NodeOptions+Suggestions.swift`.
+/// The node parses all of the simulator's options. An option that it has no use for is either
+///
+/// - *refused*, with an error, as the simulator would refuse it for the chosen protocol; or
+/// - *ignored*, with a warning, such as `--latency`.
+///
+/// Where it can, a message ends in "Try:" and a whole command. Mostly that is
+/// `faultTolerantAlternative`: similar options with which a partition loses no values.
 extension NodeOptions {
+    // MARK: Errors
+
     /// Throws a `ValidationError` if the node cannot run with these options.
     func validate() throws {
         if given.text(of: "durable") == "on" {
@@ -20,18 +26,18 @@ extension NodeOptions {
         do {
             _ = try scenario()
         } catch {
-            // If an unused option is the cause, prefer our own error, which suggests a command.
-            throw unusedOptionError ?? error
+            // If a refused option is the cause, prefer our own error, which suggests a command.
+            throw refusedOptionError ?? error
         }
     }
 
     /// The error for an option that the chosen protocol has no use for; nil if there is no such
     /// option, or no corrected command to suggest.
-    private var unusedOptionError: ValidationError? {
+    private var refusedOptionError: ValidationError? {
         // For a protocol file (a protocol written in Python), the original error has its own
         // advice. Besides, `correction` would start Python for each command line that it tries.
         if namesProtocolFile { return nil }
-        guard let scenario = try? scenario(skipsInactive: true) else { return nil }
+        guard let scenario = try? scenario(skipsRefused: true) else { return nil }
 
         let refused = given.refusedSettings(in: scenario)
         guard let first = refused.first, let corrected = correction(for: refused) else {
@@ -55,6 +61,8 @@ extension NodeOptions {
                 + suggestion(faultTolerantAlternative))
     }
 
+    // MARK: Warnings
+
     /// Returns the warnings about options that may not do what was meant.
     func warnings(in scenario: Scenario) -> [String] {
         var warnings = ignoredOptions(in: scenario).map {
@@ -66,49 +74,6 @@ extension NodeOptions {
         warnings += withImpliedPreset.given.removing(["topology"]).ambiguities(in: [scenario])
         if let warning = topologyWarning(in: scenario) { warnings.append(warning) }
         return warnings
-    }
-
-    /// An option that the node accepts, but that changes nothing in a real node.
-    struct IgnoredOption {
-        /// The option with its dashes, such as `--latency`.
-        let option: String
-        let reason: String
-    }
-
-    /// Returns the options that are accepted, but change nothing in a real node.
-    func ignoredOptions(in scenario: Scenario) -> [IgnoredOption] {
-        // Options for the parts of a test that only the simulator provides.
-        let simulatorOnly: [String] = Setting.all
-            .filter { [.clients, .network, .faults].contains($0.group) || $0.name == "node-count" }
-            .map(\.name)
-        var ignored = simulatorOnly.filter(given.contains).map {
-            IgnoredOption(option: "--\($0)", reason: "Maelstrom plays the clients and the network")
-        }
-
-        // Options of the failure detector, which probes other nodes. A real node runs without it,
-        // so these are the options that are refused once the probes are turned off.
-        var real = scenario
-        real.broadcastProtocol = scenario.broadcastProtocol.withoutProbes
-        if scenario.detectsFailures {
-            let unused = given.removing(simulatorOnly).refusedSettings(in: real)
-            ignored += unused.map {
-                IgnoredOption(option: "--\($0.name)", reason: "a real node does not probe")
-            }
-        }
-
-        // Options that the protocol accepts, but does not look at.
-        let chosen = real.broadcastProtocol
-        let usesNodeBatchTimer = chosen.batchTick != nil
-        if given.text(of: "send-empty-batches") == "on", !usesNodeBatchTimer {
-            let reason = "\(real.protocolName) times its own batches"
-            ignored.append(IgnoredOption(option: "--send-empty-batches", reason: reason))
-        }
-        let repairsWithVectors = chosen.antiEntropy?.usesVectors ?? false
-        if given.text(of: "gossip-relay") == "off", repairsWithVectors {
-            let reason = "it does not apply to version vectors"
-            ignored.append(IgnoredOption(option: "--no-gossip-relay", reason: reason))
-        }
-        return ignored
     }
 
     /// Returns a warning if the topology has no effect, or if its name is also that of a challenge,
@@ -131,9 +96,12 @@ extension NodeOptions {
             + "its own peers, unlike a flood." + advice
     }
 
+    // MARK: The start of the log
+
     /// Returns the first lines of the node's log: what it runs, and a warning if that loses values.
     func introduction(of settings: NodeSettings) -> [String] {
         let chosen = settings.broadcastProtocol
+        // This scenario serves only to describe the protocol.
         var scenario = Scenario()
         scenario.broadcastProtocol = chosen
 
@@ -153,6 +121,8 @@ extension NodeOptions {
         let warning = "warning: nothing repairs \(losses), so a partition or a crash loses values."
         return [summary, warning + suggestion(faultTolerantAlternative)]
     }
+
+    // MARK: Suggestions
 
     /// Returns the text that ends a message: " Try: " and the command line of `options`. The text
     /// is empty if `options` is nil. If the command changes anti-entropy settings that the user has

@@ -28,6 +28,8 @@ extension NodeOptions {
     /// The longest batch interval with which the default node counts as tested.
     private static let longestTestedBatchInterval = TimeSpan.seconds(1)
 
+    // MARK: Adding a tested repair
+
     /// The options to suggest in place of these: the same design with a tested repair if that is
     /// possible, and otherwise the default node. Nil for a protocol file (a protocol written in
     /// Python), which we have not tested.
@@ -38,23 +40,24 @@ extension NodeOptions {
 
     /// The same design with a tested repair; nil if it cannot have one.
     private var withTestedRepair: NodeOptions? {
-        guard let scenario = try? scenario(skipsInactive: true) else { return nil }
+        guard let scenario = try? scenario(skipsRefused: true) else { return nil }
 
         // Drop a topology that has no effect. `--gossip-peers neighbors` could give it an effect,
         // but a repair that follows the links may not finish before the final reads.
         let isTopologyUnused = scenario.unusedTopologyRemark != nil
-        if given.contains("topology"), isTopologyUnused {
+        if namesTopology, isTopologyUnused {
             return removing(["topology"]).withTestedRepair
         }
 
         // An option such as `--batch-interval` selects a flood if no design is named. The user did
         // not ask for a flood, so try the same options on the default node.
         let mayMeanDefaultNode = changesProtocol && !namesDesign
-        let withoutPush = mayMeanDefaultNode ? withDefaultPreset : self
+        let design = mayMeanDefaultNode ? withDefaultPreset : self
 
         // Add the push only if the options have no tested repair without it.
-        let candidates: [NodeOptions?] = [withoutPush, try? withPush()]
-        return candidates.compactMap(\.self).first(where: \.hasTestedRepair)
+        if design.hasTestedRepair { return design }
+        guard let pushing = try? withPush(), pushing.hasTestedRepair else { return nil }
+        return pushing
     }
 
     /// Returns these options with the tested push in place of their own anti-entropy.
@@ -62,10 +65,11 @@ extension NodeOptions {
         try withImpliedPreset.removing(Self.repairSettings).adding(Self.pushArguments)
     }
 
-    /// True if the node accepts these options, and then runs one of the two repairs.
+    /// True if the node accepts these options, and then runs one of the two tested repairs.
     private var hasTestedRepair: Bool {
         guard let scenario = try? scenario() else { return false }
-        // With a failure detector, a node does not push to peers that it has declared dead.
+        // A failure detector can defeat the repair: a node does not push to peers that it has
+        // declared dead.
         if scenario.detectsFailures { return false }
 
         // The push was tested with peers from the whole cluster, not only from the neighbours.
@@ -74,7 +78,8 @@ extension NodeOptions {
 
         let defaultNode = NamedScenario.defaultNode.scenario.broadcastProtocol
         let batchInterval = chosen.batching.interval ?? .zero
-        return chosen.rule == defaultNode.rule && chosen.antiEntropy == defaultNode.antiEntropy
+        let spreadsLikeDefaultNode = chosen.rule == defaultNode.rule
+        return spreadsLikeDefaultNode && chosen.antiEntropy == defaultNode.antiEntropy
             && batchInterval <= Self.longestTestedBatchInterval
     }
 
@@ -85,13 +90,15 @@ extension NodeOptions {
         return (try? standard.adding(seed)) ?? standard
     }
 
+    // MARK: Correcting refused options
+
     /// Returns the options to suggest when the chosen protocol has no use for the `refused`
     /// settings.
     ///
-    /// It looks for a design that can have a tested repair and also uses those settings. The user's
-    /// own design is tried first. The built-in protocols follow, unless the user has named a
-    /// protocol. If no design fits, the suggestion leaves the refused settings out. In either case,
-    /// the tested repair may replace the user's anti-entropy.
+    /// It looks for a design that can have a tested repair and neither refuses nor ignores those
+    /// settings. The user's own design is tried first. The built-in protocols follow, unless the
+    /// user has named a protocol. If no design fits, the suggestion leaves the refused settings
+    /// out. In either case, the tested repair may replace the user's anti-entropy.
     func correction(for refused: [GivenSetting]) -> NodeOptions? {
         let otherProtocols = namesProtocol ? [] : BareWord.protocolNames
         let designs = [self] + otherProtocols.compactMap { try? adding(["--protocol", $0]) }
@@ -101,13 +108,15 @@ extension NodeOptions {
             // as it is, and then with a batch interval.
             let candidates = [design, try? design.adding(["--batch-interval", "50ms"])]
             let working = candidates.compactMap { $0?.withTestedRepair }
-            if let options = working.first(where: { $0.uses(refused) }) { return options }
+            if let options = working.first(where: { $0.runsWithoutIgnoring(refused) }) {
+                return options
+            }
         }
         return removing(refused.map(\.name)).faultTolerantAlternative
     }
 
     /// Returns true if the node accepts these options, and ignores none of `settings`.
-    private func uses(_ settings: [GivenSetting]) -> Bool {
+    private func runsWithoutIgnoring(_ settings: [GivenSetting]) -> Bool {
         guard let scenario = try? scenario() else { return false }
         let words = settings.flatMap(\.arguments)
         return !ignoredOptions(in: scenario).contains { words.contains($0.option) }

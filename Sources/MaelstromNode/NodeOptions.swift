@@ -27,10 +27,11 @@ struct NodeOptions {
     /// Returns the scenario whose protocol the node runs. A scenario is the simulator's set of
     /// all settings.
     ///
-    /// Throws a `ValidationError` if an option is wrong. An inactive option, which the protocol has
-    /// no use for, is wrong too, unless `skipsInactive` is true.
-    func scenario(skipsInactive: Bool = false) throws -> Scenario {
-        try withImpliedPreset.given.scenario(knowsNodeCount: false, skipsInactive: skipsInactive)
+    /// Throws a `ValidationError` if an option is wrong. An option that the protocol has no use for
+    /// is refused too, unless `skipsRefused` is true, which leaves such options out.
+    func scenario(skipsRefused: Bool = false) throws -> Scenario {
+        // The size of the cluster is not known until Maelstrom's `init` request.
+        try withImpliedPreset.given.scenario(knowsNodeCount: false, skipsInactive: skipsRefused)
     }
 
     /// Returns the node's settings in `scenario`. A scenario always has a seed and a topology, but
@@ -40,7 +41,7 @@ struct NodeOptions {
         var settings = NodeSettings(
             broadcastProtocol: scenario.broadcastProtocol,
             seed: given.contains("seed") ? scenario.seed : .random(in: .min ... .max))
-        if given.contains("topology") || given.contains("preset") {
+        if namesTopology || namesPreset {
             settings.overlay = scenario.overlay
         }
         return settings
@@ -64,29 +65,36 @@ struct NodeOptions {
     /// True if the options name a protocol file, which is a protocol written in Python.
     var namesProtocolFile: Bool { given.contains(Setting.protocolFile.name) }
 
-    /// True if the options name a design: a preset, a protocol or a topology.
-    var namesDesign: Bool { given.presetName != nil || namesProtocol || given.contains("topology") }
+    private var namesPreset: Bool { given.presetName != nil }
 
-    /// True if an option is about dissemination or repair.
+    var namesTopology: Bool { given.contains("topology") }
+
+    /// True if the options name a design: a preset, a protocol or a topology.
+    var namesDesign: Bool { namesPreset || namesProtocol || namesTopology }
+
+    /// True if an option is about how values spread, or how losses are repaired.
     var changesProtocol: Bool { Self.protocolSettings.contains(where: given.contains) }
 
     /// These options, with the preset of the default node if they imply it.
     var withImpliedPreset: NodeOptions { impliesDefaultNode ? withDefaultPreset : self }
 
     /// True if the options are meant for the default node, although they do not name its preset.
-    /// The first rule that applies decides:
-    ///
-    /// 1. A preset or a protocol is named: false.
-    /// 2. `--gossip-mode` is given: true only for version vectors, which a flood cannot use.
-    /// 3. A topology is named: false.
-    /// 4. No option changes the protocol: true.
-    /// 5. Otherwise, true if a flood refuses one of the options that change the protocol.
     private var impliesDefaultNode: Bool {
-        guard given.presetName == nil, !namesProtocol else { return false }
-        if let mode = given.text(of: "gossip-mode") { return mode == AntiEntropyMode.vectorsName }
-        guard !given.contains("topology") else { return false }
-        guard changesProtocol else { return true }
+        if namesPreset || namesProtocol { return false }
 
+        // A flood cannot use version vectors, so that mode means the default node, even together
+        // with a topology. Any other mode is added to a flood.
+        if let mode = given.text(of: "gossip-mode") { return mode == AntiEntropyMode.vectorsName }
+
+        // A topology gives the links of a flood. The hub needs none.
+        if namesTopology { return false }
+
+        return !changesProtocol || hasOptionThatFloodRefuses
+    }
+
+    /// True if a plain flood has no use for one of the options that change the protocol. False if
+    /// the options are wrong for another reason.
+    private var hasOptionThatFloodRefuses: Bool {
         // Without a preset, `given` describes a flood, because that is the simulator's default.
         guard let flood = try? given.scenario(knowsNodeCount: false, skipsInactive: true) else {
             return false
