@@ -41,7 +41,9 @@ struct NodeOptions {
         var settings = NodeSettings(
             broadcastProtocol: scenario.broadcastProtocol,
             seed: given.contains("seed") ? scenario.seed : .random(in: .min ... .max))
-        if namesTopology || namesPreset {
+        // Unlike `namesPreset`, this counts `--challenge` as a preset too.
+        let hasPresetOrChallenge = given.contains("preset")
+        if namesTopology || hasPresetOrChallenge {
             settings.overlay = scenario.overlay
         }
         return settings
