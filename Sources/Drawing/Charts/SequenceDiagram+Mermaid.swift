@@ -18,10 +18,10 @@ extension SequenceDiagram {
 
     /// The diagram in Mermaid's language. Participants have generated IDs, so that any name works.
     package var mermaid: String {
-        let columns = columns
+        let lifelineIndices = columns
         var lines = ["title \(title.escapedForMermaid)"]
-        lines += participants.enumerated().map { column, participant in
-            "participant p\(column) as \(name(of: participant).escapedForMermaid)"
+        lines += participants.enumerated().map { index, participant in
+            "participant p\(index) as \(name(of: participant).escapedForMermaid)"
         }
 
         // The note about omitted messages spans all lifelines.
@@ -31,9 +31,9 @@ extension SequenceDiagram {
         }
 
         for record in records {
-            // Every sender and receiver has a column, so the default 0 is never used.
-            let from = columns[record.sender] ?? 0
-            let to = columns[record.receiver] ?? 0
+            // Every sender and receiver has a lifeline, so the default 0 is never used.
+            let from = lifelineIndices[record.sender] ?? 0
+            let to = lifelineIndices[record.receiver] ?? 0
             let arrow = Self.mermaidArrow(for: record)
             let caption = record.caption(within: Self.mermaidLabelColumns)
             let text = "\(record.sentAt.timestamp) s \(caption)"
@@ -66,7 +66,8 @@ extension SequenceDiagram {
             return diagram
         }
 
-        // Binary search for the largest number of messages that fit. A single message does fit.
+        // Binary search for the largest number of messages that fit. A single message does fit,
+        // because `escapedForMermaid` limits the length of each text.
         var fitting = 1
         var tooMany = records.count
         while tooMany - fitting > 1 {

@@ -5,8 +5,8 @@ import Text
 /// vertical lifeline for each participant, and a labelled arrow for each message.
 ///
 /// This file decides the horizontal positions and writes the elements. `Timeline` decides the
-/// vertical positions, and `SVGArrowLook` the colours and heads of the arrows. All lengths are in
-/// pixels, and y grows downwards.
+/// vertical positions, and `SVGArrowLook` the *look* of an arrow: the colour, line and head that
+/// show what became of the message. All lengths are in pixels, and y grows downwards.
 extension SequenceDiagram {
     /// The text with which `svg` begins in every version; `%` stands for any number. Before a
     /// program overwrites a file with a diagram, it checks that the file begins like this.
@@ -57,19 +57,7 @@ extension SequenceDiagram {
         }
         elements += lifelineElements(at: lifelines, in: timeline)
         elements += Self.timeLabels(of: timeline)
-
-        // The labels follow all arrows in the document, so that they are drawn on top.
-        var labels: [String] = []
-        let columns = columns
-        let latencies = MessageLatencies(records)
-        for (index, record) in records.enumerated() {
-            // Every sender and receiver has a column, so the default 0 is never used.
-            let from = (x: lifelines[columns[record.sender] ?? 0], y: timeline.startYs[index])
-            let to = (x: lifelines[columns[record.receiver] ?? 0], y: timeline.endYs[index])
-            elements.append(arrow(record, from: from, to: to))
-            let slowLatency = latencies.isSlow[index] ? latencies.values[index] : nil
-            labels.append(Self.label(of: record, slowLatency: slowLatency, from: from, toX: to.x))
-        }
+        elements += messageElements(between: lifelines, in: timeline)
 
         let lastLifelineX = Self.firstLifelineX + spacing * Double(lifelines.count - 1)
         let width = max(Self.minWidth, headingWidth, lastLifelineX + Self.rightMargin)
@@ -81,7 +69,7 @@ extension SequenceDiagram {
             \(Self.styleSheet)
             <defs>\(SVGArrowLook.headDefinitions)</defs>
             <rect width="100%" height="100%" fill="#fff"/>
-            \((elements + labels).joined(separator: "\n"))
+            \(elements.joined(separator: "\n"))
             </svg>
             """
     }
@@ -92,6 +80,8 @@ extension SequenceDiagram {
         let noteWidth = Double(omission?.columns ?? 0) * CharacterWidth.note
         return 2 * Self.headingX + max(titleWidth, noteWidth)
     }
+
+    // MARK: Lifelines and times
 
     /// The distance between two lifelines.
     private var lifelineSpacing: Double {
@@ -139,6 +129,64 @@ extension SequenceDiagram {
         return labels
     }
 
+    // MARK: Messages
+
+    /// Returns the arrows of all messages, followed by their labels, which are thus drawn on top.
+    private func messageElements(between lifelineXs: [Double], in timeline: Timeline) -> [String] {
+        let lifelineIndices = columns
+        let latencies = MessageLatencies(records)
+        var arrows: [String] = []
+        var labels: [String] = []
+        for (index, record) in records.enumerated() {
+            // Every sender and receiver has a lifeline, so the default 0 is never used.
+            let senderX = lifelineXs[lifelineIndices[record.sender] ?? 0]
+            let receiverX = lifelineXs[lifelineIndices[record.receiver] ?? 0]
+            let from = (x: senderX, y: timeline.startYs[index])
+            let to = (x: receiverX, y: timeline.endYs[index])
+            arrows.append(arrow(record, from: from, to: to))
+
+            // A message is slow if it was delayed on purpose, or took much longer than the median.
+            let slowLatency = latencies.isSlow[index] ? latencies.values[index] : nil
+            labels.append(Self.label(of: record, slowLatency: slowLatency, from: from, toX: to.x))
+        }
+        return arrows + labels
+    }
+
+    /// Returns the arrow of a message, with a tooltip. Only the arrow of a delivered message
+    /// reaches the receiver.
+    private func arrow(_ record: MessageRecord, from: Position, to: Position) -> String {
+        let isDelivered = record.fate == .delivered
+        let path = Self.path(from: from, to: to, stopsShort: !isDelivered)
+
+        let number = record.number.map { "message \($0), " } ?? ""
+        let route = "\(name(of: record.sender)) → \(name(of: record.receiver))"
+        let content =
+            record.body?.text.shortened(to: Self.maxTooltipLength)
+            ?? record.label(within: Self.maxTooltipLength)
+
+        // Each look has a head of its own, whose ID is the look's name.
+        let look = SVGArrowLook.of(record)
+        let head = isDelivered && record.duplicateCount > 0 ? SVGArrowLook.doubleHead : look.name
+        return look.arrow(along: path, head: head, tooltip: "\(number)\(route): \(content)")
+    }
+
+    /// Returns the SVG path of an arrow: a straight line (`L`) or, if the arrow returns to its own
+    /// lifeline, a curve (`C`) that bulges to the right. With `stopsShort`, the path does not reach
+    /// the receiver's lifeline.
+    private static func path(from: Position, to: Position, stopsShort: Bool) -> String {
+        let start = "M\(from.x) \(from.y)"
+        let isLoop = from.x == to.x
+        if isLoop {
+            let bulgeX = from.x + 36
+            let endX = stopsShort ? from.x + 12 : from.x
+            return "\(start)C\(bulgeX) \(from.y) \(bulgeX) \(to.y) \(endX) \(to.y)"
+        }
+
+        let shareOfWay = stopsShort ? 0.7 : 1
+        let endX = from.x + (to.x - from.x) * shareOfWay
+        return "\(start)L\(endX.fixed(1)) \(to.y)"
+    }
+
     /// Returns the label at the start of an arrow. If `slowLatency` is given, the label says how
     /// long the message took.
     ///
@@ -168,38 +216,7 @@ extension SequenceDiagram {
         return text(caption, x: from.x + gap, y: y, style: style)
     }
 
-    /// Returns the arrow of a message, with a tooltip.
-    private func arrow(_ record: MessageRecord, from: Position, to: Position) -> String {
-        let isDelivered = record.fate == .delivered
-        let path = Self.path(from: from, to: to, stopsShort: !isDelivered)
-
-        let number = record.number.map { "message \($0), " } ?? ""
-        let route = "\(name(of: record.sender)) → \(name(of: record.receiver))"
-        let content =
-            record.body?.text.shortened(to: Self.maxTooltipLength)
-            ?? record.label(within: Self.maxTooltipLength)
-
-        let look = SVGArrowLook.of(record)
-        let head = isDelivered && record.duplicateCount > 0 ? SVGArrowLook.doubleHead : look.name
-        return look.arrow(along: path, head: head, tooltip: "\(number)\(route): \(content)")
-    }
-
-    /// Returns the SVG path of an arrow: a straight line (`L`) or, if the arrow returns to its own
-    /// lifeline, a curve (`C`) that bulges to the right. With `stopsShort`, the path does not reach
-    /// the receiver's lifeline.
-    private static func path(from: Position, to: Position, stopsShort: Bool) -> String {
-        let start = "M\(from.x) \(from.y)"
-        let isLoop = from.x == to.x
-        if isLoop {
-            let bulgeX = from.x + 36
-            let endX = stopsShort ? from.x + 12 : from.x
-            return "\(start)C\(bulgeX) \(from.y) \(bulgeX) \(to.y) \(endX) \(to.y)"
-        }
-
-        let shareOfWay = stopsShort ? 0.7 : 1
-        let endX = from.x + (to.x - from.x) * shareOfWay
-        return "\(start)L\(endX.fixed(1)) \(to.y)"
-    }
+    // MARK: Text, legend and styles
 
     /// Returns a text element. `style` is a list of the classes in `styleSheet`.
     private static func text(_ text: String, x: Double, y: Double, style: String) -> String {

@@ -51,19 +51,29 @@ extension SequenceDiagram {
 
         /// The sending of a message, or its end, which is its arrival or its loss.
         private struct Event {
-            let time: Instant
-            /// The order among the events of one instant:
-            ///
-            ///     -1       the end of a message that was sent at an earlier instant
-            ///     2i       the sending of message i
-            ///     2i + 1   the end of message i, if it ends in the instant of its sending
-            ///
-            /// Earlier messages end first, because their arrival may have caused the sendings.
-            let rank: Int
-            let recordIndex: Int
-            let isEnd: Bool
+            enum Kind {
+                case sending
+                /// The end of a message in the instant of its sending.
+                case immediateEnd
+                /// The end of a message that was sent at an earlier instant.
+                case laterEnd
+            }
 
-            static let earlierMessageEndRank = -1
+            let time: Instant
+            let recordIndex: Int
+            let kind: Kind
+
+            /// Returns true if this event comes before `other`.
+            ///
+            /// Within one instant, the messages that were sent earlier end first, because their
+            /// arrival may have caused the sendings. The sendings follow in order, each directly
+            /// before its `immediateEnd`, if it has one.
+            func precedes(_ other: Event) -> Bool {
+                if time != other.time { return time < other.time }
+                if (kind == .laterEnd) != (other.kind == .laterEnd) { return kind == .laterEnd }
+                if recordIndex != other.recordIndex { return recordIndex < other.recordIndex }
+                return kind == .sending && other.kind == .immediateEnd
+            }
         }
 
         /// Lays out `records`, which are in the order of sending.
@@ -73,7 +83,7 @@ extension SequenceDiagram {
             // The stretch is as high as the rows themselves, plus 8 rows. The gaps between the rows
             // share it in proportion to their durations. The divisor is kept above 0, in case no
             // message takes any time.
-            let gaps = Self.secondsInFlight(before: times, of: messages)
+            let gaps = Self.secondsInFlight(of: messages, rowTimes: times)
             let stretch = min(Self.maxStretch, Self.rowHeight * Double(times.count + 8))
             let pixelsPerSecond = stretch / max(1e-6, gaps.reduce(0, +))
 
@@ -106,20 +116,25 @@ extension SequenceDiagram {
         ) -> (messages: [MessageRows], times: [Instant]) {
             var messages = [MessageRows](repeating: MessageRows(), count: records.count)
             var times: [Instant] = []
-            var isLastRowShareable = false
+            var previous: Event?
             for event in events(of: records) {
                 // A sending needs a row of its own for its label. The ends of earlier messages have
                 // no labels, so those of one instant share a row.
-                let endsEarlierMessage = event.rank == Event.earlierMessageEndRank
-                let sharesRow = endsEarlierMessage && isLastRowShareable && times.last == event.time
+                let sharesRow =
+                    event.kind == .laterEnd && previous?.kind == .laterEnd
+                    && previous?.time == event.time
                 if !sharesRow { times.append(event.time) }
-                isLastRowShareable = endsEarlierMessage
+                previous = event
 
-                // A client's message takes no time, and starts and ends in one row.
                 let row = times.count - 1
-                let isClientMessage = records[event.recordIndex].involvesClient
-                if !event.isEnd { messages[event.recordIndex].start = row }
-                if event.isEnd || isClientMessage { messages[event.recordIndex].end = row }
+                let index = event.recordIndex
+                if event.kind == .sending {
+                    messages[index].start = row
+                    // A client's message takes no time, and starts and ends in one row.
+                    if records[index].involvesClient { messages[index].end = row }
+                } else {
+                    messages[index].end = row
+                }
             }
             return (messages, times)
         }
@@ -128,22 +143,20 @@ extension SequenceDiagram {
         private static func events(of records: [MessageRecord]) -> [Event] {
             var events: [Event] = []
             for (index, record) in records.enumerated() {
-                let sendingRank = 2 * index
-                events.append(
-                    Event(time: record.sentAt, rank: sendingRank, recordIndex: index, isEnd: false))
+                events.append(Event(time: record.sentAt, recordIndex: index, kind: .sending))
 
                 guard !record.involvesClient, let end = record.endedAt else { continue }
-                let endRank = end > record.sentAt ? Event.earlierMessageEndRank : sendingRank + 1
-                events.append(Event(time: end, rank: endRank, recordIndex: index, isEnd: true))
+                let kind: Event.Kind = end > record.sentAt ? .laterEnd : .immediateEnd
+                events.append(Event(time: end, recordIndex: index, kind: kind))
             }
-            events.sort { ($0.time, $0.rank, $0.recordIndex) < ($1.time, $1.rank, $1.recordIndex) }
+            events.sort { $0.precedes($1) }
             return events
         }
 
         /// Returns for each row the seconds since the row above, or 0 if no message is in flight
         /// between the two.
         private static func secondsInFlight(
-            before times: [Instant], of messages: [MessageRows]
+            of messages: [MessageRows], rowTimes times: [Instant]
         ) -> [Double] {
             var seconds = [Double](repeating: 0, count: times.count)
             for message in messages {

@@ -24,103 +24,13 @@ package struct TradeOff: Hashable, Sendable {
 /// A scatter plot of one metric against another, by default messages per operation against latency.
 /// Lower is better on both axes.
 ///
-/// In the report of a sweep, which runs every combination of some options, a point is one
-/// combination. A *challenge* is an exercise with a fixed workload and with limits on messages and
-/// latency. For runs of that workload (`isChallenge`), the chart also shows the `ChallengeLimits`
-/// and the `ReferenceCurve`, which is the cost of sending all values through an efficient hub.
+/// A *challenge* is an exercise with a fixed workload and with limits on messages and latency. For
+/// runs of that workload (`isChallenge`), the chart also shows the `ChallengeLimits` and the
+/// `ReferenceCurve`, which is the cost of sending all values through an efficient hub.
 ///
 /// This type holds the data and the scales. `ChartLayout` places them, `svg` draws them as a
 /// picture, and `CellChart` with characters.
 package struct TradeOffChart {
-    package struct Point {
-        /// The standing of a point among the others.
-        package enum Rank {
-            /// On the Pareto front: no competing point is lower on one axis, and as low on the
-            /// other.
-            case front
-            /// Not on the front.
-            case dominated
-            /// Some run lost values or could not be measured.
-            case incomparable
-        }
-
-        /// The priority of a point's label when labels compete for space.
-        package enum Claim: Int {
-            case usual
-            case high
-            /// The label is shown even if it covers something.
-            case absolute
-        }
-
-        /// The values of the two metrics, in the units of the axes.
-        package let place: TradeOff
-        /// The lower and the upper end of the 95 % confidence interval of `place` on each axis;
-        /// empty if there is no interval, as for a single run.
-        private(set) var xBounds: [Double] = []
-        private(set) var yBounds: [Double] = []
-        /// The text beside the point, such as `50ms`; may be empty.
-        package let label: String
-        /// The options that tell the point from all others, such as `tree4, 50ms`.
-        package let name: String
-        package var rank = Rank.dominated
-        /// The names of the challenges for which this point needs the fewest messages, among the
-        /// points whose runs are all within the limits. The name `both` stands for meeting the
-        /// limits of both challenges, 3d and 3e, at once.
-        package var bestFor: [String] = []
-        package var claim = Claim.usual
-        /// The name of the plot that has the point; empty if the chart has a single plot.
-        package var panel = ""
-
-        var isBest: Bool { !bestFor.isEmpty }
-
-        package init(_ place: TradeOff, label: String = "") {
-            self.place = place
-            self.label = label
-            name = label
-        }
-
-        /// Creates the point for a sweep's `combination`; nil if a measurement is missing.
-        package init?(
-            _ combination: SweepReport.Combination, on axes: SweepReport.Axes, label: String,
-            name: String
-        ) {
-            let x = combination.mean(of: axes.x)
-            let y = combination.mean(of: axes.y)
-            guard let xMean = x.mean, let yMean = y.mean else { return nil }
-
-            // The factors that convert each metric to the unit of its axis.
-            let xFactor = axes.x.metric.scale
-            let yFactor = axes.y.metric.scale
-            place = TradeOff(x: xMean * xFactor, y: yMean * yFactor)
-            xBounds = x.interval.map { [$0.lowerBound * xFactor, $0.upperBound * xFactor] } ?? []
-            yBounds = y.interval.map { [$0.lowerBound * yFactor, $0.upperBound * yFactor] } ?? []
-            self.label = label
-            self.name = name
-            if !combination.isComparable(by: axes) { rank = .incomparable }
-        }
-    }
-
-    /// Points that belong together.
-    package struct Series {
-        /// The options that all points share, such as `tree4`; may be empty.
-        package let name: String
-        /// The character that `CellChart` draws for a point of the series. It is capitalized for a
-        /// point on the Pareto front.
-        package let sign: Character
-        package fileprivate(set) var points: [Point]
-        /// True if labels may cover the points.
-        let isBackground: Bool
-
-        package init(
-            name: String = "", sign: Character, points: [Point], isBackground: Bool = false
-        ) {
-            self.name = name
-            self.sign = sign
-            self.points = points
-            self.isBackground = isBackground
-        }
-    }
-
     package private(set) var series: [Series]
     /// True if the points of a series are in order and lines connect them.
     let hasLines: Bool
@@ -142,6 +52,7 @@ package struct TradeOffChart {
     package var labelName: String?
 
     var hasChosenAxes: Bool { axes != nil }
+    private var showsChallenge: Bool { !limits.isEmpty }
 
     /// Creates a chart whose axes cover the limits and the comparable points, or all points if none
     /// is comparable. A point beyond an axis is drawn at the edge.
@@ -216,7 +127,7 @@ package struct TradeOffChart {
         if let axes { return axes.x.title }
         // A latency is the time until all nodes have a value. The *stable* latency is an estimate
         // of it from the clients' reads, and is the latency that the challenges limit.
-        return limits.isEmpty ? "longest latency" : "maximum stable latency"
+        return showsChallenge ? "maximum stable latency" : "longest latency"
     }
     var yTitle: String { axes?.y.title ?? "messages per operation" }
 
@@ -259,7 +170,8 @@ package struct TradeOffChart {
     package var points: [Point] { series.flatMap(\.points) }
 
     /// The plots of the chart, one for each distinct `Point.panel`. Each is a copy of the chart
-    /// with only that panel's points, and with a vertical scale that fits them.
+    /// with only that panel's points, and with a vertical scale that fits them, regardless of the
+    /// `limits`. A chart with a single plot is returned unchanged.
     package var panels: [(name: String, chart: TradeOffChart)] {
         var names: [String] = []
         for point in points where !names.contains(point.panel) { names.append(point.panel) }
@@ -268,7 +180,7 @@ package struct TradeOffChart {
         return names.map { name in
             var chart = self
             for index in series.indices {
-                chart.series[index].points.removeAll { $0.panel != name }
+                chart.series[index].keepPoints(inPanel: name)
             }
             let values = Self.shownPlaces(in: chart.series).map(\.y)
             chart.yScale = Self.scale(of: axes?.y, covering: values)
@@ -283,8 +195,7 @@ package struct TradeOffChart {
     /// no curve, or if the point is above or below the chart.
     func reference(at position: Double) -> TradeOff? {
         let milliseconds = xScale.value(at: position)
-        let isChallenge = !limits.isEmpty
-        guard isChallenge else { return nil }
+        guard showsChallenge else { return nil }
 
         let latency = TimeSpan.microseconds(Int64(milliseconds * 1_000))
         guard let messages = ReferenceCurve.messagesPerOperation(within: latency),

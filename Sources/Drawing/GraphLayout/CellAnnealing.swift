@@ -27,7 +27,8 @@ struct CellAnnealing {
 
     /// Entry i is the box of node i.
     private(set) var boxes: [CellBox]
-    /// Entry i is the centre of box i, which the inner loops would otherwise compute each time.
+    /// Entry i is the centre of box i, `boxes[i].point`, which the inner loops would otherwise
+    /// compute each time. `place` keeps it up to date during `run`.
     private var points: [LayoutPoint]
     /// Entry i is the *target* of box i: the centre that it should have according to the layout.
     private let targets: [LayoutPoint]
@@ -38,7 +39,7 @@ struct CellAnnealing {
     private let spacing: Double
     /// The distance between centres, in x or in y, beyond which two boxes are not close: the size
     /// of the largest box, plus `ampleColumnGap` columns or one row.
-    private let margin: LayoutPoint
+    private let closeRange: LayoutPoint
     private var random = LayoutRandom()
 
     init(_ graph: LayoutGraph, boxes: [CellBox], targets: [LayoutPoint], area: CellBox.Size) {
@@ -51,7 +52,7 @@ struct CellAnnealing {
 
         let greatestWidth = boxes.reduce(0) { max($0, $1.size.columns) }
         let greatestHeight = boxes.reduce(0) { max($0, $1.size.rows) }
-        margin = LayoutPoint(
+        closeRange = LayoutPoint(
             x: Double(greatestWidth + Self.ampleColumnGap),
             y: Double(Self.rowHeight * (greatestHeight + 1)))
 
@@ -79,6 +80,8 @@ struct CellAnnealing {
 
         if totalCost > initialCost { boxes = initialBoxes }
     }
+
+    // MARK: Schedule
 
     /// Returns a temperature that falls quadratically, and is 0 in the last sweeps and throughout a
     /// short run. At 0, only improvements are accepted.
@@ -112,7 +115,8 @@ struct CellAnnealing {
     // MARK: Moves
 
     /// Tries a random place for `node`. If another box is in the way, the two try to swap places
-    /// instead. `currentCost` is the cost of the node, and is updated if the node moves.
+    /// instead; a swap must lower the cost, whatever the temperature. `currentCost` is the cost of
+    /// the node, and is updated if the node moves.
     private mutating func tryMove(_ node: Int, currentCost: inout Double, temperature: Double) {
         let old = boxes[node]
         let new = box(old.size, at: randomCenter(for: node))
@@ -192,7 +196,7 @@ struct CellAnnealing {
 
     /// Returns a node other than `node` whose box overlaps `box`; nil if there is none.
     private func obstacle(to box: CellBox, of node: Int) -> Int? {
-        let region = Region(box.point).widened(by: margin)
+        let region = Region(box.point).widened(by: closeRange)
         for other in points.indices where region.meets(Region(points[other])) && other != node {
             let gap = box.gap(to: boxes[other])
             let overlaps = gap.columns < 0 && gap.rows < 0
@@ -226,12 +230,14 @@ struct CellAnnealing {
         static let slantedLink = 0.5
     }
 
+    /// The cost of the whole picture. A flaw counts once for each node whose cost includes it.
     private var totalCost: Double { boxes.indices.reduce(0) { $0 + cost(of: $1) } }
 
     /// Returns the sum of the costs that depend on the place of `node`. To save time, it may stop
     /// adding once the sum has reached `limit`.
     private func cost(of node: Int, limit: Double = .infinity) -> Double {
-        let drift = (boxes[node].point - targets[node]).length / spacing
+        // The node's distance from its target, and the shapes of its own links.
+        let drift = (points[node] - targets[node]).length / spacing
         var cost = Penalty.drift * drift + Penalty.squaredDrift * drift * drift
         var regionOfLinks = Region(points[node])
         for other in neighbors[node] {
@@ -241,7 +247,7 @@ struct CellAnnealing {
         if cost >= limit { return cost }
 
         // Only the boxes and links near the node or its links can add to the cost.
-        let nearby = regionOfLinks.widened(by: margin)
+        let nearby = regionOfLinks.widened(by: closeRange)
         addCostsOfOtherBoxes(in: nearby, for: node, to: &cost)
         if cost >= limit { return cost }
 
@@ -296,9 +302,10 @@ struct CellAnnealing {
         }
     }
 
-    /// Returns the cost of a link that is too short to see, or has turned from the direction that
-    /// it has between the targets.
+    /// Returns the cost of a link that is too short to see, has turned from the direction that it
+    /// has between the targets, or is slanted although it should be level or upright.
     private func shapeCost(ofLinkFrom node: Int, to other: Int) -> Double {
+        // A link is drawn in the free cells between its boxes.
         let gap = boxes[node].gap(to: boxes[other])
         let isHidden = gap.rows < 1 && gap.columns < 2
         let isShort = gap.rows < 2 && gap.columns < 4
@@ -311,7 +318,7 @@ struct CellAnnealing {
 
         // `wanted` is the link as it runs between the targets. Its projection onto the actual link
         // has its full length if the two point the same way, and shrinks as the link turns.
-        let link = boxes[node].point - boxes[other].point
+        let link = points[node] - points[other]
         let wanted = targets[node] - targets[other]
         let projectedLength = link.dot(wanted) / max(1, link.length)
         let lostLength = wanted.length - projectedLength

@@ -45,12 +45,13 @@ extension CellPlacement {
         let middle = middleOfArea
 
         func blendedTargets(_ blend: Double) -> [LayoutPoint] {
-            let extent = Self.extent(of: size, in: room, stretchLimit: Self.stretchLimit(at: blend))
+            let scaled = Self.scaledSize(
+                of: size, in: room, stretchLimit: Self.stretchLimit(at: blend))
             return points.indices.map { node in
                 // The blended coordinates, shifted from 0...1 to -0.5...0.5.
                 let x: Double = xs[node] + blend * (xRanks[node] - xs[node]) - 0.5
                 let y: Double = ys[node] + blend * (yRanks[node] - ys[node]) - 0.5
-                return middle + LayoutPoint(x: x * extent.x, y: y * extent.y)
+                return middle + LayoutPoint(x: x * scaled.x, y: y * scaled.y)
             }
         }
         guard sizes.count <= Self.maxComparedCount else { return blendedTargets(1) }
@@ -75,7 +76,7 @@ extension CellPlacement {
     ///
     /// For example, a square in a room of 100 × 20 fits as 20 × 20, and with a limit of 1.5 it
     /// becomes 30 × 20.
-    private static func extent(
+    private static func scaledSize(
         of size: LayoutPoint, in room: LayoutPoint, stretchLimit: Double
     ) -> LayoutPoint {
         // The largest scale at which the layout fits with its proportions unchanged.
@@ -89,10 +90,10 @@ extension CellPlacement {
     /// that would otherwise lie exactly between two cells.
     private var middleOfArea: LayoutPoint {
         let middleColumn = area.columns / 2
-        // A row counts as 2, so the first row is at y = 0, and the last at this y.
-        let lastRowY = 2 * (area.rows - 1)
+        // A row counts as 2, so the rows lie at y = 0 to 2 (rows - 1). This is halfway.
+        let middleY = area.rows - 1
         let nudge = 0.01
-        return LayoutPoint(x: Double(middleColumn) - nudge, y: Double(lastRowY / 2) - nudge)
+        return LayoutPoint(x: Double(middleColumn) - nudge, y: Double(middleY) - nudge)
     }
 
     /// The width and height over which the centres may spread: the area less the size of one box,
@@ -116,6 +117,7 @@ extension CellPlacement {
             let endsRun =
                 end == order.count || values[order[end]] - values[order[start]] > rankTolerance
             guard endsRun else { continue }
+            // The mean of the positions in the run, plus a half that the scaling below removes.
             let rank = Double(start + end) / 2
             for node in order[start..<end] { ranks[node] = rank }
             start = end
@@ -138,9 +140,10 @@ extension CellPlacement {
             for other in 0..<node {
                 let offset = targets[node] - targets[other]
                 // The distances between the centres at which the overlap ends: half of each box,
-                // plus the gap. A row counts as 2, so `clearY` is twice that number of rows.
+                // plus the gap. In y, a row counts as 2.
                 let clearX = Double(sizes[node].columns + sizes[other].columns) / 2 + columnGap
-                let clearY = Double(sizes[node].rows + sizes[other].rows) + 2 * rowGap
+                let clearRows = Double(sizes[node].rows + sizes[other].rows) / 2 + rowGap
+                let clearY = 2 * clearRows
                 if abs(offset.x) >= clearX || abs(offset.y) >= clearY { continue }
                 sum += (1 - abs(offset.x) / clearX) * (1 - abs(offset.y) / clearY)
             }

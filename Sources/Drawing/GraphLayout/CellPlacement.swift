@@ -37,9 +37,11 @@ struct CellPlacement {
         }
 
         // The area is crowded, so pack the boxes into rows, which keeps only the rough order
-        // of the targets. If even the rows do not fit, try the nearest free places without gaps.
-        if let boxes = boxesInRows(near: targets, gap: 1) { return boxes }
-        if let boxes = boxesInRows(near: targets, gap: 0) { return boxes }
+        // of the targets.
+        if let boxes = boxesInRows(near: targets, columnGap: 1) { return boxes }
+        if let boxes = boxesInRows(near: targets, columnGap: 0) { return boxes }
+
+        // Rows waste the cells at their ends and below low boxes, which single boxes may still use.
         return nearestFreeBoxes(to: targets, gap: Self.noGap)
     }
 
@@ -50,8 +52,7 @@ struct CellPlacement {
         var boxes = sizes.map { CellBox(column: 0, row: 0, size: $0) }
         let middle = targets.centroid
         for node in sortedIndices(by: targets.map { ($0 - middle).length }) {
-            // The box is still at (0, 0), so its `point` leads from its corner to its centre.
-            let cornerToCenter = boxes[node].point
+            let cornerToCenter = CellBox(column: 0, row: 0, size: sizes[node]).point
             let corner = targets[node] - cornerToCenter
             guard let box = grid.nearestFreeBox(of: sizes[node], toCorner: corner) else {
                 return nil
@@ -62,9 +63,9 @@ struct CellPlacement {
         return boxes
     }
 
-    /// Fills rows from top to bottom, each from left to right, like words on a page. `gap` is the
-    /// number of columns between boxes. Returns nil if the rows do not fit.
-    private func boxesInRows(near targets: [LayoutPoint], gap: Int) -> [CellBox]? {
+    /// Fills rows from top to bottom, each from left to right, like words on a page. Returns nil
+    /// if the rows do not fit.
+    private func boxesInRows(near targets: [LayoutPoint], columnGap: Int) -> [CellBox]? {
         // Divide the nodes into rows. The nodes whose targets are nearest the top come first.
         var rows: [[Int]] = []
         var usedColumns = 0
@@ -74,7 +75,7 @@ struct CellPlacement {
                 usedColumns = 0
             }
             rows[rows.count - 1].append(node)
-            usedColumns += sizes[node].columns + gap
+            usedColumns += sizes[node].columns + columnGap
         }
         guard rows.count * greatestHeight <= area.rows else { return nil }
 
@@ -86,7 +87,7 @@ struct CellPlacement {
             for node in leftToRight {
                 boxes[node].column = column
                 boxes[node].row = index * area.rows / rows.count
-                column += sizes[node].columns + gap
+                column += sizes[node].columns + columnGap
             }
         }
         return boxes
@@ -110,11 +111,12 @@ private struct OccupancyGrid {
     }
 
     /// Returns the free box whose upper left corner is nearest to `corner`; nil if none is free.
-    /// `corner` is in the units of `CellBox.point`, in which a row counts as 2.
+    /// `corner` is in the units of `CellBox.point`, in which a row counts as 2. `size` must not
+    /// exceed the area.
     func nearestFreeBox(of size: CellBox.Size, toCorner corner: LayoutPoint) -> CellBox? {
         let width = size.columns + gap.columns
         let height = size.rows + gap.rows
-        var nearest = CellBox(column: 0, row: 0, size: size)
+        var nearest: CellBox?
         var leastDistance = Double.infinity
 
         // Try the nearest rows first, and skip those that are too far away to hold a better place.
@@ -135,13 +137,11 @@ private struct OccupancyGrid {
                 let distance = offset.length
                 if distance < leastDistance {
                     leastDistance = distance
-                    nearest.column = column
-                    nearest.row = row
+                    nearest = CellBox(column: column, row: row, size: size)
                 }
             }
         }
-        let hasFoundPlace = leastDistance < .infinity
-        return hasFoundPlace ? nearest : nil
+        return nearest
     }
 
     /// Marks the cells of `box` and of its gap as taken.

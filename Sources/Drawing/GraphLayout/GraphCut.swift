@@ -54,13 +54,15 @@ struct GraphCut {
         var movedNodes: [Int] = []
         // The number of nodes by which the true side has grown: -1, 0 or 1.
         var surplus = 0
+        // The best cut so far, and the number of moves that led to it.
         var bestLinkCount = linkCount
         var bestMoveCount = 0
+
         // The pass gives up this many moves after its best cut. More moves take longer, but can
         // lead out of a deeper local minimum.
         let maxFruitlessMoveCount = 100 + sides.count / 50
 
-        while movedNodes.count < bestMoveCount + maxFruitlessMoveCount {
+        while movedNodes.count - bestMoveCount < maxFruitlessMoveCount {
             removeOutdatedTops(from: &falseQueue, isLocked: isLocked)
             removeOutdatedTops(from: &trueQueue, isLocked: isLocked)
             guard let onFalseSide = falseQueue.top, let onTrueSide = trueQueue.top else { break }
@@ -99,6 +101,7 @@ struct GraphCut {
 
     /// Removes entries until the top of `queue` is an unlocked node with its current gain. When a
     /// node is queued again with a new gain, its old entry stays in the queue until this drops it.
+    /// So do the entries of a node that has moved.
     private func removeOutdatedTops(from queue: inout GainQueue, isLocked: [Bool]) {
         while let top = queue.top, isLocked[top.node] || gains[top.node] != top.gain {
             queue.removeTop()
@@ -117,57 +120,5 @@ struct GraphCut {
             let isCut = sides[other] != sides[node]
             gains[other] += isCut ? 2 : -2
         }
-    }
-}
-
-/// A binary heap of nodes with the highest gain on top, and among equal gains the entry that was
-/// inserted last. The children of entry i are the entries 2i + 1 and 2i + 2.
-private struct GainQueue {
-    struct Entry {
-        let gain: Int
-        /// The number of entries that were inserted before this one.
-        let sequenceNumber: Int
-        let node: Int
-    }
-
-    private var entries: [Entry] = []
-    private var insertedCount = 0
-
-    var top: Entry? { entries.first }
-
-    mutating func insert(_ node: Int, gain: Int) {
-        var index = entries.count
-        entries.append(Entry(gain: gain, sequenceNumber: insertedCount, node: node))
-        insertedCount += 1
-
-        // Sift the new entry up.
-        while index > 0 {
-            let parent = (index - 1) / 2
-            guard belongsAbove(index, parent) else { return }
-            entries.swapAt(index, parent)
-            index = parent
-        }
-    }
-
-    mutating func removeTop() {
-        entries.swapAt(0, entries.count - 1)
-        entries.removeLast()
-
-        // Sift down the entry that has taken the place of the top.
-        var index = 0
-        while true {
-            let left = 2 * index + 1
-            let right = left + 1
-            guard left < entries.count else { return }
-            let child = right < entries.count && belongsAbove(right, left) ? right : left
-            guard belongsAbove(child, index) else { return }
-            entries.swapAt(index, child)
-            index = child
-        }
-    }
-
-    private func belongsAbove(_ first: Int, _ second: Int) -> Bool {
-        (entries[first].gain, entries[first].sequenceNumber)
-            > (entries[second].gain, entries[second].sequenceNumber)
     }
 }

@@ -8,6 +8,7 @@ extension LayoutGraph {
     private static let maxAttemptCount = 16
     /// The limit on the attempts times the size of the graph, unless `minAttemptCount` exceeds it.
     private static let maxCutWork = 1_000_000
+    /// The fewest pivots from which the layout for the guesses is made.
     private static let minCutPivotCount = 4
 
     /// Returns a cut with few links into two halves, whose sizes differ by at most one. Entry i is
@@ -31,7 +32,9 @@ extension LayoutGraph {
 
         // Cut the nodes that are still missing out of the smallest component that did not fit.
         if missingCount > 0, let component = smallestLeftOver {
-            for (node, side) in zip(component.nodes, component.graph.cut(size: missingCount)) {
+            for (node, side) in zip(
+                component.nodes, component.graph.chooseSide(count: missingCount))
+            {
                 sides[node] = side
             }
         }
@@ -40,16 +43,17 @@ extension LayoutGraph {
         return sides.map { $0 != sides[0] }
     }
 
-    /// Chooses `size` nodes of a connected graph that have few links to the others. Entry i is true
-    /// if node i is chosen.
+    /// Chooses `count` nodes of a connected graph that have few links to the others. Entry i is
+    /// true if node i is chosen.
     ///
-    /// Each guess takes the first `size` nodes of an order that tends to keep neighbours together.
-    private func cut(size: Int) -> [Bool] {
+    /// Each guess takes the first `count` nodes of an order that tends to keep neighbours
+    /// together.
+    private func chooseSide(count: Int) -> [Bool] {
         // The size of the graph is the number of its nodes and of the ends of its links.
         let graphSize: Int = neighbors.reduce(nodeCount) { $0 + $1.count }
         let affordableCount = min(Self.maxAttemptCount, Self.maxCutWork / graphSize)
         let attemptCount = max(Self.minAttemptCount, affordableCount)
-        let isVeryLarge = attemptCount == Self.minAttemptCount
+        let isVeryLarge = affordableCount <= Self.minAttemptCount
 
         // Pivots are nodes far from each other. They give a quick layout in the plane, and each
         // attempt starts its searches at one of them.
@@ -57,7 +61,7 @@ extension LayoutGraph {
         let points = pivots.roughLayout()
 
         // The first guess is the order of the nodes' numbers.
-        var best = GraphCut(self, separating: 0..<size)
+        var best = GraphCut(self, separating: 0..<count)
         best.improve()
 
         var direction = LayoutPoint(x: 1, y: 0)
@@ -74,7 +78,7 @@ extension LayoutGraph {
             }
 
             for order in orders {
-                var cut = GraphCut(self, separating: order[..<size])
+                var cut = GraphCut(self, separating: order[..<count])
                 cut.improve()
                 if cut.linkCount < best.linkCount { best = cut }
             }

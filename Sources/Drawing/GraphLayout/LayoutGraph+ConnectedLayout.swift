@@ -34,20 +34,23 @@ extension LayoutGraph {
 
         // Further layouts start from random points, as many as there is time for. Each must be
         // relaxed, and have its crossings counted, which is quadratic in the links. The estimate
-        // takes 100 tests for a crossing to cost as much as relaxing one term of the model.
+        // takes 100 tests for a crossing to cost as much as relaxing one term (a pair of nodes).
         let linkCount: Int = neighbors.reduce(0) { $0 + $1.count } / 2
         let workPerLayout = Double(model.termCount) + Double(linkCount) * Double(linkCount) / 100
         let affordableCount = Int(timeShare * Self.maxRandomStartWork / workPerLayout)
         for _ in 0..<min(Self.maxRandomStartCount, affordableCount) {
             var points: [LayoutPoint] = neighbors.map { _ in random.point() }
+            // Random points have no shape to keep, so the step may rearrange everything.
             model.relax(&points, firstStep: model.longestDistance * model.longestDistance)
             layouts.append(points)
         }
-        guard layouts.count > 1 else { return upright(first) }
+
+        // A single layout needs no comparison, which saves counting its crossings.
+        guard layouts.count > 1 else { return inStandardOrientation(first) }
 
         let costs: [Double] = layouts.map { cost(of: $0, in: model) }
         let cheapest = sortedIndices(by: costs)[0]
-        return upright(layouts[cheapest])
+        return inStandardOrientation(layouts[cheapest])
     }
 
     /// The number of pivots for the first layout: 40, or down to 6 in a very large graph, because

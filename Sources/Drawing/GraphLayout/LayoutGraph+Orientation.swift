@@ -9,9 +9,10 @@
 extension LayoutGraph {
     /// Returns the layout centred, turned so that its main axis is horizontal, and mirrored so that
     /// the first node is in the upper left. y grows upwards.
-    func upright(_ points: [LayoutPoint]) -> [LayoutPoint] {
+    func inStandardOrientation(_ points: [LayoutPoint]) -> [LayoutPoint] {
         let center = points.centroid
         let axis = mainAxis(of: points, around: center)
+        // `axis` with its angle negated. Turning by this brings `axis` onto the x axis.
         let reverseRotation = LayoutPoint(x: axis.x, y: -axis.y)
         let turned = points.map { ($0 - center).rotated(by: reverseRotation) }
 
@@ -47,7 +48,7 @@ extension LayoutGraph {
         var greatestLength = 0.0
         for point in points {
             let offset = point - center
-            sum = sum + offset.squared
+            sum = sum + offset.doubledAngle
             greatestLength += offset.length * offset.length
         }
         return (sum, sum.length < 0.05 * greatestLength)
@@ -62,8 +63,8 @@ extension LayoutGraph {
         for (first, second) in links {
             let link = points[first] - points[second]
             let squaredLength = max(.leastDivisor, link.length * link.length)
-            let doubledUnitVector = link.squared * (1 / squaredLength)
-            sum = sum + doubledUnitVector.squared
+            let doubledUnitVector = link.doubledAngle * (1 / squaredLength)
+            sum = sum + doubledUnitVector.doubledAngle
         }
 
         // Each link adds a unit vector. In a perfect grid, these all point the same way.
@@ -75,5 +76,5 @@ extension LayoutGraph {
 extension LayoutPoint {
     /// The vector with twice the angle and the square of the length: the square as a complex
     /// number.
-    fileprivate var squared: LayoutPoint { rotated(by: self) }
+    fileprivate var doubledAngle: LayoutPoint { rotated(by: self) }
 }

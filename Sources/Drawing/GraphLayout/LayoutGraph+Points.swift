@@ -32,10 +32,12 @@ extension LayoutGraph {
         var loose: [LooseComponent] = []
         for component in components {
             let nodes = component.nodes
+            // `given` may be the empty array, and is only indexed if some position is known.
             let isAnchored = !known.isEmpty && nodes.contains { given[$0] != nil }
             if isAnchored {
                 let givenInLinks = nodes.map { node in given[node].map { $0 * (1 / linkLength) } }
                 let placed = component.graph.completing(givenInLinks)
+                // Given positions are copied, because converting them back could round them.
                 for (node, point) in zip(nodes, placed) {
                     points[node] = given[node] ?? point * linkLength
                 }
@@ -70,7 +72,8 @@ extension LayoutGraph {
     private static func shifts(
         packing loose: [LooseComponent], beside anchored: [LayoutPoint]
     ) -> [LayoutPoint] {
-        // Lengths are in links, and y grows upwards. A box's origin is its lower left corner.
+        // Lengths are in links, and y grows upwards. A component's *box* is its bounding box,
+        // whose origin is its lower left corner.
         let gap = 1.2
         let (origin, size) = anchored.bounds
         let indent = anchored.isEmpty ? 0 : size.x + gap
@@ -115,24 +118,30 @@ extension LayoutGraph {
         for component in components where component.nodes.count > 2 {
             let nodes = component.nodes
             let old = nodes.map { points[$0] }
-
-            // `StressModel` moves nodes so that their distances approach their distances in hops.
-            // Scale the points to that unit, and use a small step, which only refines the layout.
-            var model = StressModel(component.graph)
-            let scaled = model.scaled(old)
-            let scaledExtent = scaled.bounds.size.length
-            guard scaledExtent > 0 else { continue }
-            var relaxed = scaled
-            model.relax(&relaxed, firstStep: 0.3)
-
-            // Scale the moves back, and shorten them all alike if one would exceed `maxMove`.
-            let scale = old.bounds.size.length / scaledExtent
-            let moves = zip(relaxed, scaled).map { ($0 - $1) * scale }
-            let longestMove: Double = moves.reduce(.leastDivisor) { max($0, $1.length) }
-            let share = min(1, maxMove / longestMove)
-            for index in nodes.indices { points[nodes[index]] = old[index] + moves[index] * share }
+            guard let new = component.graph.refining(old, maxMove: maxMove) else { continue }
+            for (node, point) in zip(nodes, new) { points[node] = point }
         }
         return points
+    }
+
+    /// Returns the layout `old` of a connected graph, with the nodes moved by at most `maxMove`
+    /// towards places that suit the links better. Returns nil if all nodes are in one place.
+    private func refining(_ old: [LayoutPoint], maxMove: Double) -> [LayoutPoint]? {
+        // `StressModel` moves nodes so that their distances approach their distances in hops.
+        // Scale the points to that unit, and use a small step, which only refines the layout.
+        var model = StressModel(self)
+        let scaled = model.scaled(old)
+        let scaledExtent = scaled.bounds.size.length
+        guard scaledExtent > 0 else { return nil }
+        var relaxed = scaled
+        model.relax(&relaxed, firstStep: 0.3)
+
+        // Scale the moves back, and shorten them all alike if one would exceed `maxMove`.
+        let lengthOfHop = old.bounds.size.length / scaledExtent
+        let moves = zip(relaxed, scaled).map { ($0 - $1) * lengthOfHop }
+        let longestMove: Double = moves.reduce(.leastDivisor) { max($0, $1.length) }
+        let share = min(1, maxMove / longestMove)
+        return zip(old, moves).map { point, move in point + move * share }
     }
 
     /// Returns the median length of the links whose ends have two different positions in `given`.

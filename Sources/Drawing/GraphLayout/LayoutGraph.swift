@@ -81,6 +81,7 @@ package struct LayoutGraph: Sendable {
         var head = 0
         for origin in origins { hops[origin] = 0 }
 
+        // Once all nodes are found, expanding the rest of the queue would only waste time.
         while head < queue.count && queue.count < min(limit, nodeCount) {
             let node = queue[head]
             head += 1
@@ -107,8 +108,8 @@ package struct LayoutGraph: Sendable {
         var parts: [Component] = []
         for root in 0..<nodeCount where hops[root] == Self.unreached {
             let found = search(from: [root], hops: &hops)
-            let isWholeGraph = found.count == nodeCount
-            if isWholeGraph {
+            // A connected graph is its own component, and needs no renumbering.
+            if found.count == nodeCount {
                 return [Component(nodes: Array(0..<nodeCount), graph: self)]
             }
 

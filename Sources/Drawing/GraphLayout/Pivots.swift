@@ -11,7 +11,7 @@ struct Pivots {
     private(set) var nodes: [Int] = []
     /// `hops[k][i]` is the distance from pivot k to node i.
     private(set) var hops: [[Int]] = []
-    /// Entry i is the index of the pivot nearest to node i.
+    /// Entry i is k if pivot k is the nearest to node i.
     private(set) var nearest: [Int]
 
     /// Chooses node 0, and then each further pivot as far as possible from the previous ones.
@@ -78,13 +78,17 @@ struct Pivots {
 
     /// Returns one coordinate for each node: its column of `rows`, projected onto `direction`.
     private func coordinates(of rows: [[Double]], along direction: [Double]) -> [Double] {
-        var axis = [Double](repeating: 0, count: nodeCount)
-        for pivot in nodes.indices { Self.add(direction[pivot], times: rows[pivot], to: &axis) }
+        var projections = [Double](repeating: 0, count: nodeCount)
+        for pivot in nodes.indices {
+            Self.add(direction[pivot], times: rows[pivot], to: &projections)
+        }
 
         // `rows` holds squared distances, so a graph that is 3 times as wide as high would come out
-        // about 9 times as wide. Dividing `axis` by the square root of its length undoes that.
-        let rootOfLength = max(.leastDivisor, Self.dot(axis, axis).squareRoot().squareRoot())
-        return axis.map { $0 / rootOfLength }
+        // about 9 times as wide. Dividing each axis by the square root of its spread undoes that:
+        // spreads of 9 and 1 become 9 / 3 and 1 / 1.
+        let spread = Self.dot(projections, projections).squareRoot()
+        let divisor = max(.leastDivisor, spread.squareRoot())
+        return projections.map { $0 / divisor }
     }
 
     // MARK: Linear algebra

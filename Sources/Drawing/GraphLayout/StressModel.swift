@@ -12,6 +12,7 @@ struct StressModel {
         let second: Int32
         let distance: Float
         /// The weight with which the term moves each of its nodes; 0 leaves the node in place.
+        /// `first` is always a movable node, so `firstWeight` also weights the term's error.
         let firstWeight: Float
         let secondWeight: Float
     }
@@ -44,7 +45,8 @@ struct StressModel {
         let isDense = graph.nodeCount <= Self.denseLimit
 
         addNearTerms(of: graph, isFixed: isFixed, maxHops: maxHops, isDense: isDense)
-        if !isDense && maxHops == .max { addPivotTerms(of: graph, isFixed: isFixed) }
+        let hasHopLimit = maxHops != .max
+        if !isDense && !hasHopLimit { addPivotTerms(of: graph, isFixed: isFixed) }
         shuffle()
     }
 
@@ -82,9 +84,11 @@ struct StressModel {
             let limit = max(nearCount, graph.neighbors[node].count + 1)
             for other in graph.search(from: [node], hops: &hops, limit: limit) {
                 let distance = hops[other]
-                hops[other] = LayoutGraph.unreached
+                hops[other] = LayoutGraph.unreached  // For the next search.
                 guard other != node, distance <= maxHops else { continue }
 
+                // The search from `other` is sure to find `node` if it covers all nodes, or if the
+                // two are neighbours. A fixed node makes no search.
                 let findEachOther = (isDense || distance == 1) && !isFixed[other]
                 if !findEachOther {
                     addTerm(node, other, hops: distance, firstFactor: 1, secondFactor: 0)

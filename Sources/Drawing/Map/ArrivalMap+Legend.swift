@@ -10,6 +10,25 @@ import Engine
 /// A colour index selects a colour in `Style.heard`, and is also the digit that replaces the colour
 /// where a terminal cannot show it. Indices 0 to 5 are blue, and 6 to 9 orange.
 extension ArrivalMap {
+    /// The versions of a scale, each list longest first.
+    struct ScaleVersions {
+        static var none: ScaleVersions { ScaleVersions(withHeading: [], withoutHeading: []) }
+
+        var withHeading: [StyledText]
+        /// The versions for a narrow pane, which lack a heading such as `reached after`.
+        var withoutHeading: [StyledText]
+
+        var all: [StyledText] { withHeading + withoutHeading }
+
+        /// The width of the last version; nil if there are no versions.
+        var leastColumns: Int? { (withoutHeading.last ?? withHeading.last)?.columns }
+
+        /// Returns the first version that fits into `columns`; empty if none does.
+        func longest(within columns: Int) -> StyledText {
+            all.first { $0.columns <= columns } ?? .empty
+        }
+    }
+
     /// Returns the longest version of the scale that fits into `columns`; empty if none does. Here
     /// is one for colours, and one for digits:
     ///
@@ -18,18 +37,18 @@ extension ArrivalMap {
     /// latency digits: 3 = 1.0 s, 4-5 more   late: 6 = 4.8 s, 9 = over 7.0 s
     /// ```
     package func legend(within columns: Int, _ form: ArrivalScale) -> StyledText {
-        legends(form).first { $0.columns <= columns } ?? .empty
+        legends(form).longest(within: columns)
     }
 
-    /// Returns the versions of the scale, longest first. The last two have no heading.
-    func legends(_ form: ArrivalScale) -> [StyledText] {
+    /// Returns the versions of the scale for nodes that show their time as a colour or a digit.
+    func legends(_ form: ArrivalScale) -> ScaleVersions {
         guard namesTimes else { return orderLegends(form) }
         return form == .colors ? colorLegends : digitLegends(form)
     }
 
     // MARK: Colours
 
-    private var colorLegends: [StyledText] {
+    private var colorLegends: ScaleVersions {
         let wide = [blueScale("reached after ", width: 2), orangeScale(width: 2)]
         let headed: [[StyledText]] = [
             wide + [antiEntropySign],
@@ -43,20 +62,22 @@ extension ArrivalMap {
         let blue = blueScale("")
         let orange = hasLateArrivals ? Self.orangeWithoutTimes : .empty
         let shortest = hasLateArrivals ? orange : blue
-        return headed.map { .joining($0, by: "   ") } + [.joining([blue, orange]), shortest]
+        return ScaleVersions(
+            withHeading: headed.map { .joining($0, by: "   ") },
+            withoutHeading: [.joining([blue, orange]), shortest])
     }
 
-    /// The versions of the colour scale for a value that a cut (a partition) has held up, longest
-    /// first. They say that orange means late, but give no times for it. The last two have no
-    /// heading.
-    var legendsAfterCut: [StyledText] {
+    /// The versions of the colour scale for a value that a cut (a partition) has held up. They say
+    /// that orange means late, but give no times for it.
+    var legendsAfterCut: ScaleVersions {
         let late = Self.orangeWithoutTimes
-        let headings = ["reached after ", "latency ", ""]
-        return headings.map { .joining([blueScale($0), late]) } + [late]
+        return ScaleVersions(
+            withHeading: ["reached after ", "latency "].map { .joining([blueScale($0), late]) },
+            withoutHeading: [.joining([blueScale(""), late]), late])
     }
 
     /// Returns `reached after 0 ██████ 2.6 s`, with `width` cells for each colour. In a large tree,
-    /// it returns `hop 1-3 ██████ 8+` instead, whatever the heading.
+    /// whose colours stand for `hops`, it returns `hop 1-3 ██████ 8+`, whatever the heading.
     private func blueScale(_ heading: String, width: Int = 1) -> StyledText {
         let blue = Self.bar(of: Style.heard.prefix(Self.blueCount), width: width)
         guard let hops else { return .faint("\(heading)0 ") + blue + .faint(" \(blueSpan.brief)") }
@@ -64,8 +85,7 @@ extension ArrivalMap {
         // The first colour includes all earlier hops. A `+` says that the last includes later hops.
         let colored = hops.coloredHops
         let first = colored.lowerBound > 1 ? "1-\(colored.lowerBound)" : "1"
-        let lastHopReached = hops.newNodeCounts.count
-        let more = lastHopReached > colored.upperBound ? "+" : ""
+        let more = hops.lastHopReached > colored.upperBound ? "+" : ""
         return .faint("hop \(first) ") + blue + .faint(" \(colored.upperBound)\(more)")
     }
 
@@ -85,7 +105,7 @@ extension ArrivalMap {
 
     // MARK: Digits
 
-    private func digitLegends(_ form: ArrivalScale) -> [StyledText] {
+    private func digitLegends(_ form: ArrivalScale) -> ScaleVersions {
         // Both stay empty if no arrival was late.
         var briefLate = StyledText.empty  // 6 = 4.8 s
         var late = StyledText.empty  // late: 6 = 4.8 s, 9 = over 7.0 s
@@ -104,9 +124,9 @@ extension ArrivalMap {
             [onTimeDigits("digit ", form), late],
         ]
         let shortest = onTimeDigits("", form)
-        return headed.map { .joining($0, by: "   ") } + [
-            .joining([shortest, briefLate]), shortest,
-        ]
+        return ScaleVersions(
+            withHeading: headed.map { .joining($0, by: "   ") },
+            withoutHeading: [.joining([shortest, briefLate]), shortest])
     }
 
     /// Returns `latency digits: 3 = 1.0 s, 4-5 more`. In a large tree, it returns `digit: hop`
@@ -114,7 +134,7 @@ extension ArrivalMap {
     private func onTimeDigits(_ heading: String, _ form: ArrivalScale) -> StyledText {
         if let hops {
             // From hop 10 on, letters take the place of digits.
-            let lastHop = max(hops.coloredHops.upperBound, hops.newNodeCounts.count)
+            let lastHop = max(hops.coloredHops.upperBound, hops.lastHopReached)
             return .faint(lastHop < 10 ? "digit: hop" : "digit: hop (A = 10)")
         }
 
@@ -133,35 +153,41 @@ extension ArrivalMap {
 
     // MARK: Other legends
 
-    /// Returns the explanations of the marks `+4` and `++` that `mark(at:)` gives the nodes,
-    /// longest first. The last two have no heading.
-    func markLegends(_ form: ArrivalScale) -> [StyledText] {
-        guard namesTimes else { return legends(form) }
+    /// Returns the explanations of the marks `+4` and `++` that `mark(at:)` gives the nodes.
+    func markLegends(_ form: ArrivalScale) -> ScaleVersions {
+        guard namesTimes else { return orderLegends(form) }
 
         // The mark `+4` serves as the example for all marks with a number.
         let time = (markUnit * 4).brief
         let shortest = StyledText.faint("+4 = \(time)")
-        let onTime: [StyledText] = [
-            .faint("+4: reached after about \(time)"), .faint("+4: after \(time)"), shortest,
+        let headed: [StyledText] = [
+            .faint("+4: reached after about \(time)"), .faint("+4: after \(time)"),
         ]
+
+        // Where the terminal has colours, the sample of a late node is an orange cell.
         let lateSign: StyledText =
             form == .digits
             ? .faint("++") : .sign(" ", Self.ground(colorIndex: Self.blueCount, form))
         let late = hasLateArrivals ? lateSign + .faint(" late") : .empty
-        return onTime.map { .joining([$0, late]) } + [shortest]
+        return ScaleVersions(
+            withHeading: headed.map { .joining([$0, late]) },
+            withoutHeading: [.joining([shortest, late]), shortest])
     }
 
     /// Returns versions of the scale that name no times, but only the order of the arrivals.
-    private func orderLegends(_ form: ArrivalScale) -> [StyledText] {
+    private func orderLegends(_ form: ArrivalScale) -> ScaleVersions {
         let steps =
             form == .colors ? Self.bar(of: Style.heard.prefix(Self.blueCount)) : .faint("0 1 2")
-        return ["reached first ", "first ", ""].map { .faint($0) + steps + .faint(" later") }
+        func version(_ start: String) -> StyledText { .faint(start) + steps + .faint(" later") }
+        return ScaleVersions(
+            withHeading: [version("reached first ")],
+            withoutHeading: [version("first "), version("")])
     }
 
     // MARK: Shared parts
 
     /// The text `◆ anti-entropy`; empty if no node was repaired, or if the protocol has its own
-    /// name for repairs.
+    /// name for repairs, which then get a separate entry in the legend.
     private var antiEntropySign: StyledText {
         guard !repairedNodes.isEmpty, repairName == nil else { return .empty }
         return StyledText("◆", .repair) + .faint(" anti-entropy")
@@ -180,4 +206,9 @@ extension ArrivalMap {
         let offset = TimeSpan.microseconds(blueSpan.microseconds * lastBound / Self.partsPerSpan)
         return start...(start + offset)
     }
+}
+
+extension HopCounts {
+    /// The last hop in which the value has reached a node on time.
+    fileprivate var lastHopReached: Int { newNodeCounts.count }
 }

@@ -15,9 +15,10 @@ package enum ArrivalScale: Hashable, Sendable {
 /// held the value up on its way. Late arrivals are orange and the others blue, both from bright
 /// (early) to dark.
 ///
-/// A colour is given as its `colorIndex`, which is an index into `ArrivalColor.all`. Pictures
-/// without colours show it as a digit. If the value is expected to reach all nodes in 1.6 s, and
-/// the first late arrival is after 5 s, the colours begin at these times:
+/// A colour is given as its `colorIndex`, which is an index into `ArrivalColor.all`, and into
+/// `Style.heard`, the styles with those backgrounds. Pictures without colours show it as a digit.
+/// If the value is expected to reach all nodes in 1.6 s, and the first late arrival is after 5 s,
+/// the colours begin at these times:
 ///
 /// ```
 ///        blue                          orange (late)
@@ -49,7 +50,8 @@ package struct ArrivalMap: Hashable, Sendable {
     /// times could give the answer away.
     package var namesTimes = true
     /// The hops that decide the blue colours in place of the times; nil unless the map is that of a
-    /// large tree.
+    /// large tree. There, the last few hops reach nearly all nodes, and ranges of time would merge
+    /// them into one area.
     private(set) var hops: HopCounts?
 
     /// The bounds of the colours are given in sixteenths of `blueSpan`.
@@ -60,6 +62,7 @@ package struct ArrivalMap: Hashable, Sendable {
     /// sixteenths, or slightly later. The bounds are odd, so that they lie between the hops, and a
     /// slight delay does not change a node's colour.
     private static let blueBounds: [Int64] = [1, 3, 5, 7, 11, lastBlueBound]
+    /// Just over the whole span, so that an arrival at the expected time does not double it.
     private static let lastBlueBound: Int64 = 17
     /// The upper bounds of all but the last orange colour, measured from `firstLateTime`. The
     /// ranges widen, because a value may be late by a hop or by minutes.
@@ -130,11 +133,11 @@ package struct ArrivalMap: Hashable, Sendable {
         return (lastOnTime, firstLate)
     }
 
-    /// Gives the nodes of a large tree the colours of their hops. `path` must be the arrivals from
+    /// Gives the nodes of a large tree the colours of their hops. `arrivals` must be those from
     /// which this map was created.
-    package mutating func colorByHop(_ path: ValueArrivals, in snapshot: ClusterSnapshot) {
+    package mutating func colorByHop(_ arrivals: ValueArrivals, in snapshot: ClusterSnapshot) {
         hops = HopCounts(
-            path, nodeCount: times.count, expectedCount: snapshot.treeHopCount(from: origin))
+            arrivals, nodeCount: times.count, expectedCount: snapshot.treeHopCount(from: origin))
     }
 
     /// Returns the `blueSpan` whose colours cover `time`: `expectedTime`, doubled as often as
@@ -182,27 +185,23 @@ package struct ArrivalMap: Hashable, Sendable {
         return Self.hopDigits[min(hops.hop(of: node), Self.hopDigits.count - 1)]
     }
 
-    /// Returns one cell that stands for many `nodes`. It shows the latest colour among those of
-    /// them that are `holders` of the value; nil if the value has arrived at none of those.
+    /// Returns one cell that stands for all nodes in `nodeRanges`. It shows the latest colour among
+    /// those that are `holders` of the value; nil if the value has arrived at none of those.
     func cell(
-        forLatestOf nodes: ArraySlice<Range<Int>>, among holders: NodeSet, _ form: ArrivalScale
+        forLatestOf nodeRanges: ArraySlice<Range<Int>>, among holders: NodeSet, _ form: ArrivalScale
     ) -> Cell? {
-        let noColor = -1
-        var latestColorIndex = noColor
-        var latestNode = 0
-        for range in nodes {
+        var latest: (node: Int, colorIndex: Int)?
+        for range in nodeRanges {
             for node in range where holders.contains(NodeID(node)) {
-                guard let colorIndex = colorIndex(at: node), colorIndex > latestColorIndex else {
-                    continue
-                }
-                latestColorIndex = colorIndex
-                latestNode = node
+                guard let colorIndex = colorIndex(at: node) else { continue }
+                if let latest, latest.colorIndex >= colorIndex { continue }
+                latest = (node, colorIndex)
             }
         }
-        guard latestColorIndex != noColor else { return nil }
+        guard let latest else { return nil }
 
-        var cell = Self.cell(colorIndex: latestColorIndex, form)
-        if form != .colors { cell.glyph = digit(at: latestNode, colorIndex: latestColorIndex) }
+        var cell = Self.cell(colorIndex: latest.colorIndex, form)
+        if form != .colors { cell.glyph = digit(at: latest.node, colorIndex: latest.colorIndex) }
         return cell
     }
 
@@ -234,7 +233,6 @@ package struct ArrivalMap: Hashable, Sendable {
     }
 
     /// Returns the style whose background shows `colorIndex`, as behind the name of a node.
-    /// `Style.heard` has a style for each colour.
     static func ground(colorIndex: Int, _ form: ArrivalScale) -> Style {
         guard form == .digitsOnColors else { return Style.heard[colorIndex] }
         // This form has only the first blue and the first orange colour.

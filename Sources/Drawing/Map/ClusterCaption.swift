@@ -20,7 +20,7 @@ package struct ClusterCaption {
     /// True if anti-entropy delivered the value to nodes that had missed it.
     let isRepaired: Bool
     /// True if the caption may state the `latency`.
-    let hasTime: Bool
+    let statesLatency: Bool
     /// The start of the next value, to count down to; nil for no countdown.
     package var nextValueTime: Instant?
     /// True if the caption may say that the value cannot reach all nodes. It is false while the
@@ -44,7 +44,7 @@ package struct ClusterCaption {
 
         // Real nodes may send values in a form that cannot be recognized in their messages. The
         // true latency of such hidden values is unknown.
-        self.hasTime = hasTime && !snapshot.hasHiddenValues
+        statesLatency = hasTime && !snapshot.hasHiddenValues
     }
 
     /// Returns as much of the sentence as fits into `columns`.
@@ -64,6 +64,8 @@ package struct ClusterCaption {
         if focus == nil, hasWarning { candidates.append(warning) }
 
         if let fitting = candidates.first(where: { $0.columns <= columns }) { return fitting }
+
+        // Shorten the first sentence, and keep the warning only if it still fits.
         return .joining([briefSpread(within: columns), warning], by: "   ", within: columns)
     }
 
@@ -75,6 +77,8 @@ package struct ClusterCaption {
             + .metric("\(focus.holderCount.grouped) of \(snapshot.liveCount.grouped)")
             + .label(" nodes.")
     }
+
+    // MARK: Countdowns
 
     /// The sentences for the time before the first value, longest first; empty after the warm-up.
     private var warmUpTexts: [StyledText] {
@@ -107,6 +111,8 @@ package struct ClusterCaption {
         let wholeSeconds = Int((microseconds + 999_999) / 1_000_000)
         return "\(wholeSeconds.grouped) s"
     }
+
+    // MARK: The spread
 
     /// Returns the sentence about the value in focus or, without one, about the workload.
     /// `isDetailed` adds details such as the value's origin or its final time.
@@ -150,7 +156,9 @@ package struct ClusterCaption {
         let nodesHave = live == 1 ? "\(noun) has" : "\(noun)s have"
 
         var time = ""
-        if isDetailed, hasTime, let latency { time = " after \(latency.wholeMilliseconds) ms" }
+        if isDetailed, statesLatency, let latency {
+            time = " after \(latency.wholeMilliseconds) ms"
+        }
         let ending = isDetailed && isFromEarlierSettings ? ", before the last change." : "."
 
         return StyledText(count, .pass) + .label(" \(nodesHave) value ")
@@ -183,8 +191,8 @@ package struct ClusterCaption {
     /// Returns a summary of the replies, for workloads that broadcast no values.
     private func summary(of answers: NodeAnswers) -> StyledText {
         let total = answers.counts.reduce(0, +)
-        let areNodesCounters = answers.hasNumbers
-        guard areNodesCounters else {
+        // Only counters answer with numbers. Until one has done so, just count the replies.
+        guard answers.hasNumbers else {
             return .label(total.grouped("reply", plural: "replies") + " so far.")
         }
 
@@ -194,22 +202,17 @@ package struct ClusterCaption {
             + .metric("\(current) of \(snapshot.neighbors.count)") + .label(" nodes show it.")
     }
 
-    /// The second sentence, about live nodes that are declared dead or lack values; empty for none.
+    // MARK: The warning
+
+    /// The second sentence, about live nodes that a failure detector has wrongly declared dead, or
+    /// else about nodes that lack values; empty for none.
     private var warning: StyledText {
         if snapshot.declaredDeadCount > 0 {
             let words = snapshot.declaredDeadCount.grouped("live node is", plural: "live nodes are")
             return StyledText("\(words) declared dead.", .fail)
         }
 
-        // An outdated node lacks a value that has stopped, is blocked, or waits for a repair. The
-        // first sentence already covers the nodes that lack only the value in focus.
-        let otherValues = snapshot.valueStates.incomplete.filter { $0.value != focus?.value }
-        let count = snapshot.outdatedNodes.count { node in
-            guard let focus else { return true }
-            // If an outdated node has the value in focus, it must lack another value.
-            if focus.holders.contains(node) { return true }
-            return otherValues.contains { !$0.holders.contains(node) }
-        }
+        let count = countOfNodesLackingOtherValues
         guard count > 0 else { return .empty }
 
         let sentence =
@@ -217,5 +220,18 @@ package struct ClusterCaption {
             ? "\(count.grouped("node has", plural: "nodes have")) missed values."
             : "\(count.grouped("node lacks", plural: "nodes lack")) other values."
         return StyledText(sentence, .fail)
+    }
+
+    /// The number of *outdated* nodes, which lack a value that has stopped, is blocked, or waits
+    /// for a repair. Those that lack only the value in focus are left to the first sentence.
+    private var countOfNodesLackingOtherValues: Int {
+        guard let focus else { return snapshot.outdatedNodes.count }
+
+        let otherValues = snapshot.valueStates.incomplete.filter { $0.value != focus.value }
+        return snapshot.outdatedNodes.count { node in
+            // If an outdated node has the value in focus, it must lack another value.
+            if focus.holders.contains(node) { return true }
+            return otherValues.contains { !$0.holders.contains(node) }
+        }
     }
 }

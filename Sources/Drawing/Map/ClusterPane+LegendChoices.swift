@@ -11,27 +11,42 @@ extension ClusterPane {
     /// Returns the entries for the numbers in the picture; empty if it has none. These are the
     /// counts of missing values that nodes show, such as `-8`, and the sizes of batches.
     func numberEntries(in layout: ClusterLayout) -> [StyledText] {
-        var counts: [StyledText] = []
-        if let values = tileValues(in: layout), values.areCounts { counts = values.legends }
-
-        // No batch is drawn in a territory, which has no links, or if batches take no time.
-        let hasNoLatency = snapshot.scenario.network.meanLatencies.upperBound == .zero
-        let hidesBatches = layout.isTerritory || (hasFastLinks && hasNoLatency)
-        let batches = hidesBatches ? [] : batchEntries(in: layout)
+        let counts = countEntries(in: layout)
+        let batches = drawsBatches(in: layout) ? batchEntries(in: layout) : []
         guard let longBatch = batches.first, let shortBatch = batches.last else { return counts }
 
-        // The wording for counts is shortened first, and then that for batches.
+        // The wording for counts is shortened first, and then that for batches:
+        //
+        //     -8 lacks 8 values  [3] batch of 3
+        //     -8 lacks 8  [3] batch of 3
+        //     -8 lacks 8  [3] batch
         let longCount = counts.first ?? .empty
         let shortCount = counts.last ?? .empty
-        let entries = [.joining([longCount, longBatch])] + [shortCount].each(followedBy: batches)
+        let longest = StyledText.joining([longCount, longBatch])
+        let entries = [longest] + [shortCount].each(followedBy: batches)
         guard hasAntiEntropy else { return entries }
 
-        // Explaining the sign of anti-entropy too is better, but not at the price of the tersest
+        // It is better to explain the sign of anti-entropy too, unless that leaves only the tersest
         // wording for the numbers.
         let tersestColumns = shortCount.columns + LegendRow.gapColumns + shortBatch.columns
         let fullerEntries = entries.filter { $0.columns > tersestColumns }
         let withAntiEntropy = fullerEntries.each(followedBy: antiEntropyEntries)
         return withAntiEntropy.sorted { $0.columns > $1.columns } + entries
+    }
+
+    /// Returns the entries for counts such as `-8`; empty if the nodes list their values instead,
+    /// or show none.
+    private func countEntries(in layout: ClusterLayout) -> [StyledText] {
+        guard let values = tileValues(in: layout), values.areCounts else { return [] }
+        return values.legends
+    }
+
+    /// Returns false for a territory, whose nodes are patches of colour without links, and if
+    /// batches take no time, so that they leave only trails.
+    private func drawsBatches(in layout: ClusterLayout) -> Bool {
+        if layout.isTerritory { return false }
+        let hasNoLatency = snapshot.scenario.network.meanLatencies.upperBound == .zero
+        return !(hasFastLinks && hasNoLatency)
     }
 
     private var hasAntiEntropy: Bool { snapshot.scenario.broadcastProtocol.antiEntropy != nil }
@@ -43,8 +58,11 @@ extension ClusterPane {
     ///
     /// ```
     /// ══ mesh of n3  s silent  ◆ repair  ▶ new ▷ redundant
-    /// └ mesh, marked nodes ─┘  └── repair, mainEntries ──┘
+    /// └────── start ────────┘  └───────── ending ────────┘
     /// ```
+    ///
+    /// A *mesh* is the neighbours to which a node pushes values. A *repair* brings nodes values
+    /// that they have missed, by anti-entropy or by a mechanism that is built into the protocol.
     func symbolEntries(in layout: ClusterLayout, includingRepair: Bool) -> [StyledText] {
         let repair = includingRepair ? namedRepairEntry : nil
 
@@ -61,7 +79,8 @@ extension ClusterPane {
         }
 
         // Only the two longest starts get an ending. After those come the starts alone.
-        let starts = (mesh.isEmpty ? [.empty] : mesh).each(followedBy: [markedNodes])
+        let meshParts: [StyledText] = mesh.isEmpty ? [.empty] : mesh
+        let starts = meshParts.each(followedBy: [markedNodes])
         let withEndings = starts.prefix(2).each(followedBy: endings(in: layout, repair: repair))
         return withEndings + starts + [markedNodes]
     }

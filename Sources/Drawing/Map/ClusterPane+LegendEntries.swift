@@ -6,13 +6,12 @@ import Engine
 /// Each list here holds alternative wordings, best first, of which the legend shows at most one.
 /// The `focus` is the value that the picture is about.
 extension ClusterPane {
-    /// The small arrowhead in samples such as `3▸`.
-    private var rightArrow: Unicode.Scalar { ClusterGlyphs(glyphs).arrows[0] }
-
-    // MARK: Messages and nodes
+    /// The small arrowhead in samples such as `3▸`. The `arrows` begin with the one to the right.
+    var smallRightArrow: Unicode.Scalar { ClusterGlyphs(glyphs).arrows[0] }
 
     /// Returns the entries for the most common symbols of the picture, by the first case that
-    /// applies; empty if none need an explanation.
+    /// applies; empty if none need an explanation. In a *territory*, the nodes are patches of
+    /// colour without links.
     func mainEntries(in layout: ClusterLayout) -> [StyledText] {
         if layout.isUngroupedTerritory { return territoryEntries(in: layout) }
 
@@ -20,8 +19,10 @@ extension ClusterPane {
         let hasCrossedCut = crossing != nil
         if hasCrossedCut { return [] }
 
+        // On fast links, most messages are seen only as trails after they have arrived.
         if hasFastLinks, snapshot.phase != .finished { return trailEntries }
-        // Batches have their own entries.
+
+        // Batches have their own entries, from `batchEntries`.
         let showsSingleMessages = focus != nil && !snapshot.sendsBatches
         return showsSingleMessages ? messageEntries : []
     }
@@ -44,7 +45,7 @@ extension ClusterPane {
 
         let showsValuePath = followed != nil
         if showsValuePath {
-            let link = StyledText("─\(rightArrow)", .tree)
+            let link = StyledText("─\(smallRightArrow)", .tree)
             let path = link + .faint(" value's path")
             let long = link + .faint(" the value's path")
             return [.joining([long, redundant]), .joining([path, redundant]), path]
@@ -70,7 +71,7 @@ extension ClusterPane {
         ]
     }
 
-    /// Returns the entries for the cells of a territory, in which nodes are patches of colour.
+    /// Returns the entries for the cells of a territory.
     private func territoryEntries(in layout: ClusterLayout) -> [StyledText] {
         let lacking = TerritoryPicture.lackingCell(of: self, in: layout)
         let lackingSample = StyledText.sign(lacking.glyph, lacking.style)
@@ -115,98 +116,5 @@ extension ClusterPane {
         [" gossip (anti-entropy)", " gossip"].map {
             .sign(ClusterGlyphs(glyphs).repair, .repair) + .faint($0)
         }
-    }
-
-    // MARK: Batches
-
-    /// Returns the entries for batches; empty if none is to be seen.
-    func batchEntries(in layout: ClusterLayout) -> [StyledText] {
-        guard snapshot.sendsBatches else { return [] }
-        let hasValuesInFlight = snapshot.messages.contains {
-            $0.content.kind == .dissemination && !$0.content.isEmptyBatch
-        }
-
-        if snapshot.scenario.broadcastProtocol.batching.sendsEmpty {
-            let dot = StyledText.sign(ClusterGlyphs(glyphs).emptyBatch, .label)
-            guard hasValuesInFlight else { return [dot + .faint(" empty batch")] }
-            return loadedBatchEntries(in: layout).map { .joining([$0, dot + .faint(" empty")]) }
-        }
-
-        // While clients send, the entry stays even if no batch is in flight at this moment.
-        let areClientsSending = snapshot.scenario.workload.rate > 0 && snapshot.phase == .operating
-        let isQuiet =
-            !areClientsSending && !hasValuesInFlight && snapshot.valueStates.incomplete.isEmpty
-        return isQuiet ? [] : loadedBatchEntries(in: layout)
-    }
-
-    /// Returns the entries for batches that are not empty, and for the values queued at a node.
-    /// They are put together from parts such as these:
-    ///
-    /// ```
-    /// [3] batch of 3     any batch
-    /// [3] with value 5   a batch with the value in focus, which has a style of its own
-    /// (3) queued         the values that wait at a node
-    /// ```
-    private func loadedBatchEntries(in layout: ClusterLayout) -> [StyledText] {
-        let samples = batchSamples(in: layout)
-        let sample = StyledText.label(samples.joined(separator: " "))
-        let anyBatch = sample + .faint(" batch")
-        // A second sample is `■`, which shows no size, so the words then name none either.
-        let anyBatchWithSize = samples.count == 1 ? sample + .faint(" batch of 3") : anyBatch
-        let general = [anyBatchWithSize, anyBatch]
-        guard let value = focus?.value else { return general }
-
-        let focusSample = StyledText(ClusterGlyphs.batch(of: 3), .batch)
-        let queue = StyledText.label("(3)") + .faint(" queued")
-
-        // With one value at a time, nearly all batches carry the value in focus.
-        let workload = snapshot.scenario.workload
-        let hasOneValueAtATime = workload.isPaced && !workload.isStream
-        if hasOneValueAtATime {
-            return [
-                .joining([focusSample + .faint(" batch of 3"), queue]),
-                .joining([focusSample + .faint(" batch"), queue]),
-                anyBatch,
-            ]
-        }
-
-        let bothKinds = StyledText.joining([anyBatch, focusSample + .faint(" with value \(value)")])
-        let entries = [bothKinds] + general
-        guard mayShowQueues(in: layout) else { return entries }
-        return entries.map { .joining([$0, queue]) } + general
-    }
-
-    /// Returns true if the legend should explain queues, such as `(3)` beside a node.
-    ///
-    /// The picture draws queues only while at most `maxProminentMessages` batches are in flight.
-    /// The legend allows twice as many, so that its entry does not come and go with each burst.
-    private func mayShowQueues(in layout: ClusterLayout) -> Bool {
-        let loadedCount = snapshot.messages.count { !$0.content.isEmptyBatch }
-        return !layout.showsNumbers && loadedCount <= 2 * ClusterPicture.maxProminentMessages
-    }
-
-    /// Returns the forms that a batch of three values is expected to have in `layout`.
-    ///
-    /// The picture draws `[3]` where a link has room for it, or else `3▸`, or else `■`. This
-    /// function does not measure the links, but judges by the topology and the size of the nodes.
-    private func batchSamples(in layout: ClusterLayout) -> [String] {
-        let bracketed = ClusterGlyphs.batch(of: 3)
-        let bare = "3\(rightArrow)"
-        let square = "\(ClusterGlyphs(glyphs).batch)"
-        let topology = snapshot.drawnOverlay.base
-
-        let isHeap = topology.hasLinksOutsideTree
-        let hasUnpaddedShortNames = layout.size.columns == 3  // As in `n10`.
-        if isHeap && hasUnpaddedShortNames { return [bracketed] }
-
-        // Nodes that are only one row high suggest a crowded picture, in which links are short.
-        let hasShortLinks = layout.size.rows == 1 && snapshot.showsLinks && !layout.isGrouped
-        guard hasShortLinks else { return [bracketed] }
-
-        // A two-way link may have to hold a batch for each direction, and has no room for brackets.
-        if topology.isUndirected { return topology == .star ? [bare] : [bare, square] }
-
-        let isTooNarrowForNames = layout.size.columns <= ClusterLayout.NodeSize.number.columns
-        return isTooNarrowForNames ? [bracketed, square] : [bracketed]
     }
 }

@@ -83,19 +83,21 @@ extension ClusterPane {
     /// neither, or if the pane shows a symbol marking.
     private var colorMarking: Marking? {
         guard symbolMarking == nil else { return nil }
+        // `marking(about:)` itself falls back on the marking of the whole cluster.
         return snapshot.protocolState.marking(about: focus?.value)
     }
 
     /// The overlay that draws the colour marking and its legend; nil to keep the usual picture.
     var markingOverlay: MarkingOverlay? {
         guard let colorMarking else { return nil }
-        // A marking without groups colours no node, so a run with values goes on showing those.
+        // A marking without groups colours no node. A run with values then keeps its usual picture
+        // and legend; a run without values gets the overlay all the same.
         if colorMarking.groups.isEmpty && snapshot.protocolState.hasValues { return nil }
         return MarkingOverlay(colorMarking, scale: scale)
     }
 
     /// The pane from which to draw the picture under the `markingOverlay`: this pane, without the
-    /// information that the marking's colours replace.
+    /// information that the marking's colours replace. A marking without groups replaces nothing.
     var paneUnderMarking: ClusterPane {
         guard let colorMarking, !colorMarking.groups.isEmpty else { return self }
 

@@ -4,9 +4,9 @@ import Text
 /// The parts of the map for a protocol with a mesh, such as GossipSub. A node's mesh is the subset
 /// of its neighbours to which it pushes values.
 ///
-/// The links of a dense topology would be a tangle. In that case (`showsOneMesh`, at the end of
-/// this file), only the selected node's links are drawn. Its mesh gets whole lines, and each of its
-/// other neighbours gets a "stub", the first cells of a line.
+/// The links of a dense topology would be a tangle. In that case (`showsOneMesh`), only the
+/// selected node's links are drawn. Its mesh gets whole lines, and each of its other neighbours
+/// gets a "stub", the first cells of a line.
 ///
 /// The same goes for a protocol file, a protocol written by the user, whose nodes choose many
 /// links. The `Mesh` then holds the chosen links, but the screen does not call them a mesh.
@@ -24,12 +24,12 @@ extension ClusterPane {
     /// In a larger cluster, those messages would hide the mesh.
     private static let maxNodesWithOtherMessages = 200
 
-    /// The mesh of the selected node; nil if there is none.
+    /// The mesh of the selected node; nil if there is none. A protocol with a mesh has one in any
+    /// topology, but a protocol file only if its links are dense.
     var mesh: Mesh? {
-        guard snapshot.hasMesh || snapshot.showsOneMesh, let node = selectedNode,
-            node.index < snapshot.neighbors.count,
-            let peers = chosenLinks
-        else { return nil }
+        guard snapshot.hasMesh || snapshot.showsOneMesh else { return nil }
+        guard let node = selectedNode, node.index < snapshot.neighbors.count else { return nil }
+        guard let peers = chosenLinks else { return nil }
         return Mesh(node: node, peers: peers, others: snapshot.neighbors(of: node, outside: peers))
     }
 
@@ -63,6 +63,8 @@ extension ClusterPane {
         }
     }
 
+    // MARK: Title, legend and letters
+
     /// The titles for a picture of one mesh, longest first; empty for any other picture.
     var meshTitles: [String] {
         guard snapshot.showsOneMesh, let mesh else { return [] }
@@ -83,7 +85,7 @@ extension ClusterPane {
     }
 
     /// Returns the wordings of the legend's entry for the mesh, longest first; empty if no mesh is
-    /// drawn.
+    /// drawn, or if the links are those of a protocol file.
     func meshEntries(in layout: ClusterLayout) -> [StyledText] {
         guard let mesh, snapshot.hasMesh, !layout.isGrouped else { return [] }
         let name = snapshot.names[mesh.node]

@@ -31,6 +31,7 @@ extension ClusterPane {
             Self.listing([size], briefPartition, outages, briefImpairments),
             Self.listing([briefSize], briefPartition, outages, briefImpairments),
         ]
+        // The briefest form only counts the impairments: `25 nodes, 1 down, 2 more`.
         if !briefImpairments.isEmpty {
             let count = ["\(briefImpairments.count) more"]
             plainTitles.append(Self.listing([briefSize], briefPartition, outages, count))
@@ -88,7 +89,8 @@ extension ClusterPane {
     package var size: String {
         if snapshot.ignoresLinks { return nodesPhrase }
 
-        // The nodes of a protocol that the user has written may choose their own links.
+        // The nodes of a protocol that the user has written may choose their own links. Each
+        // choice counts, so two nodes that choose each other have two "peer links".
         if snapshot.hasChosenLinks {
             let dead = deadLinkCount.map { " (\($0.grouped) dead)" } ?? ""
             return
@@ -133,10 +135,14 @@ extension ClusterPane {
 
     /// The phrase about cut links: `2 parts of 13 and 12`, or `cut n0|n3`.
     private var partition: [String] {
-        guard snapshot.hasSeveralSides else { return onlyCutLink.map { [$0] } ?? briefPartition }
+        // A partition's parts are also called *sides*. Cut links need not split the cluster.
+        guard snapshot.hasSeveralSides else {
+            if let onlyCutLink { return [onlyCutLink] }
+            return briefPartition
+        }
 
-        // Entry i of `sides` is the number of the part that node i is in.
-        let parts = Dictionary(grouping: snapshot.sides) { $0 }.values
+        let partOfEachNode = snapshot.sides
+        let parts = Dictionary(grouping: partOfEachNode) { $0 }.values
         guard parts.count <= Self.maxListedParts else { return briefPartition }
         let sizes = parts.map(\.count).sorted(by: >).map(\.grouped)
         let allButLast = sizes.dropLast().joined(separator: ", ")
@@ -184,7 +190,9 @@ extension ClusterPane {
                 case .clog(_, let delay): "clog \(delay)"
                 case .partition, .cut, .kill, .pause: nil
                 }
-            return brief.map { (snapshot.names.naming("\(fault)"), $0) }
+            guard let brief else { return nil }
+            // `naming` puts the nodes' names, if they have any, in place of `n0`, `n1` and so on.
+            return (full: snapshot.names.naming("\(fault)"), brief: brief)
         }
     }
 }

@@ -72,7 +72,8 @@ package struct ClusterPane {
     package var transition: LayoutTransition?
     /// The link that the user is drawing; nil for none.
     package var draft: LinkDraft?
-    /// The sentence below the picture; nil to leave the whole area to the picture.
+    /// The sentence below the picture. Even an empty one keeps the rows for the caption and the
+    /// legend; nil leaves the whole area to the picture.
     package var caption: StyledText? = .empty
     /// False to leave out the number of messages in flight below the picture.
     package var countsMessages = true
@@ -81,6 +82,7 @@ package struct ClusterPane {
     private static let minRowsWithCaption = 6
     private static let minRowsWithLegend = 11
     /// The smallest widths at which the legend leaves room for the long form of the message count.
+    /// With batches, the legend has more to explain.
     private static let minColumnsForLongCount = 72
     private static let minColumnsForLongCountWithBatches = 90
     /// The columns that are reserved for `312 in flight` and for `312 messages in flight`.
@@ -129,6 +131,18 @@ package struct ClusterPane {
         }
     }
 
+    /// Returns the picture's area inside the pane's frame. If there is room, one row each is
+    /// reserved for the caption and the legend.
+    package static func pictureArea(in area: Rect) -> Rect {
+        let textRows =
+            switch area.rows {
+            case minRowsWithLegend...: 2
+            case minRowsWithCaption...: 1
+            default: 0
+            }
+        return area.highest(area.rows - textRows)
+    }
+
     /// Fills the first row of `area`: the legend on the left, and the number of messages in flight
     /// on the right.
     private func drawLegendAndCount(
@@ -160,20 +174,23 @@ package struct ClusterPane {
         let rows = area.rows
         guard columns > 0 && rows > 0 else { return nil }
 
-        let layout = layout(columns: columns, rows: rows)
+        // A *marking* is the protocol's own way to show the state of its nodes, with colours or
+        // symbols. `paneUnderMarking` is this pane without what such colours would replace.
+        let layout = currentLayout(columns: columns, rows: rows)
         var drawn =
             layout.isUngroupedTerritory
             ? TerritoryPicture(paneUnderMarking, layout: layout, columns: columns, rows: rows)
                 .canvas
             : ClusterPicture(paneUnderMarking, layout: layout, columns: columns, rows: rows).canvas
 
-        // These go on top of either kind of picture. A "marking" is the protocol's own way to show
-        // the state of its nodes, with colours or symbols.
+        // These go on top of either kind of picture.
         membership?.draw(on: &drawn, layout: layout, of: self)
         markingOverlay?.draw(on: &drawn, layout: layout, of: self)
         drawSymbolMarking(on: &drawn, layout: layout)
         drawMeshLetters(on: &drawn, layout: layout)
         draft?.draw(on: &drawn, layout: layout, glyphs: ClusterGlyphs(glyphs))
+
+        // Below a large tree, a bar counts the nodes that each hop has reached.
         if let place = layout.hopBar, let hops = paneUnderMarking.arrivalMap?.hops {
             HopBar(hops, nodeCount: layout.positions.count, scale: scale(in: layout))
                 .draw(on: &drawn, in: place)
@@ -189,101 +206,6 @@ package struct ClusterPane {
         let noun = count == 1 ? " message" : " messages"
         let words = isBrief ? " in flight" : "\(noun) in flight"
         return StyledText(count.grouped, count > 0 ? .metric : .label) + .label(words)
-    }
-
-    // MARK: Finding things in the picture
-
-    /// The entry of `ClusterPicture.messageAt` for a cell without a message.
-    private static let noMessage: Int32 = -1
-
-    /// Returns the message that is drawn at a cell of the screen or right beside it; nil if there
-    /// is none. `area` is the one that `draw(on:in:)` gets.
-    package func message(atColumn column: Int, row: Int, in area: Rect) -> InFlightMessage? {
-        let picture = caption == nil ? area : Self.pictureArea(in: area)
-        guard picture.contains(Point(column: column, row: row)) else { return nil }
-        let layout = layout(columns: picture.columns, rows: picture.rows)
-        guard !layout.isUngroupedTerritory else { return nil }
-
-        // A picture records the cells of its messages while it is drawn, so draw it again.
-        let drawn = ClusterPicture(
-            self, layout: layout, columns: picture.columns, rows: picture.rows)
-        let cell = Point(column: column - picture.column, row: row - picture.row)
-        let isOnNodeOrLabel = drawn.isCovered(cell) && drawn.messageAt[cell] == Self.noMessage
-        return isOnNodeOrLabel ? nil : drawn.message(near: cell)
-    }
-
-    /// Returns the cells of the line from one node to another in a picture of the size of `area`,
-    /// counted from the picture's top left corner; nil if no such line is drawn.
-    package func line(from source: NodeID, to destination: NodeID, inPicture area: Rect) -> [Point]?
-    {
-        let layout = layout(columns: area.columns, rows: area.rows)
-        guard !layout.isTerritory else { return nil }
-        let plan = linkPlan(for: layout, columns: area.columns, rows: area.rows)
-        guard let index = plan.link(from: source, to: destination) else { return nil }
-        return plan.links[index].route(from: source).steps.map(\.cell)
-    }
-
-    // MARK: Layout and links
-
-    /// Returns the layout of a picture in `area`, without any animation.
-    package func restingLayout(in area: Rect) -> ClusterLayout {
-        ClusterLayout(
-            snapshot, columns: area.columns, rows: area.rows,
-            options: ClusterLayout.Options(hasOnlyNames: valueForm == .hidden, hasRivals: hasRivals)
-        )
-    }
-
-    /// Returns the layout for this frame, in which the nodes may be on their way to new places.
-    private func layout(columns: Int, rows: Int) -> ClusterLayout {
-        let layout = restingLayout(in: Rect(columns: columns, rows: rows))
-        // Groups stay where they are.
-        guard let transition, !layout.isGrouped else { return layout }
-        return layout.interpolated(transition, columns: columns, rows: rows)
-    }
-
-    /// Returns the lines between the nodes of `layout`. If the nodes are in groups, the plan has
-    /// only the groups' frames and no lines, because `GroupLayout` routes the lines between groups.
-    func linkPlan(for layout: ClusterLayout, columns: Int, rows: Int) -> LinkPlan {
-        let boxes = layout.groups?.groups.map(\.frame) ?? layout.positions.indices.map(layout.area)
-        let hasLines = snapshot.showsLinks && !layout.isGrouped
-        let rowsAboveHopBar = layout.hopBar?.row ?? rows
-        var input = LinkPlan.Input(
-            boxes: boxes + layout.services, neighbors: hasLines ? drawnNeighbors : [],
-            bounds: Rect(columns: columns, rows: rowsAboveHopBar), glyphs: glyphs,
-            names: snapshot.names)
-        input.isMoving = transition.map { $0.share < 1 } ?? false
-
-        // The lines can change in any frame if the nodes choose their own links, or if only those
-        // of the selected node are drawn. They are then routed without regard to the topology.
-        input.isVolatile = snapshot.hasVolatileLinks || snapshot.showsOneMesh
-        guard !input.isVolatile else { return LinkPlan.plan(for: input) }
-
-        // Tell the router about the shapes for which it has special routes.
-        let overlay = snapshot.drawnOverlay
-        if case .tree(let arity) = overlay.base.outline {
-            input.arity = arity
-            // Removing a node renumbers the later nodes, but they keep their places in the tree.
-            // `ranks` gives those places, which are the nodes' numbers before any removal.
-            if overlay.fixedNodeCount == boxes.count, !layout.isGrouped {
-                input.ranks = boxes.indices.map { overlay.editNumber(of: NodeID($0)) }
-            }
-        }
-        input.isHeap = overlay.base.hasLinksOutsideTree
-        input.isSerpentine = overlay.base.outline == .line
-        input.added = overlay.addedArcs
-        return LinkPlan.plan(for: input)
-    }
-
-    /// Returns the picture's area inside the pane's frame. If there is room, one row each is
-    /// reserved for the caption and the legend.
-    package static func pictureArea(in area: Rect) -> Rect {
-        let textRows =
-            switch area.rows {
-            case minRowsWithLegend...: 2
-            case minRowsWithCaption...: 1
-            default: 0
-            }
-        return area.highest(area.rows - textRows)
     }
 
     // MARK: Content for both kinds of picture

@@ -1,0 +1,102 @@
+package import Engine
+
+/// The data of a `TradeOffChart`: its points, grouped into series. Lower is better on both axes.
+///
+/// In the report of a sweep, which runs every combination of some options, a point is the mean of
+/// the runs of one combination.
+extension TradeOffChart {
+    /// A measured result in the scatter plot, with its label.
+    package struct Point {
+        /// The standing of a point among the others.
+        package enum Rank {
+            /// On the Pareto front: no competing point is lower on one axis, and as low on the
+            /// other.
+            case front
+            /// Not on the front.
+            case dominated
+            /// Some run lost values or could not be measured.
+            case incomparable
+        }
+
+        /// The priority of a point's label when labels compete for space.
+        package enum Claim: Int {
+            case usual
+            case high
+            /// The label is shown even if it covers something.
+            case absolute
+        }
+
+        /// The values of the two metrics, in the units of the axes.
+        package let place: TradeOff
+        /// The lower and the upper end of the 95 % confidence interval of `place` on each axis;
+        /// empty if there is no interval, as for a single run.
+        private(set) var xBounds: [Double] = []
+        private(set) var yBounds: [Double] = []
+        /// The text beside the point, such as `50ms`; may be empty.
+        package let label: String
+        /// The options that tell the point from all others, such as `tree4, 50ms`.
+        package let name: String
+        package var rank = Rank.dominated
+        /// The names of the challenges for which this point needs the fewest messages, among the
+        /// points whose runs are all within the limits. A challenge is an exercise with limits on
+        /// messages and latency. There are two, `3d` and `3e`; `both` means meeting both at once.
+        package var bestFor: [String] = []
+        package var claim = Claim.usual
+        /// The name of the plot that has the point; empty if the chart has a single plot.
+        package var panel = ""
+
+        var isBest: Bool { !bestFor.isEmpty }
+
+        package init(_ place: TradeOff, label: String = "") {
+            self.place = place
+            self.label = label
+            name = label
+        }
+
+        /// Creates the point for a sweep's `combination`; nil if a measurement is missing.
+        package init?(
+            _ combination: SweepReport.Combination, on axes: SweepReport.Axes, label: String,
+            name: String
+        ) {
+            let x = combination.mean(of: axes.x)
+            let y = combination.mean(of: axes.y)
+            guard let xMean = x.mean, let yMean = y.mean else { return nil }
+
+            // The factors that convert each metric to the unit of its axis.
+            let xFactor = axes.x.metric.scale
+            let yFactor = axes.y.metric.scale
+            place = TradeOff(x: xMean * xFactor, y: yMean * yFactor)
+            xBounds = x.interval.map { [$0.lowerBound * xFactor, $0.upperBound * xFactor] } ?? []
+            yBounds = y.interval.map { [$0.lowerBound * yFactor, $0.upperBound * yFactor] } ?? []
+            self.label = label
+            self.name = name
+            if !combination.isComparable(by: axes) { rank = .incomparable }
+        }
+    }
+
+    /// Points that belong together.
+    package struct Series {
+        /// The options that all points share, such as `tree4`; may be empty.
+        package let name: String
+        /// The character that `CellChart` draws for a point of the series. It is capitalized for a
+        /// point on the Pareto front.
+        package let sign: Character
+        package private(set) var points: [Point]
+        /// True if labels may cover the points.
+        let isBackground: Bool
+
+        package init(
+            name: String = "", sign: Character, points: [Point], isBackground: Bool = false
+        ) {
+            self.name = name
+            self.sign = sign
+            self.points = points
+            self.isBackground = isBackground
+        }
+
+        /// Removes the points that belong to other plots than `panel`.
+        mutating func keepPoints(inPanel panel: String) {
+            points.removeAll { $0.panel != panel }
+        }
+    }
+}
