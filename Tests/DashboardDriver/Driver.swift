@@ -150,7 +150,7 @@ struct Driver {
         else { return }
 
         guard !hasOutages else { return }
-        if let result = comparison.result {
+        if let result = comparison.controlResult {
             return auditControl(of: sides, with: result.values, in: replay)
         }
 

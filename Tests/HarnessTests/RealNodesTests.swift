@@ -150,7 +150,7 @@ struct RealNodesTests {
         #expect(names(state).contains("topology") && !names(state).contains("gossip-mode"))
         state.run.cluster.snapshot.answers = NodeAnswers(nodeCount: 5)
         state.run.views.current = .statistics
-        #expect(!ScreenLayout(state).includes(.value) && !ScreenLayout(state).includes(.tradeOff))
+        #expect(!ScreenLayout(state).isVisible(.value) && !ScreenLayout(state).isVisible(.tradeOff))
         #expect(!names(state).contains("topology") && names(state).contains("latency"))
         #expect(state.perform(.view(.show(.value)), at: .now).effect == nil)
         #expect(state.notice.text == "the nodes of this workload spread no values")

@@ -31,7 +31,7 @@ extension DashboardModel {
     ///
     /// `before` is the clusters' time before the latest events of real nodes were fetched.
     mutating func advance(by elapsed: Duration, since before: Instant) {
-        if case .heading(let waypoint) = state.run.clock.playback {
+        if case .runningTo(let waypoint) = state.run.clock.playback {
             return announce(head(for: waypoint))
         }
         if pacing.isAutoPaused(at: clock.now) { return }
@@ -156,47 +156,28 @@ extension DashboardModel {
     /// Runs towards `waypoint` for a part of a frame, and continues in the next frame if necessary.
     /// Returns a notice if the step has ended without the event that it waited for.
     mutating func head(for waypoint: Waypoint) -> Notice? {
-        let progress =
+        // The result is nil while the step is under way.
+        let hasArrived: Bool? =
             if clusters.first.isFollowingNodes {
-                // The screen shows the latest moment of paced nodes, so they have to run.
-                StepProgress(hasArrived: clusters.first.runNodes(to: waypoint))
+                // The screen shows the latest moment of real nodes, so they have to run.
+                clusters.first.runNodes(to: waypoint)
             } else {
                 simulate(to: waypoint, within: stepBudget)
             }
-        if progress == .unfinished {
+        guard let hasArrived else {
             // This makes the next frame call this method again.
-            state.run.clock.playback = .heading(waypoint)
+            state.run.clock.playback = .runningTo(waypoint)
             return nil
         }
 
         state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
-        guard progress == .endedWithoutEvent, let event = waypoint.milestone?.eventName else {
-            return nil
-        }
+        guard !hasArrived, let event = waypoint.milestone?.eventName else { return nil }
         return Notice("no \(event) \(clusters.isOver ? "before the end" : "in the next 30 s")")
     }
 
     /// Runs towards `waypoint` for about `budget` of wall time.
-    private mutating func simulate(to waypoint: Waypoint, within budget: Duration) -> StepProgress {
+    private mutating func simulate(to waypoint: Waypoint, within budget: Duration) -> Bool? {
         let deadline = clock.now + budget
-        let hasArrived = clusters.advance(to: waypoint) { [clock] in clock.now < deadline }
-        return StepProgress(hasArrived: hasArrived)
-    }
-
-    /// The state of a step or a seek after a frame's work on it.
-    private enum StepProgress {
-        case unfinished
-        case arrived
-        case endedWithoutEvent
-
-        /// Converts the result of running clusters to a waypoint, which is nil while they are still
-        /// on the way.
-        init(hasArrived: Bool?) {
-            switch hasArrived {
-            case .none: self = .unfinished
-            case .some(true): self = .arrived
-            case .some(false): self = .endedWithoutEvent
-            }
-        }
+        return clusters.advance(to: waypoint) { [clock] in clock.now < deadline }
     }
 }

@@ -38,7 +38,7 @@ extension DashboardModel {
     /// the pane with the verdict is on the screen. Pauses playback if the nodes have stopped at a
     /// mistake.
     private mutating func respond(toMistakes mistakes: [String]) {
-        var showsVerdictPane: Bool { ScreenLayout(state).shows(.challenge) }
+        var showsVerdictPane: Bool { ScreenLayout(state).hasFrame(for: .challenge) }
         let mistake = mistakes.isEmpty || showsVerdictPane ? nil : mistakes.first
 
         let hasStopped = clusters.first.nodes?.hasStopped ?? false

@@ -124,7 +124,7 @@ extension DashboardState {
         let opensUplink = action == .toggleUplink && run.views.mainPane != .uplink
         // The uplink pane is about the selected node, so highlight that node.
         if opensUplink { run.selection.isMarked = true }
-        return run.views.apply(action, in: context, showsLog: ScreenLayout(self).includes(.log))
+        return run.views.apply(action, in: context, showsLog: ScreenLayout(self).isVisible(.log))
     }
 
     mutating func select(_ action: SelectionAction) -> ActionResult {

@@ -207,7 +207,7 @@ extension DashboardState {
 
     /// Opens the map if the present view has no room for the cluster.
     mutating func revealCluster() {
-        if !ScreenLayout(self).includes(.cluster) { run.views.current = .map }
+        if !ScreenLayout(self).isVisible(.cluster) { run.views.current = .map }
     }
 
     /// True if the cluster is a combination that the user has chosen, and not the user's own.

@@ -16,7 +16,7 @@ struct Comparison: Hashable {
     /// The measurements without the change and with it; nil while there is no fair comparison.
     @Indirect private(set) var sides: Pair<ComparedValues>?
     /// The control run's result, which has the sides; nil if the change has no control run.
-    @Indirect private(set) var result: ControlledResult?
+    @Indirect private(set) var controlResult: ControlledResult?
 
     /// True if the screen shows this comparison in place of the `EarlierRun`.
     ///
@@ -26,7 +26,7 @@ struct Comparison: Hashable {
     var coversEarlierRun: Bool { sides != nil && !change.isAboutPartition }
 
     /// True if there is a control run, and it has yet to catch up with the moment shown.
-    var awaitsControl: Bool { result?.isBehind == true }
+    var awaitsControl: Bool { controlResult?.isBehind == true }
 }
 
 extension Pair<ComparedValues> {

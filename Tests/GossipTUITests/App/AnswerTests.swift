@@ -37,7 +37,7 @@ struct AnswerTests {
             for _ in 0..<8 {
                 player.take(steps[random.integer(below: steps.count)])
                 player.play(for: 1 + random.integer(below: 3_000))
-                guard ScreenLayout(player.state).includes(.changeSummary) else { continue }
+                guard ScreenLayout(player.state).isVisible(.changeSummary) else { continue }
 
                 let text = try player.text(of: .changeSummary)
                 let count = text.matches(of: /\.(\s|$)/).count
@@ -81,7 +81,7 @@ struct AnswerTests {
     @Test func `The title does not explain gossip that only one side has`() throws {
         var player = try player(after: ["gossip-mode none"], options: "--gossip-interval 200ms")
         player.play(for: 1_000)
-        #expect(player.comparison?.result?.sides.baseline.hasShortcut == true)
+        #expect(player.comparison?.controlResult?.sides.baseline.hasShortcut == true)
         #expect(try player.lines(of: .latency)[0] == "latency time to each node")
     }
 

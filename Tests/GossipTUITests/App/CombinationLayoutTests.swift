@@ -27,7 +27,7 @@ import Testing
             player.press(.enter)
 
             #expect(player.state.run.cluster.snapshot.scenario.topology == .star, "\(rows) rows")
-            #expect(ScreenLayout(player.state).shows(.cluster), "\(rows) rows")
+            #expect(ScreenLayout(player.state).hasFrame(for: .cluster), "\(rows) rows")
         }
     }
 
@@ -44,7 +44,9 @@ import Testing
 
             let layout = ScreenLayout(player.state)
             #expect(player.clusters.first.scenario.overlay == combination.scenario.overlay)
-            #expect(layout.shows(.cluster) && layout.shows(.tradeOff), "\(combination.name)")
+            #expect(
+                layout.hasFrame(for: .cluster) && layout.hasFrame(for: .tradeOff),
+                "\(combination.name)")
             player.press(.right)
         }
 

@@ -70,7 +70,7 @@ private struct ScreenReading {
 
     /// Nil unless the screen has the summary of a topology or of batches.
     init?(_ player: Player) throws {
-        guard ScreenLayout(player.state).includes(.changeSummary) else { return nil }
+        guard ScreenLayout(player.state).isVisible(.changeSummary) else { return nil }
         let lines = try player.lines(of: .changeSummary).map { $0.replacing(",", with: "") }
         title = lines[0]
         guard !title.contains(/partitioned|healed|agreed/) else { return nil }

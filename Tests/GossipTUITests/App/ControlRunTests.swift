@@ -174,7 +174,7 @@ struct ControlRunTests {
         player.press("i")
         player.play(for: 60_000)
         let after = try #require(player.clusters.first.report.traffic.messagesPerOperation)
-        let costs = try #require(player.comparison?.result?.costs)
+        let costs = try #require(player.comparison?.controlResult?.costs)
         #expect(abs(costs.baseline.messagesPerOperation - before) < 0.05)
         #expect(abs(costs.changed.messagesPerOperation - after) < 0.05)
     }
@@ -229,7 +229,7 @@ struct ControlRunTests {
             #expect(isSame, "at \(moment.instant)")
         }
 
-        let measuredCount = seen.count { $0.comparison?.result?.values.isEmpty == false }
+        let measuredCount = seen.count { $0.comparison?.controlResult?.values.isEmpty == false }
         #expect(measuredCount > 0, "no moment had a control run with values")
     }
 }

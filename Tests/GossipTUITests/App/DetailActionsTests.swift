@@ -14,7 +14,7 @@ import Testing
             let action = state.action(for: .character(key))
             #expect(action == .view(.show(detail)))
             _ = action.map { state.perform($0) }
-            #expect(ScreenLayout(state).includes(detail))
+            #expect(ScreenLayout(state).isVisible(detail))
         }
     }
 

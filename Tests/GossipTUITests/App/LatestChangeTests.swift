@@ -32,7 +32,7 @@ struct LatestChangeTests {
             "partitioned for 1.4 s", "left 15 of 15 right 0 of 10", on: player)
         #expect(
             ScreenLayout(player.state).slots.map(\.frame) == frames
-                && ScreenLayout(player.state).includes(.values))
+                && ScreenLayout(player.state).isVisible(.values))
         player.press("p")
         #expect(try #require(player.value).holderCount < 25)
         player.play(to: player.now + .seconds(6))
@@ -45,7 +45,7 @@ struct LatestChangeTests {
         #expect(
             header.contains(/heap · (batches every 50 ms|50 ms batches) · 50 values.s · gossip/))
         player.press(.escape)
-        #expect(!ScreenLayout(player.state).includes(.changeSummary))
+        #expect(!ScreenLayout(player.state).isVisible(.changeSummary))
     }
 
     @Test func `With a Poisson clock, the batch interval is the mean wait`() throws {
@@ -72,9 +72,9 @@ struct LatestChangeTests {
         var player = Self.player()
         for key in [key, .escape, "b"] { player.press(key) }
         player.wait(10)
-        #expect(!ScreenLayout(player.state).includes(.changeSummary))
+        #expect(!ScreenLayout(player.state).isVisible(.changeSummary))
         player.press(key)
-        #expect(ScreenLayout(player.state).includes(.changeSummary))
+        #expect(ScreenLayout(player.state).isVisible(.changeSummary))
     }
 
     @Test func `Keys alone reach the results of the article`() {

@@ -118,13 +118,13 @@ private struct LatenessAudit {
         checkMap(of: player, note)
 
         guard let comparison = player.comparison, let sides = comparison.sides else { return }
-        if comparison.result?.hasOmissions == true { cases.insert(.lateValueOmitted) }
+        if comparison.controlResult?.hasOmissions == true { cases.insert(.lateValueOmitted) }
         let headings = try player.histogramHeadings()
         for (index, side) in sides.both.enumerated()
         where index == 1 || comparison.change.isAboutPartition {
             var values = side.period.values.clamped(
                 to: 0..<player.state.run.cluster.snapshot.valueCount)
-            if comparison.result != nil { values = values.prefix(side.valueCount) }
+            if comparison.controlResult != nil { values = values.prefix(side.valueCount) }
 
             // A cut also answers for the earlier values that were still spreading.
             let isSinceCut = comparison.change.isAboutPartition && index == 1

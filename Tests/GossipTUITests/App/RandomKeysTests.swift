@@ -114,7 +114,7 @@ private struct Audit {
         guard let sides = comparison?.sides else {
             let isCut = !player.state.run.cluster.snapshot.blockedLinks.isEmpty
             #expect(answer.contains("Heal the cut with p") == isCut, note)
-            #expect(isCut || comparison?.result?.hasOmissions == true, note)
+            #expect(isCut || comparison?.controlResult?.hasOmissions == true, note)
             return outcomes.append("waits for a value")
         }
 

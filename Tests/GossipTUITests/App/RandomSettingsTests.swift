@@ -192,7 +192,8 @@ struct RandomSettingsTests {
     private func checkDeliveries(of player: Player, _ note: Comment) {
         let run = player.clusters.first.history.run
         // After a crash, a node may get a value that it has had.
-        guard let values = player.comparison?.result?.values, let sides = player.comparison?.sides,
+        guard let values = player.comparison?.controlResult?.values,
+            let sides = player.comparison?.sides,
             !run.faultLog.hasCrashOrRestart(after: .zero)
         else { return }
 

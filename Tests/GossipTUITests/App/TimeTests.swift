@@ -44,7 +44,7 @@ import Text
     @Test func aKeyDuringAJumpAddsToItsTarget() {
         func effect(of action: TimeAction, heading goal: Waypoint) -> Effect? {
             var state = scene()
-            state.run.clock.playback = .heading(goal)
+            state.run.clock.playback = .runningTo(goal)
             return state.perform(.time(action))
         }
         let jump = Waypoint(limit: seconds(15))

@@ -180,10 +180,10 @@ struct TopologyComparisonTests {
             player.press("t")
             player.press(key)
             #expect(
-                ScreenLayout(player.state).includes(.values)
-                    && !ScreenLayout(player.state).includes(.changeSummary))
+                ScreenLayout(player.state).isVisible(.values)
+                    && !ScreenLayout(player.state).isVisible(.changeSummary))
             player.press("t")
-            #expect(ScreenLayout(player.state).includes(.changeSummary))
+            #expect(ScreenLayout(player.state).isVisible(.changeSummary))
         }
     }
 

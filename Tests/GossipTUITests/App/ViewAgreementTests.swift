@@ -102,7 +102,7 @@ private struct Views {
     }
 
     private func text(of pane: PaneKind, in view: Player) throws -> String {
-        guard ScreenLayout(view.state).shows(pane) else { return "" }
+        guard ScreenLayout(view.state).hasFrame(for: pane) else { return "" }
         return try view.text(of: pane).replacing(/(\d),(\d)/) { "\($0.1)\($0.2)" }
     }
 

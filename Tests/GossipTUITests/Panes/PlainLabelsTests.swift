@@ -35,10 +35,10 @@ struct PlainLabelsTests {
     @Test func `The trade-off has a pane only on request, or after a search`() throws {
         var player = try Player(options: "--preset blog-heap-batched")
         player.type("view statistics")
-        #expect(ScreenLayout(player.state).shows(.traffic))
-        #expect(!ScreenLayout(player.state).includes(.tradeOff))
+        #expect(ScreenLayout(player.state).hasFrame(for: .traffic))
+        #expect(!ScreenLayout(player.state).isVisible(.tradeOff))
         player.press(.character("5"))
-        #expect(ScreenLayout(player.state).shows(.tradeOff))
+        #expect(ScreenLayout(player.state).hasFrame(for: .tradeOff))
     }
 
     @Test func `A short notice covers the whole label of the timeline`() throws {

@@ -28,7 +28,7 @@ import Testing
     @Test func `Selecting a node puts its uplink beside the map, and moves no node`() {
         var player = Self.player()
         let frame = ScreenLayout(player.state).frame(of: .cluster)
-        #expect(!ScreenLayout(player.state).includes(.uplink))
+        #expect(!ScreenLayout(player.state).isVisible(.uplink))
         player.type("select n3")
         #expect(render(player.state).text.contains("uplink ── n3, 50 Mbit/s"))
         #expect(ScreenLayout(player.state).frame(of: .cluster) == frame)

@@ -55,7 +55,7 @@ import Testing
                 let layout = ScreenLayout(columns: columns, rows: rows, content)
                 let panes = layout.slots.map(\.pane) + layout.lines.map(\.pane)
                 #expect(Set(panes).count == panes.count, "\(columns)x\(rows)")
-                #expect(layout.shows(pane), "\(pane) at \(columns)x\(rows)")
+                #expect(layout.hasFrame(for: pane), "\(pane) at \(columns)x\(rows)")
             }
         }
     }
@@ -83,12 +83,12 @@ import Testing
 
     @Test func `The headline holds the place of the answer, and advice is always shown`() {
         var content = ScreenLayout.Content(nodeCount: 25)
-        #expect(ScreenLayout(columns: 120, rows: 40, content).shows(.statistics))
-        #expect(ScreenLayout(columns: 80, rows: 24, content).shows(.statistics))
+        #expect(ScreenLayout(columns: 120, rows: 40, content).hasFrame(for: .statistics))
+        #expect(ScreenLayout(columns: 80, rows: 24, content).hasFrame(for: .statistics))
         (content.outcomeRows, content.verdictRows, content.hasAdvice) = (1, 11, true)
         for (columns, rows) in Self.sizes where columns >= 30 && rows >= 16 {
             let layout = ScreenLayout(columns: columns, rows: rows, content)
-            #expect(layout.includes(.challenge), "\(columns)x\(rows)")
+            #expect(layout.isVisible(.challenge), "\(columns)x\(rows)")
         }
     }
 

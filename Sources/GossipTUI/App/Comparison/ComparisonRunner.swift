@@ -55,7 +55,7 @@ struct ComparisonRunner: Sendable {
         // The comparison ends if a value that the experiment has given up on moves on after all.
         guard !result.isOutdated(by: snapshot) else { return nil }
         return Comparison(
-            change: change, sides: Self.sides(of: result, at: snapshot), result: result)
+            change: change, sides: Self.sides(of: result, at: snapshot), controlResult: result)
     }
 
     /// Switches to another version of the protocol file. The experiment ran the old version, so it

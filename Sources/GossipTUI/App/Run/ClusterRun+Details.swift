@@ -32,11 +32,11 @@ extension ClusterRun {
     ) {
         let run = history.run
         details.eventCount = run.journal.eventCount
-        if layout.includes(.log) { addLog(to: &details, for: state) }
+        if layout.isVisible(.log) { addLog(to: &details, for: state) }
         details.losses = run.journal.lostMessages(
             after: now - Self.lossMarkTime, among: Self.maxLossCount)
         details.messageWindow = run.messageWindow(for: state)
-        if layout.includes(.load) { details.loads = run.loads }
+        if layout.isVisible(.load) { details.loads = run.loads }
     }
 
     private func addSelectedNode(
@@ -45,8 +45,8 @@ extension ClusterRun {
         let run = history.run
         let node = state.run.selection.node
         details.failureRumor = run.failureRumor(about: node, memory: Self.rumorMemory)
-        if layout.includes(.node) { details.memberView = run.memberView(of: node) }
-        if layout.includes(.uplink), state.run.cluster.hasUplinks {
+        if layout.isVisible(.node) { details.memberView = run.memberView(of: node) }
+        if layout.isVisible(.uplink), state.run.cluster.hasUplinks {
             details.uplink = run.uplink(of: node)
         }
         details.nodeReport = run.report(of: node)
@@ -57,10 +57,10 @@ extension ClusterRun {
         to details: inout RunDetails, for state: DashboardState, in layout: ScreenLayout
     ) {
         details.arrivals = state.run.selection.value.flatMap(arrivals)
-        if layout.includes(.statistics) {
+        if layout.isVisible(.statistics) {
             details.finishedArrivals = state.run.shownValue.finishedValue.flatMap(arrivals)
         }
-        if layout.includes(.path) { details.path = path(for: state.run) }
+        if layout.isVisible(.path) { details.path = path(for: state.run) }
         details.nextValueTime = history.run.nextValueTime
 
         // `crossings` has an entry for each cluster of a race. This is the first.

@@ -36,7 +36,7 @@ extension ClusterRun {
         among entries: [NumberedEvent], for state: DashboardState
     ) -> [ProtocolFileStatus.PrintedEntry] {
         let log = state.run.views.log
-        guard protocolFile != nil, log.filter.showsPrinted, ScreenLayout(state).includes(.log)
+        guard protocolFile != nil, log.filter.showsPrinted, ScreenLayout(state).isVisible(.log)
         else { return [] }
 
         var lines = history.run.printedLines.filter {

@@ -98,7 +98,7 @@ extension ClusterRun {
 
         // The node pane shows the selected node. When it is zoomed, it also has room for what that
         // node has written to standard error.
-        let inspectedNode = ScreenLayout(state).includes(.node) ? state.run.selection.node : nil
+        let inspectedNode = ScreenLayout(state).isVisible(.node) ? state.run.selection.node : nil
         let errorRows = state.run.views.isZoomed ? state.rows : nil
         return nodes.facts(
             at: now, isLatest: history.isLive, node: inspectedNode, errorRows: errorRows)

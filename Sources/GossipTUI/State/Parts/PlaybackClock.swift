@@ -15,7 +15,7 @@ struct PlaybackClock: Hashable {
         case paused
         /// Simulating as fast as possible, up to the time or the event at which a step or a seek
         /// ends. Such a *jump* may take several frames.
-        case heading(Waypoint)
+        case runningTo(Waypoint)
     }
 
     var playback = Playback.playing
@@ -102,7 +102,7 @@ struct PlaybackClock: Hashable {
 
     /// The instant at which an unfinished jump will pause; nil if there is no such jump.
     private var jumpTarget: Instant? {
-        guard case .heading(let waypoint) = playback else { return nil }
+        guard case .runningTo(let waypoint) = playback else { return nil }
 
         // A jump to an event, its `milestone`, may end at any time before its `limit`.
         let endsAtKnownTime = waypoint.milestone == nil

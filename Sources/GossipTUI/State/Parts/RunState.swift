@@ -61,7 +61,7 @@ struct RunState: Hashable {
     /// for the end of a step or a jump; the caller then sets no speed.
     var speedOfNodes: Int? {
         if cluster.isPast { return 0 }
-        if case .heading = clock.playback { return nil }
+        if case .runningTo = clock.playback { return nil }
         return isMoving ? clock.speed.thousandths : 0
     }
 

@@ -70,10 +70,6 @@ extension Comparison {
     /// True if there are measurements without the change and with it that can be compared fairly.
     var hasFairSides: Bool { sides != nil }
 
-    /// The outcome so far of the *control run*, a second simulation that repeats the same values
-    /// with the old setting; nil if the change has no such run.
-    var controlResult: ControlledResult? { result }
-
     /// Returns the sentence that tells the user what to do to get a comparison, such as "End the
     /// pause with :resume to compare them." Empty if nothing is needed, or nothing helps.
     ///

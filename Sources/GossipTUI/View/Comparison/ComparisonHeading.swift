@@ -14,7 +14,7 @@ import Text
 /// sample that a fault has affected is *held up*, and counts in an extra column instead of a bar.
 ///
 /// The baseline may come from a *control run*, which repeats the same values with the old setting.
-/// `comparison.result` is the result of that run.
+/// `comparison.controlResult` is the result of that run.
 struct ComparisonHeading {
     /// The `baseline`, without the user's change, or the `changed` side.
     let side: ComparisonSide
@@ -55,7 +55,7 @@ struct ComparisonHeading {
     var names: [String] {
         if isAboutPartition { return partitionNames }
 
-        let hasControlRun = comparison.result != nil
+        let hasControlRun = comparison.controlResult != nil
         return side == .baseline && hasControlRun ? controlRunNames : settingNames
     }
 
@@ -97,7 +97,7 @@ struct ComparisonHeading {
 
     /// `3 values`; with `first` before it if the control run has reached its limit of values.
     private var countedValues: String {
-        let omitsLaterValues = comparison.result?.isFull ?? false
+        let omitsLaterValues = comparison.controlResult?.isFull ?? false
         return (omitsLaterValues ? "first " : "") + compared.valueCount.grouped("value")
     }
 

@@ -7,7 +7,7 @@ import Text
 /// `HistogramPair` draws them.
 ///
 /// If a setting has changed, the baseline may come from a *control run*, which repeats the same
-/// values with the old setting. `comparison.result` is the result of that run.
+/// values with the old setting. `comparison.controlResult` is the result of that run.
 ///
 /// For a partition, the sides are the values before the cut and since the cut. An extra column
 /// beside the bars counts the samples that the cut has held up.
@@ -66,7 +66,7 @@ struct HistogramPairPane: Pane {
         let differInGossip = change.difference.scenarios.differs {
             $0.broadcastProtocol.antiEntropy
         }
-        guard !differInGossip, let controlResult = comparison.result else { return false }
+        guard !differInGossip, let controlResult = comparison.controlResult else { return false }
         return controlResult.sides.both.contains(where: \.hasShortcut)
     }
 
@@ -152,7 +152,7 @@ struct HistogramPairPane: Pane {
     private func placeholder(of side: ComparisonSide) -> String {
         // With a control run, both sides have the same values, so both are empty. The reason is
         // given once, in the upper histogram.
-        if let result = comparison.result {
+        if let result = comparison.controlResult {
             guard side == .baseline else { return "" }
             return result.isBehind ? "Simulating…" : "Waiting for a value."
         }

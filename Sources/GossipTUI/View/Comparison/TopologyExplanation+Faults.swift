@@ -16,7 +16,7 @@ extension TopologyExplanation {
 
     /// `n3 is down`; nil unless a node was down while the values spread.
     private var downNodesClause: String? {
-        guard comparison.result?.hasDownNodes == true else { return nil }
+        guard comparison.controlResult?.hasDownNodes == true else { return nil }
         // These are the nodes that are down now. There are none if all have restarted since.
         let down = Array(snapshot.downNodes)
         return switch down.count {

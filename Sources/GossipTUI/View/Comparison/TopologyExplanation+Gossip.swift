@@ -12,7 +12,7 @@ import Text
 extension TopologyExplanation {
     /// For each side, how gossip has affected the measured values; nil if the same values were not
     /// run on both topologies.
-    private var gossipEffects: Pair<ControlledResult.Figures>? { comparison.result?.sides }
+    private var gossipEffects: Pair<ControlledResult.Figures>? { comparison.controlResult?.sides }
 
     /// Returns true if the side with the longer paths has won or tied, and has had a shortcut.
     func isDecidedByGossip(_ maxima: Pair<TimeSpan>) -> Bool {

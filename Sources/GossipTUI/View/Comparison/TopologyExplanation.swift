@@ -219,7 +219,7 @@ struct TopologyExplanation {
     /// Returns the slowest flood in `graph` from the origins of the measured values; nil if a large
     /// graph was not searched from any of them.
     func slowestFlood(in graph: TopologyTable.Row) -> FloodProfile.Flood? {
-        guard let origins = comparison.result?.origins else { return nil }
+        guard let origins = comparison.controlResult?.origins else { return nil }
         let floods = graph.profile.floods.filter { origins.contains($0.origin) }
         return floods.max { $0.length < $1.length }
     }

@@ -26,9 +26,9 @@ extension MapView {
         let columns = mapColumns - marginColumns
         // The pane of statistics shows the main result. Without that pane, the caption must give
         // it.
-        let givesResult = !layout.shows(.statistics)
+        let givesResult = !layout.hasFrame(for: .statistics)
 
-        if layout.shows(.cluster),
+        if layout.hasFrame(for: .cluster),
             let own = pane.protocolCaption(within: columns, givesResult: givesResult)
         {
             return own
@@ -78,7 +78,8 @@ extension MapView {
 
         // The caption does not repeat a time that a pane shows.
         if pathPaneShowsTime(of: focus.value, state, in: layout) { return false }
-        let isInHeadline = layout.shows(.statistics) && headline(of: state).isTime(of: focus.value)
+        let isInHeadline =
+            layout.hasFrame(for: .statistics) && headline(of: state).isTime(of: focus.value)
         return !isInHeadline
     }
 
@@ -86,7 +87,9 @@ extension MapView {
     private static func pathPaneShowsTime(
         of value: ValueID, _ state: DashboardState, in layout: ScreenLayout
     ) -> Bool {
-        guard layout.shows(.path), let path = state.run.cluster.details.path else { return false }
+        guard layout.hasFrame(for: .path), let path = state.run.cluster.details.path else {
+            return false
+        }
         // If the user has chosen a node, the path leads there instead.
         let leadsToLastNode = !path.isChosen
         return path.value == value && leadsToLastNode

@@ -106,7 +106,7 @@ extension MapView {
 
         // If the map is about the failure detector, that overrides parts of the above, so it comes
         // last. Without the pane of statistics, its caption must give the main result.
-        let lacksStatistics = layout.map { !$0.shows(.statistics) } ?? false
+        let lacksStatistics = layout.map { !$0.hasFrame(for: .statistics) } ?? false
         run.suspicionView?.show(in: &pane, givesResult: lacksStatistics)
         return pane
     }

@@ -83,7 +83,7 @@ struct Header {
             return .metric("▶▶ \(Pacing.fastForwardSpeed.label)") + speedWord
         case (.playing, .autoPaused), (.paused, _):
             return .metric("\(glyphs == .ascii ? "||" : "‖") \(clock.speed.label)") + speedWord
-        case (.heading(let goal), _):
+        case (.runningTo(let goal), _):
             // A step or a seek is under way, and ends at an event or at a time.
             let destination = goal.milestone?.eventName ?? goal.limit.fineClock
             return .metric(glyphs == .ascii ? ">>" : "▶▶") + .label(" to \(destination)")

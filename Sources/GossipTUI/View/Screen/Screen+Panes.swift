@@ -57,7 +57,7 @@ extension Screen {
         if let edge = layout.counterEdge {
             // The statistics and a comparison of batch intervals have their own count of messages.
             let comparesBatching = cluster.comparison?.change.kind == .batching
-            let isCostShownElsewhere = layout.shows(.statistics) || comparesBatching
+            let isCostShownElsewhere = layout.hasFrame(for: .statistics) || comparesBatching
             TrafficCounter(snapshot: cluster.snapshot, showsCost: !isCostShownElsewhere).draw(
                 on: &canvas, in: edge)
         }

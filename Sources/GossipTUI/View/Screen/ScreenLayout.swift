@@ -146,11 +146,13 @@ struct ScreenLayout: Hashable {
         return showsSpread ? nil : frame(of: .cluster)
     }
 
-    /// Returns true if the pane has a frame. Compare `includes`.
-    func shows(_ pane: PaneKind) -> Bool { frame(of: pane) != nil }
+    /// Returns true if the pane has a frame.
+    func hasFrame(for pane: PaneKind) -> Bool { frame(of: pane) != nil }
 
     /// Returns true if the pane is on the screen at all, with a frame or as a summary line.
-    func includes(_ pane: PaneKind) -> Bool { shows(pane) || lines.contains { $0.pane == pane } }
+    func isVisible(_ pane: PaneKind) -> Bool {
+        hasFrame(for: pane) || lines.contains { $0.pane == pane }
+    }
 
     // MARK: Placing panes
 

@@ -100,7 +100,7 @@ enum StatisticsView: DashboardView {
         guard state.run.views.mainPane == .tradeOff else { return false }
         // The search has a chosen point as soon as it has found a front.
         let hasFront = state.paretoSearch.choice != nil
-        return hasFront && ScreenLayout(state).shows(.tradeOff)
+        return hasFront && ScreenLayout(state).hasFrame(for: .tradeOff)
     }
 }
 
