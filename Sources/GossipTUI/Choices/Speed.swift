@@ -13,7 +13,7 @@ struct Speed: Hashable {
         200_000, 500_000, 1_000_000,
     ].map(Speed.init(thousandths:))
 
-    /// The speed at the start: slow enough for the eye to follow one hop of 100 ms.
+    /// The speed of the opening scenario: slow enough for the eye to follow one hop of 100 ms.
     static let opening = Speed(thousandths: 250)
     /// The wall clock's speed.
     static let real = Speed(thousandths: 1_000)
@@ -35,7 +35,7 @@ struct Speed: Hashable {
     var trailTimes: TrailTimes {
         // By default there are 25 frames per second, but in slow motion there may be only 10.
         let frameOnScreen = TimeSpan.milliseconds(isAtLeastRealTime ? 40 : 100)
-        // A trail must outlast such a frame, or it could come and go without being drawn.
+        // A trail outlasts the longest time between two full redraws.
         let trailOnScreen = TimeSpan.milliseconds(250)
         return TrailTimes(
             frame: clusterTime(of: frameOnScreen), life: clusterTime(of: trailOnScreen))

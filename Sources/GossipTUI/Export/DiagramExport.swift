@@ -13,7 +13,7 @@ struct DiagramExport {
     let diagram: SequenceDiagram
     /// True to keep the newest messages if not all fit in a Mermaid file; false for the oldest.
     var keepsNewest = false
-    /// The files that the dashboard has written since it started, as they were when written.
+    /// The files that earlier exports wrote, as they were when written.
     var ownFiles: Set<FileVersion> = []
 
     /// The most messages in an exported diagram.
@@ -27,7 +27,7 @@ struct DiagramExport {
     /// that we write. `#58;` is Mermaid's escape for a colon.
     ///
     ///     sequenceDiagram
-    ///         title Messages#58; all
+    ///         title Messages#58; value 12
     ///         participant p0 as n0
     static let mermaid = FileKind(start: "sequenceDiagram\n    title Messages#58; ") { text in
         let participant = #/ {4}participant p\d+ as /#

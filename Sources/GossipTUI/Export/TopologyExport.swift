@@ -7,7 +7,7 @@ import Formats
 /// with the positions that the nodes have on the map.
 struct TopologyExport {
     let snapshot: ClusterSnapshot
-    /// The files that the dashboard has written since it started, as they were when written. An
+    /// The files that `:save` has written since the dashboard started, as they were then. An
     /// existing file is overwritten only if it is among them, and has not changed since.
     let ownFiles: Set<FileVersion>
 

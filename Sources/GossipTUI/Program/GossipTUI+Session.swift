@@ -30,7 +30,7 @@ extension GossipTUI {
         let run = session.isRecorded ? ClusterRun(session) : ClusterRun(session.scenario)
 
         // A run that ends with another digest is an error, unless another version of the program
-        // may be the cause. In that case there is a similar session to open instead.
+        // may be the cause. In that case there may be a similar session to open instead.
         let digest = run.session.digest
         if let substitute = try sessionOptions.substitute(for: session, endingWith: digest) {
             return try openSession(substitute, configuration)

@@ -81,9 +81,9 @@ struct RunPlayer {
     /// A race starts one value after another, each at the same node in all clusters. A lap is over
     /// when each running node has been the origin of a value, and the race then pauses.
     ///
-    /// The race speeds up as it goes. So that the run does not depend on that, it is simulated in
-    /// equal *steps*, each as long as a frame at the initial speed. At a higher speed, a step takes
-    /// less than a frame of the recording, and not every step is passed to `body`:
+    /// The race may speed up as it goes. So that the run does not depend on that, it is simulated
+    /// in equal *steps*, each as long as a frame at the initial speed. At a higher speed, a step
+    /// takes less than a frame of the recording, and not every step is passed to `body`:
     ///
     ///     step             0    1    2    3    4    5    6
     ///     speed            1x   1x   2x   2x   2x   2x   2x

@@ -5,7 +5,8 @@ import Formats
 ///
 /// A recorded command may name a message by its number. Another version of the file sends other
 /// messages, so that number would mean something else there. This type therefore remembers the
-/// message's link and content, and looks for a similar message in the new run.
+/// message's link and content, and looks for a similar message in the new run. The events differ
+/// too, so a command keeps only its time, and not its place among them.
 ///
 /// `Branches.replay` takes the commands from the old history, and calls `history(of:unless:)` for
 /// the new one.
@@ -13,7 +14,8 @@ struct PortableCommands: Sendable {
     private struct TimedCommand: Sendable {
         let instant: Instant
         let command: LiveCommand
-        /// The message that the command names by its number; nil if there is no such message.
+        /// The message that the command names by its number; nil if it names none, or if that
+        /// message is unknown.
         let message: MessageRecord?
     }
 
