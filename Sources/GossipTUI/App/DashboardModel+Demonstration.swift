@@ -8,7 +8,8 @@ import Formats
 /// dashboard chooses a telling origin, broadcasts there, and lets the map follow that value.
 ///
 /// The broadcast is recorded like a command of the user, so a replay repeats it without these
-/// rules. A *judged* run, which gets a verdict (`state.hasOutcome`), gets no extra broadcast.
+/// rules, and `ChangeDetector` finds its value in the history. A *judged* run, which gets a verdict
+/// (`state.hasOutcome`), gets no extra broadcast.
 extension DashboardModel {
     /// Starts a value that shows the effect of `commands`, which have just changed the first
     /// cluster. `previous` is that cluster's snapshot before the commands. Returns a clause for the

@@ -6,7 +6,7 @@ import Files
 extension DashboardModel {
     /// Writes the topology to `path`, or to a new file if it is nil.
     mutating func saveTopology(to path: String?) -> Notice {
-        // The files that this session has written may be overwritten.
+        // The topology files that this session has written may be overwritten.
         let receipt = TopologyExport(
             snapshot: state.run.cluster.snapshot, ownFiles: savedTopologyFiles
         )

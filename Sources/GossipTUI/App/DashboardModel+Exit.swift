@@ -82,7 +82,7 @@ extension DashboardModel {
             return []
         }
 
-        // Only the clusters of a race have names.
+        // In the user's own run, the clusters have names only in a race.
         let raceRemark = state.run.mode.behavior.clusterNames.first.map { name in
             "# That is \(name) without its \(clusters.rivals.count == 1 ? "rival" : "rivals")."
         }
@@ -90,9 +90,9 @@ extension DashboardModel {
         return lines + saveLastScreenshot(with: command.text)
     }
 
-    /// Returns the command that repeats the first cluster's run. A run that is too long for a line
-    /// is written to a session file, to which the command refers. Returns nil if that is not
-    /// allowed.
+    /// Returns the command that repeats the first cluster's run. A run that options cannot
+    /// describe in a line is written to a session file, to which the command refers. Returns nil if
+    /// that is not allowed.
     private mutating func commandForRun(mayWriteSessionFile: Bool) throws(SystemFailure)
         -> SharedCommand?
     {

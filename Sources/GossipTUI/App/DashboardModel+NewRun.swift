@@ -104,7 +104,8 @@ extension DashboardModel {
     }
 
     /// Starts a new run of `scenario`. If its topology differs from that of the `previous` run, a
-    /// value shows the difference.
+    /// value may show the difference, and a simulated run keeps the old scenario as its
+    /// `predecessor`, for the comparison.
     mutating func restart(as scenario: Scenario, after previous: RunState) {
         clusters = Clusters(clusters.first.restarted(as: scenario))
         let difference = ScenarioDifference(from: previous.cluster.snapshot.scenario, to: scenario)

@@ -84,8 +84,8 @@ extension DashboardModel {
             return
         }
 
-        // Measure how well the simulation keeps up with the chosen speed. That does not apply while
-        // real nodes are running.
+        // Measure how well the simulation keeps up with the chosen speed. Running real nodes are
+        // never slower than their own time.
         guard !clusters.first.hasRunningNodes else { return }
         speedMeter.note(wanted: clusterTime(of: elapsed), got: clusters.now - start, in: elapsed)
         state.run.clock.actualSpeed = speedMeter.actualSpeed

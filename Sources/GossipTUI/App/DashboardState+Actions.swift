@@ -136,8 +136,8 @@ extension DashboardState {
     }
 
     private mutating func controlTime(_ action: TimeAction) -> ActionResult {
-        // In the uplink pane, a step of the default length (nil) goes to the next or the previous
-        // value in the selected node's queue.
+        // In the uplink pane, a step of the default length (nil) follows the copies that the
+        // selected node uploads.
         if stepsThroughUplink {
             let node = run.selection.node
             if action == .step(nil) { return run.clock.stepInUplink(of: node, in: context) }

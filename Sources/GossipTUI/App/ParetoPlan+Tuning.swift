@@ -131,8 +131,8 @@ extension ParetoPlan {
         let defaultRecovery = Scenario().recovery
         shortened.recovery = defaultRecovery
         if scenario.broadcastProtocol.traits.sending.missesNodes {
-            // This protocol can miss nodes even without faults. It spreads a value within a few
-            // rounds or not at all, so a longer wait would only cost time.
+            // This protocol can miss nodes even without faults. Its nodes never go quiet, and a
+            // value spreads within a few rounds or not at all.
             let fifteenRounds = TimeSpan.milliseconds(Int64(15_000 * interval.inSeconds))
             shortened.recovery = min(defaultRecovery, .seconds(3) + fifteenRounds)
         }
@@ -149,7 +149,7 @@ extension ParetoPlan {
     }
 
     /// Returns the time for which the clients send requests: enough for a sample of values and for
-    /// several sending intervals. Larger numbers here give steadier results, and a slower search.
+    /// several sending intervals. Slow settings send few messages, so their runs can be longer.
     private static func timeLimit(for scenario: Scenario, sendingEvery interval: TimeSpan)
         -> TimeSpan
     {

@@ -5,7 +5,8 @@ import Engine
 ///
 /// In a race, several clusters spread the same values side by side. It shows one value at a time,
 /// which says nothing about the cost under load. Its statistics therefore come from these separate
-/// runs, whose load is set by the scenarios that the race passes in.
+/// runs. They have the scenario's load or, if it lacks clients or a time limit, by default 100
+/// requests per second for 20 s.
 struct RaceTrial: Sendable {
     private var runs: [WatchedRun]
 

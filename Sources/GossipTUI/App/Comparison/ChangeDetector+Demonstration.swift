@@ -137,6 +137,8 @@ extension ChangeDetector {
     /// grid, plays in slow motion, and no other command has followed.
     ///
     /// Playback pauses on the finished flood, because the next topology will be compared with it.
+    /// The value starts in the corner, so the control run of that comparison is the flood that the
+    /// user has just watched.
     private var openingDemonstration: Demonstration? {
         let scenario = run.scenario
         let isSlowMotion = !state.clock.speed.isAtLeastRealTime
