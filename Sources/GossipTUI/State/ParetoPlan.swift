@@ -4,14 +4,15 @@ import Text
 
 /// The combinations of settings that a Pareto search compares, all for the same cluster and load.
 /// The search looks for the best trade-offs between latency and messages. It runs each combination
-/// a few times without faults, and `ParetoSearch` collects the results.
+/// a few times without faults, about 300 short runs in all, and `ParetoSearch` collects the
+/// results.
 ///
 /// There are two kinds of plan:
 ///
 /// - `challenge` is for the cluster of the Gossip Glomers challenges, the exercises that set limits
 ///   for latency and messages. It combines each topology with each batch interval.
-/// - Any other cluster gets a plan of its own from `init(for:)`. Its `axes` are settings of the
-///   user's protocol, such as the interval and the fan-out.
+/// - Any other cluster gets a plan of its own from `init(for:)`. Its `axes` are the settings
+///   that `gossip-lab advise` would change, such as the interval and the fan-out.
 struct ParetoPlan: Hashable {
     /// A setting in which combinations differ.
     struct Axis: Hashable {
@@ -107,7 +108,7 @@ struct ParetoPlan: Hashable {
     }
 
     /// Returns the same settings without their names, to label a point in a chart: `100ms, 3 nodes,
-    /// x4` for an interval, a fan-out and a factor for retransmissions.
+    /// x4` for memberlist's `gossip_interval`, `gossip_nodes` and `retransmit_mult`.
     func label(of scenario: Scenario) -> String {
         words(for: scenario) { axis, value in
             if axis.name.hasSuffix("-fanout") { return Int(value)?.of("node") ?? value }

@@ -48,8 +48,8 @@ extension RaceCourse {
 
     /// Returns the distance between the numbers of successive origins.
     ///
-    /// The stride is a little over two fifths of the node count, so that successive origins are far
-    /// apart. It is coprime to the node count, so that it visits every node before it repeats any.
+    /// The stride is over two fifths of the node count, so the order jumps back and forth across
+    /// the cluster. It is coprime to the node count, so it visits every node before it repeats any.
     private static func stride(nodeCount: Int) -> Int {
         // With 25 nodes, 41.4 % are 10 nodes, so the search begins at 11.
         var stride = nodeCount * 414 / 1_000 + 1

@@ -37,7 +37,7 @@ struct ShownValue {
     // MARK: The values for results
 
     /// The shown value if it has reached every node, or else the latest such value before it; nil
-    /// if there is none.
+    /// if there is none. Recent values from before `lastSettingsChange` count only if selected.
     var finishedValue: ValueID? {
         guard let value else { return nil }
         let liveCount = snapshot.liveCount

@@ -3,15 +3,15 @@ import Engine
 import Formats
 import Text
 
-/// The load under which the dashboard shows batches: a steady 50 values a second.
+/// The load under which the dashboard shows batches: the article's steady 50 values a second.
 ///
 /// The dashboard opens with clients that send one value at a time or, if nodes batch, bursts of
 /// eight values. That *opening load* cannot show what a longer batch interval saves, because a
 /// burst fits into one or two batches at any interval. Batching pays only if values keep coming.
 ///
 /// So when the user chooses a new batch interval, the dashboard also switches the clients to the
-/// steady load. The opening load returns when batches are off, or when the cluster no longer
-/// `suits` the steady load.
+/// steady load, with a recorded command. The opening load returns when batches are off, or when the
+/// cluster no longer `suits` the steady load.
 enum SteadyLoad {
     /// The load with which the dashboard opens.
     private static let opening = Scenario.playground.workload

@@ -65,7 +65,7 @@ extension ClusterCommands {
     }
 
     /// Heals if `toggleHeals` is true, and otherwise partitions the cluster in halves. While the
-    /// notice is shown, the digits of the partition menu work too.
+    /// notice is shown, the digits of the partition menu work too, as released manuals promise.
     func toggleCut() -> ActionResult {
         if toggleHeals { return healByToggle() }
 

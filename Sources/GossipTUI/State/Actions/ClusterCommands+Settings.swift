@@ -70,7 +70,7 @@ extension ClusterCommands {
     }
 
     /// True if the run has finished with a verdict, and another batch interval should get its own
-    /// in a new run. False while faults are active, because a new run would end the user's faults.
+    /// in a new run. False while faults are active.
     private var wantsNewVerdict: Bool {
         let hasVerdict = cluster.phase == .finished && hasOutcome
         return hasVerdict && snapshot.faults.isEmpty && cluster.isSingleSimulation
