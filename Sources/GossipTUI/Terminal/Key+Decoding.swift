@@ -74,7 +74,8 @@ extension Key {
     }
 
     /// The common sequences for special keys, in case curses does not recognize them. Curses knows
-    /// only those in the terminal's terminfo entry, and a terminal may well send others.
+    /// only those in the terminal's terminfo entry. That covers one of two keyboard modes, and not
+    /// all terminals follow it.
     ///
     /// They are written without their Esc. Home and End count as Ctrl-A and Ctrl-E.
     private static let sequences: [String: Key] = [

@@ -128,8 +128,7 @@ extension LessonMode {
         let hasMoves = !moves.isEmpty
         let isSolved = grade?.isSolved ?? false
 
-        // ← and → turn pages until the user selects nodes with the keyboard. Then they move the
-        // selection, and `p` and `n` turn pages.
+        // If ← and → move the selection, `p` and `n` turn pages instead.
         let previousKey: Key = shown.selectsWithArrows ? "p" : .left
         let nextKey: Key = shown.selectsWithArrows ? "n" : .right
         let hasMovesOnNodes =

@@ -3,9 +3,9 @@ import Lessons
 
 /// The keys of a chapter and of a puzzle.
 ///
-/// A lesson has fixed keys of its own. Only the key for the spread view and a puzzle's moves come
-/// from the main screen's key bindings, `state.keys.mainScreen`. (The *spread* is a
-/// value's broadcast tree.)
+/// A lesson has fixed keys of its own. The key for the *spread*, a value's broadcast tree, comes
+/// from the main screen's key bindings, `state.keys.mainScreen`. So do a puzzle's keys for moves,
+/// the selection, messages, the menu and the command line.
 ///
 /// `shown` is the chapter on the screen. Its run stops at *still frames*, whose stages are
 /// `reading` for the text, `asking` for the question, and `answered` for the answer.
@@ -108,7 +108,7 @@ extension LessonMode {
     /// Returns the action of `key` in a puzzle; nil if it has the same meaning as in any chapter.
     private func puzzleAction(for key: Key, at puzzle: Puzzle, in state: DashboardState) -> Action?
     {
-        // ← and → turn pages, as in any chapter, until the user selects nodes with the keyboard.
+        // ← and → turn pages, as in any chapter, unless they select nodes.
         if key == .left || key == .right, !shown.selectsWithArrows { return nil }
 
         let usual = KeyMap.action(for: key, in: state.keys.mainScreen)

@@ -40,7 +40,7 @@ struct ModeTraits {
     /// True if the run may get a verdict, such as passed or failed. It gets one only if a challenge
     /// applies to it, or if its nodes are the user's own programs.
     var isJudged = true
-    /// True if a lesson's text explains the picture. This has three consequences:
+    /// True if a lesson's text explains the picture. Among the consequences:
     ///
     /// * The map follows a value even at a speed that is otherwise too high for that.
     /// * In a run without values, the map shows the failure detector.

@@ -24,7 +24,7 @@ struct RaceMode: ModeBehavior, Hashable {
 
     var clusterNames: [String] { race.names }
 
-    /// True before the first value, and once the latest value has reached all nodes.
+    /// True before the first value, and once the latest value has reached all live nodes.
     private var isBetweenHeats: Bool { race.course.heats.last?.isOver ?? true }
 
     // MARK: Actions
