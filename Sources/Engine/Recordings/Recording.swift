@@ -81,22 +81,28 @@ public struct Recording: Sendable {
         self.isHealable = isHealable
     }
 
+    /// Returns true if the event exists and has not been forgotten. The dashboard's log may list
+    /// older events than the recording keeps.
+    private func keepsEvent(_ number: Int) -> Bool {
+        (firstKeptEvent..<events.count).contains(number)
+    }
+
     /// Returns what the reply with this event number newly showed of logs, registers or lists; nil
-    /// if there is nothing. The event must not have been forgotten.
+    /// if there is nothing, or if the event is no longer kept.
     public func keyedAnswer(atEvent number: Int) -> KeyedAnswer? {
-        events.indices.contains(number) ? events[number].keyedAnswer : nil
+        keepsEvent(number) ? events[number].keyedAnswer : nil
     }
 
     /// Returns a short description of the message or request with this event number; nil if it
-    /// needs none beyond the values that it carries. The event must not have been forgotten.
+    /// needs none beyond the values that it carries, or if the event is no longer kept.
     package func words(atEvent number: Int) -> String? {
-        events.indices.contains(number) ? events[number].words : nil
+        keepsEvent(number) ? events[number].words : nil
     }
 
     /// Returns the body of the message that this event sent, with its short description; nil if the
     /// event has no body or is no longer kept.
     func body(atEvent number: Int) -> MessageBody? {
-        guard (firstKeptEvent..<events.count).contains(number) else { return nil }
+        guard keepsEvent(number) else { return nil }
         var body = events[number].body
         body?.words = events[number].words
         return body

@@ -31,6 +31,17 @@ struct RecordedClusterTests {
         return recording
     }()
 
+    @Test func `a forgotten event has no details`() {
+        var recording = Recording(
+            scenario: Self.scenario, names: NodeNames(), hasTopology: true, hasValues: true)
+        let event = RecordedEvent(.entered(.operating), at: .zero)
+        recording.add(Array(repeating: event, count: 10_000), until: .zero)
+        recording.forget(before: 9_000)
+        #expect(recording.words(atEvent: 0) == nil)
+        #expect(recording.keyedAnswer(atEvent: 0) == nil)
+        #expect(recording.body(atEvent: 0) == nil)
+    }
+
     @Test func `A recording that outlasts its run is played to its end`() {
         var recording = Recording(
             scenario: Self.scenario, names: NodeNames(), hasTopology: true, hasValues: true)
