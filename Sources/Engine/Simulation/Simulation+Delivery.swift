@@ -52,7 +52,7 @@ extension Simulation {
         else { return drop(message, .lost) }
 
         // `hasFaults` is also true while a command waits to drop, delay or duplicate a message.
-        if network.hasFaults { return queueDespiteFaults(message, due: due) }
+        if network.hasFaults { return queueDespiteFaults(message, leaving: departure, due: due) }
         enqueue(message, due: due)
     }
 
@@ -76,7 +76,9 @@ extension Simulation {
     }
 
     /// Queues `message` with the faults of its link, which may lose, delay or duplicate it.
-    private mutating func queueDespiteFaults(_ message: QueuedMessage, due: Instant) {
+    private mutating func queueDespiteFaults(
+        _ message: QueuedMessage, leaving departure: Instant, due: Instant
+    ) {
         // Services are numbered after the nodes, and faults do not affect them.
         let involvesService = max(message.source, message.destination).index >= scenario.nodeCount
         if involvesService { return enqueue(message, due: due) }
@@ -95,7 +97,7 @@ extension Simulation {
         var duplicate = message
         duplicate.content = messages.insert(content)
         queueUnlessCut(message, due: due + impairment.delay)
-        queueUnlessCut(duplicate, due: now + duplicateLatency + impairment.delay)
+        queueUnlessCut(duplicate, due: departure + duplicateLatency + impairment.delay)
     }
 
     /// Queues `message`. On an ideal network, a blocked link drops it at the time of sending.

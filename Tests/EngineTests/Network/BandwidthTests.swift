@@ -60,6 +60,26 @@ struct BandwidthTests {
         #expect(arrivals.dropFirst().map(\.transmission) == copies.map(\.transmission))
     }
 
+    @Test func `a duplicate does not arrive before the upload has ended`() {
+        func arrival(isDuplicated: Bool) -> Instant? {
+            var scenario = Scenario.idle
+            scenario.nodeCount = 2
+            scenario.topology = .line
+            scenario.network.delivery = .ideal
+            scenario.workload.valueSize = 125_000
+            scenario.network.nodeBandwidth = 1_000_000
+            var run = WatchedRun(scenario)
+            let link = LinkGroup.way(.some(0), .some(1))
+            run.apply(LiveCommand.strike(.duplication(link, share: isDuplicated ? 1 : 0)))
+            run.apply(LiveCommand.broadcast(at: NodeID(0)))
+            run.run(until: .zero + .seconds(5))
+            return run.arrivals(of: ValueID(0))?.arrivals.last?.at
+        }
+
+        #expect(arrival(isDuplicated: true) ?? .zero > .zero + .seconds(1))
+        #expect(arrival(isDuplicated: true) == arrival(isDuplicated: false))
+    }
+
     /// A flood of large values over a line of nodes takes the latency and the time for the bytes of
     /// every hop.
     @Test(arguments: [NetworkModel.Delivery.ideal, .maelstrom])
