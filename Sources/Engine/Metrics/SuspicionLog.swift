@@ -32,7 +32,7 @@ struct SuspicionLog: Sendable {
     /// The latest alarms, oldest first, each with the belief of every observer.
     private(set) var alarms: [FailureRumor] = []
     /// The latest node that crashed or paused, and when. It becomes nil when an observer changes
-    /// its belief about that node, or when any node restarts or resumes.
+    /// its belief about that node, or when that node restarts or resumes.
     private(set) var unnoticedOutage: (node: NodeID, start: Instant)?
     private let nodeCount: Int
     private var records: [NodeID: Record] = [:]
@@ -103,6 +103,6 @@ struct SuspicionLog: Sendable {
 
     private mutating func endOutage(of nodes: NodeSet) {
         for node in nodes { records[node]?.outage?.isOver = true }
-        unnoticedOutage = nil
+        if let unnoticed = unnoticedOutage, nodes.contains(unnoticed.node) { unnoticedOutage = nil }
     }
 }

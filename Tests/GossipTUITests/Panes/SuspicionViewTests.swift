@@ -35,6 +35,15 @@ struct SuspicionViewTests {
 
     private static let victim = NodeSet([NodeID(7)])
 
+    @Test func `a crash stays unnoticed when another node restarts`() throws {
+        var run = try Self.cluster()
+        let other = NodeSet([NodeID(1)])
+        run.apply(.strike(.kill(.nodes(.nodes(other)))))
+        run.apply(.strike(.kill(.nodes(.nodes(Self.victim)))))
+        run.apply(LiveCommand.restart(other))
+        #expect(Self.screen(run).contains("n7 is down. Nobody has noticed."))
+    }
+
     @Test func `a death is told from the silence to the last node that hears of it`() throws {
         var run = try Self.cluster()
         #expect(!Self.screen(run).contains("dead"))
