@@ -51,8 +51,10 @@ struct MembershipPane: Pane {
         // `snapshot.sides` has each node's side in a partition of the network. `matrix.sides` lists
         // the groups of a split brain, which have declared each other dead, and takes priority.
         var sideOfNode = snapshot.sides
-        for (side, nodes) in matrix.sides.enumerated() {
-            for node in nodes { sideOfNode[node.index] = side }
+        // A node that is down is in no such group, so the groups need numbers of their own.
+        let firstUnusedSide = sideOfNode.count
+        for (group, nodes) in matrix.sides.enumerated() {
+            for node in nodes { sideOfNode[node.index] = firstUnusedSide + group }
         }
 
         let nodes = matrix.rows.indices.map(NodeID.init)
