@@ -32,4 +32,10 @@ struct SplitBrainTests {
         }
         #expect(rows.map(\.1) == ["n0", "n2", "n4", "n6", "n1", "n3", "n5", "n7"])
     }
+
+    @Test func `the advice is a rejoin, and not gossip`() throws {
+        let snapshot = try splitCluster().state.run.cluster.snapshot
+        #expect(snapshot.needsRejoin && !snapshot.needsGossip)
+        #expect(snapshot.repairAdvice?.contains(":rejoin-interval") == true)
+    }
 }

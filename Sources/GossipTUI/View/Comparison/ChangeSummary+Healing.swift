@@ -24,9 +24,13 @@ extension ChangeSummary {
             // Some values from before the healing have not reached every node.
             titles = ["healed \((snapshot.now - healedAt).inSeconds.withOneDecimal) s ago"]
             reason = Self.fate(of: healing.pending)
-            // The snapshot has advice if values have stopped, and another setting would help.
-            let needsUsersHelp = snapshot.repairAdvice != nil
-            consequence = needsUsersHelp ? Self.gossipAdvice(in: context) : story
+            if snapshot.needsGossip {
+                consequence = Self.gossipAdvice(in: context)
+            } else if let rejoinAdvice = snapshot.repairAdvice {
+                consequence = [rejoinAdvice]
+            } else {
+                consequence = story
+            }
         } else if let end = healing.latestCompletion {
             // All values from before the healing have reached every node by now.
             let time = end - healedAt

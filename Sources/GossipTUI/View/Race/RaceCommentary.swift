@@ -109,7 +109,7 @@ struct RaceCommentary {
             unfinished.count == names.count ? everyone : unfinished.map { names[$0] }.conjoined
         let fate = "it \(commonState.predicate()) in \(place)."
 
-        let isRepairable = unfinished.contains { clusters[$0].repairAdvice != nil }
+        let isRepairable = unfinished.contains { clusters[$0].needsGossip }
         guard isRepairable else { return [fate] }
         return [
             "\(fate) A race with --gossip-mode push sends lost values again.",

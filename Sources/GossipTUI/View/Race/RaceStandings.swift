@@ -16,12 +16,12 @@ struct RaceStandings {
     /// Entry i is the number of values with which cluster i alone was first.
     private let winCounts: [Int]
     private let tieCount: Int
-    /// True if some cluster has lost values, and another setting would deliver them.
+    /// True if some cluster has lost values, and gossip would deliver them.
     private let needsRepair: Bool
 
     init(race: Race, in cluster: ClusterState) {
         let outcomes = race.course.outcomes(at: cluster.now)
-        needsRepair = cluster.snapshots.contains { $0.repairAdvice != nil }
+        needsRepair = cluster.snapshots.contains { $0.needsGossip }
         self.race = race
         names = race.names.map(\.inSentence)
         winCounts = names.indices.map { side in outcomes.count { $0 == .first(side) } }

@@ -136,16 +136,19 @@ extension ClusterSnapshot {
     /// A sentence that says what would deliver the values that have stopped; nil if there are none,
     /// or if nothing would.
     var repairAdvice: String? {
-        // In a split brain, two groups of nodes have declared each other dead, and make no contact.
-        if valueStates.incomplete.contains(where: { $0.state == .splitBrain }) {
-            return "Only a rejoin repairs that: try :rejoin-interval 30s."
-        }
+        if needsRejoin { return "Only a rejoin repairs that: try :rejoin-interval 30s." }
+        return needsGossip ? "Nothing repairs that: try :gossip-mode push." : nil
+    }
+
+    /// True if a split brain stops values: groups of nodes have declared each other dead, and make
+    /// no contact.
+    var needsRejoin: Bool { valueStates.incomplete.contains { $0.state == .splitBrain } }
+
+    /// True if values have stopped, and switching on gossip would deliver them.
+    var needsGossip: Bool {
+        if needsRejoin || scenario.broadcastProtocol.repairsLosses { return false }
 
         // A value that has stopped can be sent again only if some node still holds it.
-        let isRepairable = valueStates.incomplete.contains {
-            $0.state.hasStopped && !$0.holders.isEmpty
-        }
-        return isRepairable && !scenario.broadcastProtocol.repairsLosses
-            ? "Nothing repairs that: try :gossip-mode push." : nil
+        return valueStates.incomplete.contains { $0.state.hasStopped && !$0.holders.isEmpty }
     }
 }
