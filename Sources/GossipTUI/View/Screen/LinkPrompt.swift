@@ -21,6 +21,8 @@ struct LinkPrompt {
 
     /// The text; nil if no link is being drawn.
     var text: String? {
+        guard isDragging || acceptsKeys else { return nil }
+
         if meaning == .drop { return dropPrompt }
         if let source = drag.node, isDragging { return mousePrompt(from: source) }
         if let start = selection.linkStart, acceptsKeys { return keyPrompt(from: start) }
