@@ -37,8 +37,8 @@ struct SuspicionViewTests {
 
     @Test func `a crash stays unnoticed when another node restarts`() throws {
         var run = try Self.cluster()
-        let other = NodeSet([NodeID(1)])
-        run.apply(.strike(.kill(.nodes(.nodes(other)))))
+        let other = NodeID(1)
+        run.apply(.strike(.kill(.nodes(.nodes(NodeSet([other]))))))
         run.apply(.strike(.kill(.nodes(.nodes(Self.victim)))))
         run.apply(LiveCommand.restart(other))
         #expect(Self.screen(run).contains("n7 is down. Nobody has noticed."))
