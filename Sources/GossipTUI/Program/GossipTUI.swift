@@ -51,7 +51,7 @@ struct GossipTUI: ParsableCommand {
 
     @Flag(
         inversion: .prefixedNo,
-        help: "Whether to begin with a 14 s introduction to gossip. (default: no)")
+        help: "Whether to begin with a 16 s introduction to gossip. (default: no)")
     var intro: Bool?
 
     @OptionGroup(title: "Output without a terminal")

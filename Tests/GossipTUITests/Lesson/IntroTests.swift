@@ -1,3 +1,4 @@
+import ArgumentParser
 import Drawing
 import Engine
 import Formats
@@ -54,6 +55,11 @@ import Testing
         #expect(try holders(at: 10_800).count > left.count)
         #expect(try holders(at: 14_000).count == 1_024)
         #expect(Intro.end.sinceStart >= .seconds(14) && Intro.end.sinceStart <= .seconds(16))
+    }
+
+    @Test func `the help states the length of the intro`() {
+        let help = GossipTUI.helpMessage(includeHidden: true, columns: 1_000)
+        #expect(help.contains("a \(Int(Intro.end.sinceStart.inSeconds)) s introduction"))
     }
 
     @Test func anyKeyEndsTheOpeningWithTheClusterForFreePlay() {
