@@ -97,11 +97,11 @@ import Text
             Self.header(80) { $0.run.cluster.snapshot.phase = .recovering }.contains(
                 "no more requests"))
         let heading = Self.header(80) {
-            $0.run.clock.playback = .heading(Waypoint(limit: .zero + .seconds(99)))
+            $0.run.clock.playback = .runningTo(Waypoint(limit: .zero + .seconds(99)))
         }
         #expect(heading.contains("▶▶ to 1:39.00"))
         let seeking = Self.header(80) {
-            $0.run.clock.playback = .heading(StepUnit.batch.waypoint(from: .zero))
+            $0.run.clock.playback = .runningTo(StepUnit.batch.waypoint(from: .zero))
             $0.preferences.glyphs = .ascii
         }
         #expect(seeking.contains(">> to batch"))
