@@ -28,7 +28,7 @@ struct SplitBrainTests {
         player.state.run.views.current = .nodes
         player.play(to: .zero + .seconds(125))
         let rows = try player.lines(of: .membership).compactMap {
-            $0.firstMatch(of: /^\W*(n\d) [^n]/)
+            $0.firstMatch(of: /^\W*(n\d)(?: [^n]|$)/)
         }
         #expect(rows.map(\.1) == ["n0", "n2", "n4", "n6", "n1", "n3", "n5", "n7"])
     }
