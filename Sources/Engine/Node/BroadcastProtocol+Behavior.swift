@@ -15,10 +15,12 @@ extension BroadcastProtocol {
 
     // MARK: The links that values take
 
-    /// True if `gossipsWithNeighbors` is supported.
+    /// True if the rule supports `gossipsWithNeighbors`, the setting with which a node draws its
+    /// random peers from its neighbours, and not from all nodes.
     package var canGossipWithNeighbors: Bool { !traits.sending.knowsAllNodes }
 
-    /// The links that values take.
+    /// The links that values take: those of the scenario's topology (`given`), those of a topology
+    /// that belongs to the rule (`own`), or any links (`random`).
     package var routing: ProtocolTraits.Routing {
         // If the random peers are drawn from the neighbours, values follow the scenario's topology.
         let drawsNeighbors = gossipsWithNeighbors && canGossipWithNeighbors
@@ -46,14 +48,19 @@ extension BroadcastProtocol {
 
     // MARK: The time at which values are sent
 
-    /// True if a node forwards each new value at once, to all neighbours but the sender.
+    /// True if the protocol is the plain flood: a node forwards each new value to all neighbours
+    /// but the sender, and batching is off (`eager`). The simulation has a fast path for this.
     var floodsAtOnce: Bool { rule.floods && batching == .eager }
 
-    /// True if the node has its strategy send the queued values after each input, without waiting
-    /// for the batch timer.
+    /// True if a node with a strategy calls its `flush` after each input, to send the queued
+    /// values. Otherwise the values wait for a timer.
     var flushesAtOnce: Bool { batching == .eager && !traits.sending.alwaysBatches }
 
-    /// True if a node is known to forward a value as soon as it learns it, without a timer.
+    /// True if no batch interval, round or timer of a protocol file holds a value back, so that the
+    /// time of a hop can be taken to be the network's latency.
+    ///
+    /// Unlike the two properties above, this only describes a run, and does not steer it. It
+    /// disregards the trait `alwaysBatches`, whose timer is very short (see `batchTick`).
     package var forwardsAtOnce: Bool {
         batching == .eager && roundInterval == nil && !fileMaySetTimers
     }
@@ -93,9 +100,11 @@ extension BroadcastProtocol {
 
     // MARK: Repair
 
-    /// True if nodes keep version vectors. That needs messages with the origin of each value, and a
-    /// strategy to store the vectors. The rule `direct`, for example, has a strategy only if its
-    /// anti-entropy asks for vectors.
+    /// True if nodes keep version vectors, which summarize the values that a node has from each
+    /// origin.
+    ///
+    /// The rules whose messages carry origins are `hub` and `direct`, and the strategies of both
+    /// keep vectors. But `direct` runs without a strategy unless its anti-entropy asks for vectors.
     package var usesVectors: Bool { traits.recovery.carriesOrigins && hasStrategy }
 
     /// True if a restarted node tells the others, without waiting for a message.
@@ -132,10 +141,12 @@ extension BroadcastProtocol {
         resetSettings(unsupportedBy: new)
     }
 
-    /// Returns true if `new` does the job of the present anti-entropy itself.
+    /// Returns true if `new` makes the present anti-entropy redundant, so that a switch drops it.
     private func replacesAntiEntropy(_ new: DisseminationRule) -> Bool {
-        // If the present rule forwards nothing, its anti-entropy serves as rounds of gossip.
+        // Under a rule that sends nothing, the periodic exchanges of anti-entropy are what spreads
+        // the values. A new rule with rounds of its own takes over that job.
         let replacesRounds = rule.sendsNothing && new.roundInterval != nil
+
         let repairsLossesItself = new.traits.recovery.isBuiltIn
         return replacesRounds || repairsLossesItself
     }

@@ -26,19 +26,22 @@ protocol FaultCapability {
     /// rule has the trait `announcesRestarts`.
     mutating func announceRestart(on host: inout some NodeHost)
 
-    /// Begins a stall: a pause in which the node neither sends nor receives, but `unpausedTimer`
-    /// still fires.
+    /// Tells the strategy that its node is paused, but that `unpausedTimer` will go on firing.
+    /// Until `resume`, the strategy must hold back the messages that this timer would send.
+    ///
+    /// This is called only if the scenario has `timersRunWhilePaused`. In an ordinary pause, the
+    /// node gets no calls at all, and so needs no warning.
     mutating func stall()
 
-    /// Resumes after a pause.
+    /// Resumes after either kind of pause.
     mutating func resume(on host: inout some NodeHost)
 }
 
 /// The timer that also fires at a paused node, if the scenario lets timers run during pauses. The
 /// failure detector of memberlist uses it.
 ///
-/// The simulation recognizes this timer by its number alone, so the number lies above those of the
-/// other strategies' timers.
+/// The simulation recognizes this timer by its number alone, so no other strategy may use that
+/// number. The offset is arbitrary: it leaves them four timers, and none needs more than three.
 let unpausedTimer = firstStrategyTimer + 4
 
 extension FaultCapability {
@@ -56,10 +59,13 @@ protocol InspectionCapability {
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport
 
     /// Returns the values that the node will send, offer or request when one of its timers fires.
-    /// `event` is what values normally wait for in this protocol: a batch or a round.
     ///
-    /// `ValueSurvey` reads the result. A value that is missing from it may be reported as stopped,
-    /// although the node will still send it.
+    /// Each `PlannedSend` has a label that tells the user what its values are waiting for. `event`
+    /// is the label for ordinary sends, a batch or a round, which the caller derives from the
+    /// protocol's settings. A strategy makes its own labels for other sends, such as "a retry".
+    ///
+    /// The list must be complete: `ValueSurvey` may tell the user that a value has stopped
+    /// spreading if no node plans to send it.
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend]
 
     /// True if a pending timer may still send values that `unsent` does not list.
@@ -92,8 +98,9 @@ extension DisseminationStrategy {
 /// A strategy's reaction to events that concern the run itself, and not the simulated cluster.
 /// Push-sum and protocol files (protocols written in Python) need them.
 protocol SimulationCapability {
-    /// Called after `take` if the user has broadcast the value by hand. Push-sum then raises the
-    /// node's input.
+    /// Tells the strategy that the value which it has just been given
+    /// (`DisseminationStrategy.take`) was broadcast by the user's own hand. Push-sum, which
+    /// computes the average of the nodes' inputs, then raises this node's input.
     mutating func handleManualBroadcast()
 
     /// Tells the node of its next event, so that it can have the result computed in advance.

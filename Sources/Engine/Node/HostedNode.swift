@@ -3,7 +3,9 @@
 /// Its host supplies requests, messages and the time, stores its values, and performs its effects.
 /// The same initial state and the same calls have the same effects on any host.
 ///
-/// The node only routes those inputs to the article's three ideas, which are in `Article`:
+/// The node only routes those inputs to three mechanisms, each a type in the folder `Article`:
+/// flooding, batching and random gossip. They come from the article that this project implements,
+/// "Efficient Gossip in Distributed Systems".
 ///
 ///     broadcast, receive -> learn -> forward -> Flood, or Batcher
 ///     batch timer        -> Batcher
@@ -201,11 +203,14 @@ extension HostedNode {
         on host: inout some NodeHost
     ) {
         if case .all = message.payload {
-            // A whole set is anti-entropy: the strategy replies before the node learns.
+            // The peer's whole set of values is part of anti-entropy. The strategy gets only the
+            // control message, which is all that it needs to reply. The node learns the set
+            // afterwards, so that the reply does not return the peer's own values.
             strategy?.receive([], controlMessage, from: source, on: &host)
             let relays = protocolInUse.relaysRepairs
             learn(valuesIn: message.payload, from: source, relays: relays, on: &host)
         } else {
+            // The strategy adds these values to the host itself.
             strategy?.receive(message.values, controlMessage, from: source, on: &host)
         }
 
@@ -237,8 +242,11 @@ extension HostedNode {
         }
     }
 
-    /// Takes the random numbers and the batch phase of `twin`, a copy of this node that has changed
-    /// its protocol, so that chance does not decide which of the two protocols looks better.
+    /// Takes the random numbers and the batch phase of `twin`.
+    ///
+    /// To show the effect of a change of settings, the dashboard runs two copies of the cluster.
+    /// This node is in the copy without the change, and `twin` is the same node in the copy with
+    /// it. They are synchronized so that chance does not decide which copy looks better.
     mutating func synchronize(with twin: HostedNode, on host: inout some NodeHost) {
         sampler = twin.sampler
         batcher.alignTimer(with: twin.batcher, on: &host)
@@ -254,11 +262,18 @@ extension HostedNode {
         createStrategy()
         strategy?.start(on: &host)
 
-        // New version vectors omit the values so far, so swap those with n0.
-        if protocolInUse.usesVectors, id != NodeID(0) {
-            gossip.exchange(with: [NodeID(0)], mode: .pushPullDigest, on: &host)
-        }
-
+        if protocolInUse.usesVectors { exchangeEarlierValues(on: &host) }
         for value in leftovers { forward(value, from: nil, on: &host) }
+    }
+
+    /// Repairs losses from before a switch to a protocol with version vectors.
+    ///
+    /// Such a protocol finds missing values by comparing vectors, which summarize what each node
+    /// has received. But a new strategy's vector starts empty, so it cannot show that an earlier
+    /// value is missing. Each node therefore compares its actual values once with a common partner,
+    /// n0. This is a best effort: the exchange is not repeated if n0 cannot be reached.
+    private mutating func exchangeEarlierValues(on host: inout some NodeHost) {
+        let partner = NodeID(0)
+        if id != partner { gossip.exchange(with: [partner], mode: .pushPullDigest, on: &host) }
     }
 }

@@ -1,7 +1,7 @@
 /// Batching: a node collects new values, and sends them together when its batch timer fires.
 ///
 /// A link then carries at most one message per interval, however many values there are. In return,
-/// a value waits up to one interval at each hop.
+/// a value waits up to one interval at each hop. Each `HostedNode` has one batcher.
 struct Batcher: Sendable {
     /// A value that waits for the next batch, and its sender; nil for a client.
     struct PendingValue: Hashable, Sendable {
@@ -18,7 +18,8 @@ struct Batcher: Sendable {
         pending.append(PendingValue(value: value, source: source))
     }
 
-    /// Sends the collected values to each receiver. In the article, those are the neighbours.
+    /// Sends the collected values to the receivers that the protocol's rule names: the neighbours
+    /// in a flood, and random nodes or all nodes in its variants.
     mutating func send(
         under settings: BroadcastProtocol, using sampler: inout PeerSampler,
         on host: inout some NodeHost
@@ -29,7 +30,8 @@ struct Batcher: Sendable {
             // As without batches, a flood does not send a value back to where it came from.
             let values = settings.rule.floods ? values(notFrom: receiver) : pending.map(\.value)
 
-            // The article also sends empty batches, so its traffic does not depend on the load.
+            // With `sendsEmpty`, even an empty batch is sent, so the number of messages does not
+            // depend on the load.
             guard sendsEmpty || !values.isEmpty else { continue }
             host.send(Message.Content(kind: .dissemination, payload: .batch(values)), to: receiver)
         }
@@ -58,9 +60,13 @@ struct Batcher: Sendable {
     }
 
     /// Moves the timer, so that it fires together with that of `other` as often as it can.
+    ///
+    /// This serves the dashboard, which compares two copies of a run: with and without a change of
+    /// settings. `other` belongs to the same node in the other copy. With unrelated timers, one
+    /// copy could look faster merely because its next batch happens to be due sooner.
     mutating func alignTimer(with other: Batcher, on host: inout some NodeHost) {
-        guard let old = ticker, let model = other.ticker else { return }
-        ticker?.align(with: model, after: host.now)
+        guard let old = ticker, let otherTicker = other.ticker else { return }
+        ticker?.align(with: otherTicker, after: host.now)
         if ticker != old { host.set(NodeTimer.batch.rawValue, at: ticker?.deadline) }
     }
 

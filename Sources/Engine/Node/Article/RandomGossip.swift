@@ -1,11 +1,21 @@
 /// Random gossip, or anti-entropy: on a timer, a node exchanges its values with a few random nodes.
 ///
-/// The exchanges never stop, so every missing value arrives once a partition has healed. The
-/// article uses `push`: the node sends all its values, and needs no reply.
+/// The exchanges never stop, so every missing value arrives once a partition has healed. In the
+/// basic mode, `push`, the node sends all its values, and needs no reply. In `pull` and `pushPull`,
+/// the peer replies with all of its own.
+///
+/// The mode `pushPullDigest` transfers only the values that are missing. It begins with a digest,
+/// which names a node's values without carrying them. If the node holds 1 and 2, and the peer holds
+/// 2 and 3:
+///
+///     node ── digest: I hold 1 and 2 ─────────────────▶ peer
+///     node ◀─ difference: here is 3, and I want 1 ───── peer
+///     node ── batch: here is 1 ───────────────────────▶ peer
 struct RandomGossip: Sendable {
     /// Nil if the node has no anti-entropy.
     private var ticker: Ticker?
-    /// The values that replies use in strict rounds, where a value makes one hop a round.
+    /// The node's values when the present round began. With the setting `hasStrictRounds`, replies
+    /// use these, so that a value travels only one hop per round.
     private var valuesAtRoundStart = ValueSet()
 
     /// Begins a round, and returns its random peers; nil if the node skips the round.
@@ -27,7 +37,7 @@ struct RandomGossip: Sendable {
         let message =
             switch mode {
             case .push: Message.Content(kind: .repair, payload: .all(host.values))
-            // The variants ask for a reply, which `answer` gives.
+            // The other modes ask for a reply, which `answer` gives.
             case .pull: Message.Content(kind: .request, payload: .batch([]))
             case .pushPull: Message.Content(kind: .request, payload: .all(host.values))
             case .pushPullDigest: Message.Content(kind: .request, payload: .digest(host.values))
@@ -43,10 +53,12 @@ struct RandomGossip: Sendable {
         under settings: BroadcastProtocol, using sampler: inout PeerSampler,
         on host: inout some NodeHost
     ) {
-        ticker = settings.antiEntropy.map {
-            let interval = settings.exchangeInterval(nodeCount: sampler.nodeCount) ?? $0.interval
-            return Ticker(
-                every: interval, clock: $0.clock, start: host.now, random: &sampler.random)
+        if let clock = settings.antiEntropy?.clock,
+            let interval = settings.exchangeInterval(nodeCount: sampler.nodeCount)
+        {
+            ticker = Ticker(every: interval, clock: clock, start: host.now, random: &sampler.random)
+        } else {
+            ticker = nil
         }
         host.set(NodeTimer.antiEntropy.rawValue, at: ticker?.deadline)
     }
@@ -57,10 +69,10 @@ struct RandomGossip: Sendable {
     }
 }
 
-/// The variants that the article does not need: pulls, digests and strict rounds.
+/// The parts that a plain push does not need: replies and strict rounds.
 extension RandomGossip {
-    /// Replies to a request that carries `payload`. Call this before storing the values in
-    /// `payload`, which the peer already has.
+    /// Replies to a request that carries `payload`. The caller stores the values in `payload`, but
+    /// only afterwards, so that the reply does not return them to the peer.
     func answer(
         _ payload: Message.Payload, to peer: NodeID, under settings: BroadcastProtocol,
         on host: inout some NodeHost
@@ -72,19 +84,20 @@ extension RandomGossip {
         case .one, .batch, .all:
             host.send(Message.Content(kind: .repair, payload: .all(values)), to: peer)
 
-        case .digest(let held):
-            let wanted = held.subtracting(values)
-            let missing = Array(values.subtracting(held))
-            if !wanted.isEmpty {
-                let difference = Message.Payload.difference(missing, wanted: wanted)
+        case .digest(let heldByPeer):
+            let missingHere = heldByPeer.subtracting(values)
+            let missingAtPeer = Array(values.subtracting(heldByPeer))
+            if !missingHere.isEmpty {
+                let difference = Message.Payload.difference(missingAtPeer, wanted: missingHere)
                 host.send(Message.Content(kind: .request, payload: difference), to: peer)
-            } else if !missing.isEmpty {
-                host.send(Message.Content(kind: .repair, payload: .batch(missing)), to: peer)
+            } else if !missingAtPeer.isEmpty {
+                host.send(Message.Content(kind: .repair, payload: .batch(missingAtPeer)), to: peer)
             }
 
-        case .difference(_, let wanted):
-            // After a restart the node may hold less than its digest said.
-            let found = wanted.filter(host.values.contains)
+        case .difference(_, let wantedByPeer):
+            // The peer has chosen from this node's digest, which listed `host.values` even in a
+            // strict round. If the node has restarted since then, it may no longer hold them all.
+            let found = wantedByPeer.filter(host.values.contains)
             guard !found.isEmpty else { return }
             host.send(Message.Content(kind: .repair, payload: .batch(found)), to: peer)
         }

@@ -1,4 +1,5 @@
-/// A simulated cluster at one instant, as a `ProtocolMonitor` sees it.
+/// A simulated cluster at one instant, as a `ProtocolMonitor` sees it. A monitor takes the
+/// measurements that are special to one protocol, and may judge whether its nodes have converged.
 ///
 /// The simulation fills in the first group of fields for each call of the monitor. It adds the
 /// other groups only for a report, or for a snapshot that the dashboard shows. A node is live
@@ -30,11 +31,18 @@ struct MonitoredCluster {
     let messagesInFlight: () -> [Message]
     /// True if results count the nodes that are down like live nodes (`--legacy-convergence`).
     let countsDownNodes: Bool
-    /// The nodes that have restarted, and stay idle until a message arrives. Empty if nodes are
-    /// durable, which means that they store their clients' values.
+    /// The nodes that have restarted, but whose code has not begun to run. Like the real node
+    /// program, a restarted node normally waits for its first input, so a monitor cannot count on
+    /// it to send.
+    ///
+    /// The set is empty if nodes are durable (they keep their clients' values on disk), because
+    /// such nodes start by themselves.
     let dormantNodes: NodeSet
-    /// Returns the parts into which lasting faults have split the live nodes: the groups that can
-    /// exchange messages from now on. O(links). Returns nil unless all of these hold:
+    /// Returns the groups of live nodes that can still exchange messages, once the faults are
+    /// permanent. With these, a monitor can stop waiting for an agreement that cannot come: under a
+    /// lasting partition, each side of push-sum settles on an average of its own. O(links).
+    ///
+    /// Returns nil unless all of these hold:
     ///
     /// - The run waits for its live nodes to converge.
     /// - It has had a fault.
@@ -56,22 +64,24 @@ struct MonitoredCluster {
     var broadcastCount = 0
     var disseminationCount = 0
 
-    // MARK: For a snapshot
+    // MARK: For a snapshot (otherwise empty, false or nil)
 
-    /// The spread (the nodes reached so far) of the snapshot's recent values, oldest first; empty
-    /// except in a snapshot.
+    /// The newest values, which the snapshot itself lists, oldest first. A `ValueSpread` tells
+    /// which nodes a value has reached so far.
     var recentValues: [ValueSpread] = []
     /// Returns true if a message is bringing one of the `recentValues` to a node that lacks it, or
     /// is offering or requesting that value. O(messages).
     var isOnItsWay: (ValueID) -> Bool = { _ in false }
-    /// A longer series than `recentValues`, computed on demand: the spread of the values since the
-    /// last change of settings, newest first and at most a thousand. Empty except in a snapshot.
+    /// A longer history for statistics, computed on demand: the values since the last change of
+    /// settings, newest first and at most a thousand. `latestValues(where:)` selects from it.
     var values = AnySequence<ValueSpread>([])
     /// True if clients send new values while others are spreading.
     var isUnderLoad = false
-    /// Returns the number of messages that have listed a recent value; nil except in a snapshot.
+    /// Returns the number of messages that have carried a value, alone or in a batch; nil if the
+    /// value is too old. Announcements of the value, and messages with a node's whole set, do not
+    /// count.
     var copyCount: (ValueID) -> Int? = { _ in nil }
-    /// The latest outage that every live node has detected; nil except in a snapshot.
+    /// The latest outage that every live node has detected.
     var detection: Detection?
 
     // MARK: Queries
@@ -82,8 +92,8 @@ struct MonitoredCluster {
     /// The word for a node in results: `live node` if any node is down. O(nodes).
     var nodeNoun: String { nodeStates.contains(.down) ? "live node" : "node" }
 
-    /// Returns the finished values that the dashboard's main result is about, newest first: only
-    /// the latest or, under load, enough of them for a steady mean.
+    /// Returns the newest of `values` that have finished spreading, for the dashboard's main
+    /// result: only one or, under load, enough for a steady mean.
     func latestValues(where isFinished: @escaping (ValueSpread) -> Bool) -> [ValueSpread] {
         // A higher count makes the mean steadier, but slower to follow a change.
         let countUnderLoad = 50

@@ -12,12 +12,12 @@ import Text
 /// effects beyond the `RunawayLimits`, stop the host. `FileNode+Sending` sends the messages.
 struct FileNode: DisseminationStrategy {
     private let path: String
-    private let runner: any ProtocolRunner
+    let runner: any ProtocolRunner
     /// The file's handlers, and the properties of its verbs (the names of its messages).
     let declarations: ProtocolFile.Declarations
     /// Everything that the runner gets with an event, including the node's stored fields.
-    private var context: NodeContext
-    private var random: RandomStream
+    private(set) var context: NodeContext
+    private(set) var random: RandomStream
     /// The pending timers, which share one timer of the host.
     private var timers = Heap<Ranked<NodeEffects.Timer>>()
     /// The number of timers ever set, which orders timers with equal deadlines.
@@ -27,7 +27,7 @@ struct FileNode: DisseminationStrategy {
     private var limits = RunawayLimits()
     /// The host's count of changed connections at the time when `context.disconnected` was last
     /// computed; nil if the next event must compute it.
-    private var connectionVersion: Int?
+    private(set) var connectionVersion: Int?
     /// The character that the file has chosen for this node on the map (`self.mark`).
     private(set) var mark: Unicode.Scalar?
     /// The peers that the file has chosen for this node (`self.links`); nil if it has set none.
@@ -46,15 +46,22 @@ struct FileNode: DisseminationStrategy {
         runner = file.runner
         declarations = file.declarations ?? ProtocolFile.Declarations()
         context = NodeContext(id: id, nodeCount: nodeCount, settings: file.settings)
+
+        // A file can be run under the rules of version 0.8.0, which differ in details such as how
+        // Python objects are copied. The runner applies those rules.
         context.hasLegacyCopying = file.hasLegacyCopying
 
-        // The node's anti-entropy also draws from `random`. Take the seed from a copy, so that
-        // anti-entropy gets the same random numbers as it would beside the built-in flood.
+        // Draw the seed from a copy, so that `random` does not advance. Anti-entropy picks its
+        // peers with `random`, and should pick the same ones under a file as under the built-in
+        // flood.
         var copy = random
         self.random = RandomStream(state: copy.next())
     }
 
     var maySendLater: Bool { !timers.isEmpty }
+
+    /// The pending timer that is due first.
+    var earliestTimer: NodeEffects.Timer? { timers.min?.entry }
 
     /// Returns the pending timers whose delays exceed `delay`, in any order.
     func timers(longerThan delay: TimeSpan) -> [LateTimer] {
@@ -95,6 +102,8 @@ struct FileNode: DisseminationStrategy {
     // MARK: Events
 
     mutating func start(on host: inout some NodeHost) {
+        // `valueLimit` is one more than the highest value that the node has heard of. It stands for
+        // the number of values so far, with which the `RunawayLimits` grow.
         context.valueLimit = host.values.max().map { $0.index + 1 } ?? 0
         context.runSeed = host.runSeed
         context.valueSize = host.valueSize
@@ -129,7 +138,7 @@ struct FileNode: DisseminationStrategy {
 
     /// Returns the event that a message causes; nil if no handler runs. A message whose verb has no
     /// handler only delivers its `new` values.
-    private func event(
+    func event(
         _ control: ControlMessage?, carrying values: [ValueID], new: [ValueID], from source: NodeID
     ) -> NodeEvent? {
         if let control, hasHandler(control.verb) {
@@ -170,13 +179,23 @@ struct FileNode: DisseminationStrategy {
         }
 
         if host.isLookingAhead {
-            // This host is a copy of the run that only collects the coming events, so that the
-            // runner can compute them in advance. Note the held values, as the runner would.
-            host.expect(ExpectedEvent(event: event, node: context))
-            context.state.heldWords = context.heldWords
+            collect(event, on: &host)
         } else {
             runHandler(for: event, on: &host)
         }
+    }
+
+    /// Lists `event` without running its handler. A round trip to Python is slow, so `Lookahead`
+    /// runs a throwaway copy of the simulation to find the coming events, which the runner then
+    /// computes in one trip.
+    @inline(__always)
+    private mutating func collect(_ event: NodeEvent, on host: inout some NodeHost) {
+        host.expect(ExpectedEvent(event: event, node: context))
+
+        // Python is sent only the changes to the node's values: the difference between the present
+        // set, `heldWords`, and the set at the previous event, `state.heldWords`. The runner
+        // normally updates the latter, but it is not called here.
+        context.state.heldWords = context.heldWords
     }
 
     /// Fills in the context for the next event. `heldWords` is the node's set of values, as bits.
@@ -270,52 +289,5 @@ struct FileNode: DisseminationStrategy {
 
     private func log(_ lines: [String], on host: inout some NodeHost) {
         for text in lines { host.log(NodeLogLine(node: context.id, instant: host.now, text: text)) }
-    }
-
-    // MARK: Forecasts
-
-    /// Tells the runner of the event that the simulation foresees for this node, so that the runner
-    /// can compute the result in advance.
-    ///
-    /// This builds the event and the context that `handle` would, but from copies, so the node does
-    /// not change. A wrong forecast only costs time.
-    func expect(_ forecast: NodeForecast) {
-        // If connections have changed, the stored context is out of date, so make no forecast.
-        guard forecast.connectionVersion == connectionVersion else { return }
-
-        var held = forecast.held
-        var next = context
-        let expected: NodeEvent?
-        if let message = forecast.message {
-            let values = message.content.values
-            let control = message.content.controlMessage
-            let new = values.filter { held.insert($0) }
-            next.raiseValueLimit(for: values, control)
-            expected = event(control, carrying: values, new: new, from: message.source)
-        } else {
-            // Without a message, the forecast is of the node's earliest timer.
-            expected = timers.min.map { .timer($0.entry) }
-        }
-        guard let expected else { return }
-
-        var random = random
-        next.seed = random.next()
-        next.now = forecast.instant
-        next.heldWords = held.words
-        next.hasNewConnections = false
-        runner.expect(ExpectedEvent(event: expected, node: next))
-    }
-}
-
-/// The upkeep of `valueLimit`. Values are numbered from 0, and the limit is one more than the
-/// highest number that the node has heard of, even if a message only named that value.
-extension NodeContext {
-    fileprivate mutating func raiseValueLimit(for value: ValueID) {
-        valueLimit = max(valueLimit, value.index + 1)
-    }
-
-    fileprivate mutating func raiseValueLimit(for values: [ValueID], _ control: ControlMessage?) {
-        for value in values { raiseValueLimit(for: value) }
-        for value in control?.named ?? [] { raiseValueLimit(for: value) }
     }
 }

@@ -5,8 +5,9 @@
 /// the mesh, so the messages GRAFT and PRUNE travel on a reliable stream.
 ///
 /// At each heartbeat, `GossipSubNode` calls `updateConnections` if the mesh `isOutdated`, and then
-/// `maintain`, which aims for D peers (`GossipSubParameters.degree`). Some of them should be
-/// outbound: this node, and not the peer, has opened the connection.
+/// `maintain`. That restores the mesh to `degree` peers if it has fewer than `lowDegree`, or if it
+/// is *full*: it has `highDegree` or more. At least `outboundDegree` peers should be *outbound*:
+/// this node, and not the peer, has opened the connection.
 struct Mesh: Sendable {
     private(set) var peers: [NodeID] = []
     /// True if the mesh is known to be within its bounds, so that `maintain` need not check its
@@ -69,39 +70,52 @@ struct Mesh: Sendable {
     /// of a partition would keep their separate meshes after it has healed, because neither side is
     /// short of peers.
     mutating func updateConnections(on host: inout some NodeHost) -> [NodeID] {
-        // The first check has no earlier neighbours to compare with, so step 1 does nothing.
         let isFirstCheck = connectionVersion == nil
         if isFirstCheck { neighbors = host.neighbors }
         let previousVersion = connectionVersion ?? 0
         connectionVersion = host.connectionVersion
 
-        // 1. After a change of the topology, give up the peers that are no longer neighbours.
-        let current = host.neighbors
-        if current != neighbors {
-            neighbors = current
-            lostPeers.removeAll { !current.contains($0) }
-            for peer in peers where !current.contains(peer) { prune(peer, for: .zero, on: &host) }
-        }
+        followTopology(on: &host)
+        dropInterruptedPeers(since: previousVersion, on: &host)
+        findDisconnectedNodes(on: &host)
 
-        // 2. Count a peer as lost if its connection has closed since the previous check. That holds
-        // even if the connection is open again, because the peer may have missed pushes, or lost
-        // its own mesh in a crash. Step 4 then grafts the peer anew.
-        for peer in peers where host.hasLostConnection(to: peer, since: previousVersion) {
+        // A lost peer either is back, or stays lost.
+        let returned = lostPeers.filter { !disconnected.contains($0) }
+        lostPeers.removeAll { !disconnected.contains($0) }
+
+        // Drop the mesh peers behind a cut that still lasts, which do not count as interrupted.
+        lostPeers += peers.filter(disconnected.contains)
+        for peer in lostPeers { remove(peer) }
+
+        for peer in returned where !peers.contains(peer) { graft(peer, on: &host) }
+        return returned
+    }
+
+    /// Gives up the peers that are no longer neighbours, if the topology has changed.
+    private mutating func followTopology(on host: inout some NodeHost) {
+        let current = host.neighbors
+        guard current != neighbors else { return }
+
+        neighbors = current
+        lostPeers.removeAll { !current.contains($0) }
+        for peer in peers where !current.contains(peer) { prune(peer, for: .zero, on: &host) }
+    }
+
+    /// Moves a peer to `lostPeers` if, since `version`, it has crashed or a cut of its link has
+    /// ended. Its connection may be open again, but the peer must be grafted anew: it may have
+    /// missed pushes, or lost its own mesh in the crash.
+    private mutating func dropInterruptedPeers(since version: Int, on host: inout some NodeHost) {
+        for peer in peers where host.hasLostConnection(to: peer, since: version) {
             remove(peer)
             lostPeers.append(peer)
         }
+    }
 
-        // 3. Find out which of the neighbours, mesh peers and lost peers are disconnected now.
+    /// Lists the neighbours, mesh peers and lost peers to which there is no connection now.
+    private mutating func findDisconnectedNodes(on host: inout some NodeHost) {
+        // A peer need not be a neighbour, because `handleGraft` also accepts other nodes.
         let known = Array(neighbors) + (peers + lostPeers).filter { !neighbors.contains($0) }
         disconnected = known.filter { !host.isConnected(to: $0) }
-
-        // 4. Graft the lost peers that are back. The others stay lost, and are joined by the mesh
-        // peers that are disconnected now.
-        let returned = lostPeers.filter { !disconnected.contains($0) }
-        lostPeers = (lostPeers + peers).filter(disconnected.contains)
-        for peer in lostPeers { remove(peer) }
-        for peer in returned where !peers.contains(peer) { graft(peer, on: &host) }
-        return returned
     }
 
     // MARK: Maintenance
@@ -121,7 +135,9 @@ struct Mesh: Sendable {
             graftRandomPeers(
                 parameters.degree - peers.count, outboundOnly: false, &random, on: &host)
         }
-        // If D_high equals D, a full mesh need not have a surplus.
+
+        // `highDegree` may equal `degree`. A mesh of that size is full, but has nothing to prune.
+        // It never counts as settled, which only means that each heartbeat checks it again.
         if peers.count >= parameters.highDegree, peers.count > parameters.degree {
             pruneSurplus(parameters, &random, on: &host)
         }
@@ -138,7 +154,7 @@ struct Mesh: Sendable {
         isSettled = isWithinBounds && outboundShortage <= 0
     }
 
-    /// Prunes random peers until D remain, but spares up to `outboundDegree` outbound peers.
+    /// Prunes random peers down to `degree`, but spares up to `outboundDegree` outbound peers.
     private mutating func pruneSurplus(
         _ parameters: GossipSubParameters, _ random: inout RandomStream,
         on host: inout some NodeHost

@@ -1,12 +1,20 @@
 /// The handling of messages from other nodes.
 ///
-/// The hub receives reports of new entries (values with their origin and sequence number). The
-/// other nodes receive its batches, which also acknowledge their reports. A report may include a
-/// version vector, a summary of the sender's entries, and then gets an answer with what it lacks.
+/// One node, the hub, receives reports of new entries (values with their origin and sequence
+/// number). The other nodes, the spokes, receive its batches, which also acknowledge their reports.
+/// A spoke's entry is `pending` until it is reported, and then `unacknowledged`.
 ///
-/// The nodes other than the hub are spokes. A spoke's entry is `pending` until it is reported, and
-/// then `unacknowledged`. Optionally, the nodes also run anti-entropy, a `VectorExchange`: periodic
-/// comparisons of vectors with random peers.
+/// The hub numbers its batches, and a spoke's `gaps` are the numbers that it has missed. The gaps
+/// are *uncertain* if it may lack entries without knowing of a missed batch. In either case the
+/// spoke *compares* version vectors, which are summaries of a node's entries. A vector in a message
+/// is called a `request`, because it asks for all entries that are not in it:
+///
+///     spoke ── report: the spoke's vector ─────────────────────────────────────────▶ hub
+///     spoke ◀─ answer: what the spoke lacks, and the hub's vector if it lacks any ── hub
+///     spoke ── next report: what the hub lacks ────────────────────────────────────▶ hub
+///
+/// Optionally, the nodes also run anti-entropy, a `VectorExchange`: periodic comparisons with
+/// random peers.
 extension HubNode {
     /// The cap on a sample of the round-trip time.
     private static let maxRoundTrip = TimeSpan.seconds(2)
@@ -119,12 +127,16 @@ extension HubNode {
         if isHub { reportsAwaitingReceipt.append((source, report.number, host.now)) }
         guard let vector = report.request else { return }
 
-        // Answer with the entries that the sender lacks; a `VectorExchange` may withhold them (see
-        // `RepairBudget`). If this node lacks entries itself, the answer also requests those.
+        // Answer with the entries that the sender lacks. A `VectorExchange` limits the bytes per
+        // peer (`RepairBudget`), and so may withhold them.
         let missing =
             vectorExchange?.serveRequest(vector, of: source, log: log, on: &host)
             ?? log.entries(missingFrom: vector)
-        let answer = HubMessage.Report(number: report.number, request: log.request(for: vector))
+
+        // An answer has the same fields as a report. It includes this node's own vector if the
+        // sender has entries that this node lacks.
+        let ownRequest = log.request(for: vector)
+        let answer = HubMessage.Report(number: report.number, request: ownRequest)
         host.send(message(.answer(answer), carrying: missing), to: source)
     }
 
@@ -136,7 +148,10 @@ extension HubNode {
         // answers to reports from before a change of hub or a restart.
         guard answer.number >= Self.number(ofReportAt: followingSince) else { return }
 
-        // An answer counts as acknowledging all reported entries.
+        // The sender has received a report, so stop waiting for acknowledgements. This is
+        // optimistic: a later report may have been lost, or the sender may be a spoke that has yet
+        // to pass the entries on. But they stay in `log`, and if the hub never gets them, its next
+        // heartbeat leads to another comparison (see `checkAgreement`).
         unacknowledged = []
         isComparing = false
 
@@ -147,10 +162,8 @@ extension HubNode {
         if isFromHub || exchangesVectors { gaps.close() }
         if isFromHub { stopWaiting(on: &host) }
 
-        // Report all entries that the sender lacks. No `RepairBudget` limits them: the budget is
-        // for peers that may not be receiving, and this peer has just received a report.
-        // They replace `pending`: the log has the pending entries too, and the sender needs only
-        // those that its vector lacks.
+        // Report all entries that the sender lacks. They can replace `pending`, because `log` has
+        // the pending entries too.
         if let vector = answer.request { pending = log.entries(missingFrom: vector) }
     }
 
@@ -170,7 +183,8 @@ extension HubNode {
         let isHeartbeat = entries.isEmpty
         if isHeartbeat { checkAgreement(withHubFingerprint: batch.fingerprint) }
 
-        // The hub is alive, so this node does not take over.
+        // The hub is alive. If this node was waiting for its turn to replace a silent hub, it gives
+        // up that plan.
         latestBatchArrival = host.now
         isHubIdle = isHeartbeat
         isAwaitingTurn = false
@@ -190,8 +204,9 @@ extension HubNode {
     /// Stops reporting the `entries` of a batch.
     private mutating func acknowledge(_ entries: [SequencedValue]) {
         guard !unacknowledged.isEmpty || !pending.isEmpty else { return }
-        let relayed = VersionVector(of: entries)
 
+        // The vector serves as a set: it contains exactly these entries, and no earlier ones.
+        let relayed = VersionVector(of: entries)
         unacknowledged.removeAll(where: relayed.contains)
 
         // Anti-entropy can take an entry to the hub before this node has reported it. The hub

@@ -6,7 +6,12 @@
 /// the hub n3 is silent, n4 takes over at once, n5 waits one turn, and n6 waits two.
 ///
 /// An entry (a value with its origin) is `pending` until it is reported, and then `unacknowledged`.
-/// A report can also ask to compare version vectors, so that the node gets the entries it lacks.
+///
+/// A report can also ask for a *comparison* of version vectors, which summarize each node's
+/// entries. That works both ways: the hub answers with the entries that the node lacks, and
+/// requests those that it lacks itself. A node asks for a comparison if it has `gaps`, which are
+/// batches that it has missed. Setting `gaps.isUncertain` makes it ask even though it knows of no
+/// missed batch.
 extension HubNode {
     // MARK: Failover
 
@@ -60,6 +65,8 @@ extension HubNode {
 
     /// Counts a failed report, and queues its entries for the next report.
     private mutating func retryReport(on host: inout some NodeHost) {
+        // If the report asked for a comparison, stop waiting for the answer, so that the next
+        // report can ask again (see `wantsToCompare`).
         isComparing = false
         failedReportCount += 1
 
@@ -75,8 +82,9 @@ extension HubNode {
     /// Makes this node the hub of the next term. Its first batch tells the other nodes.
     private mutating func takeOver(on host: inout some NodeHost) {
         followIfHigher(Leadership(term: leadership.term + 1, hub: id), on: &host)
-        // Following a new hub normally asks for a comparison with it, but here the hub is this
-        // node.
+
+        // `followIfHigher` has made the gaps uncertain, for a comparison with the new hub. But that
+        // is this node itself.
         gaps.isUncertain = false
         isAwaitingTurn = false
 
@@ -90,8 +98,12 @@ extension HubNode {
         // Without this flag, the next report would restart the timer, and so move the turn.
         isTimeoutRunning = true
 
-        // A turn is long enough for the first batch of the preceding candidate to arrive.
-        let turn = roundTrip / 2 + Self.margin * 2
+        // A turn must be long enough for the first batch of the preceding candidate to arrive here,
+        // which takes half a round trip. The slack allows for a batch that is a little late. Its
+        // size is a matter of tuning: less would risk two hubs at once, and more would slow the
+        // failover.
+        let slack = Self.margin * 2
+        let turn = roundTrip / 2 + slack
         host.set(Timer.timeout, at: host.now + turn * Int64(rank - 1))
     }
 
@@ -121,8 +133,8 @@ extension HubNode {
     mutating func receiveHello(from source: NodeID, on host: inout some NodeHost) {
         host.send(message(.welcome), to: source)
 
-        // A restarted hub has lost its entries. Ask for a comparison, which shows the hub what it
-        // lacks, so that it requests those entries from this node.
+        // A restarted hub has lost its entries. In a comparison, it sees from this node's vector
+        // what it lacks, and requests that.
         if source == leadership.hub { gaps.isUncertain = true }
     }
 }

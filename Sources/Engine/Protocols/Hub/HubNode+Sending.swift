@@ -2,10 +2,13 @@
 ///
 /// A spoke reports its `pending` entries, which are values with their origin and sequence number,
 /// to the hub. A busy hub relays them to all nodes in one batch per `interval`, with a receipt for
-/// each report. An idle hub sends heartbeats: batches without values.
+/// each report. An idle hub sends heartbeats: batches without values. `isHubIdle` says that the
+/// latest batch was a heartbeat: at the hub the latest that it sent, at a spoke the latest
+/// received.
 ///
-/// To *compare* is to include the node's version vector, a summary of its entries, in a report, so
-/// that the answer brings the entries that it lacks.
+/// A spoke's `gaps` record the batches that it has, or may have, missed. To close them, it
+/// *compares*: it includes its version vector, a summary of its entries, in a report, and the
+/// answer brings the entries that it lacks.
 extension HubNode {
     // MARK: When to send
 
@@ -59,10 +62,10 @@ extension HubNode {
         let isBatchOverdue = now >= latestBatchArrival + interval + roundTrip
         if isBatchOverdue { return earliest }
 
-        // A report at `earliest` would be too late for a batch by `missedBy` microseconds. Delay
-        // the report by the rest of that interval, so that it is just in time for the following
-        // batch. For example, with batches arriving at 0, 500, 1000 ms and a lead of 120 ms, a
-        // report at 400 ms misses the second batch by 20 ms, and so leaves at 880 ms.
+        // Find the first batch that a report can still catch, and leave just in time for it. With
+        // batches arriving at 0, 500 and 1000 ms and a lead of 120 ms, the moments to leave are 380
+        // and 880 ms. If `earliest` is 400 ms, it has missed the first by 20 ms, and waits 500 - 20
+        // ms.
         let lead = roundTrip + Self.margin + headStart
         let missedBy = (earliest + lead - latestBatchArrival).microseconds % interval.microseconds
         return earliest + (missedBy > 0 ? interval - .microseconds(missedBy) : .zero)
@@ -71,6 +74,7 @@ extension HubNode {
     /// True if the next report should include the node's version vector, because the node may have
     /// missed a batch or a report has timed out.
     private var wantsToCompare: Bool {
+        // One comparison at a time. An answer, a time-out or a change of hub clears this flag.
         if isComparing { return false }
 
         // After a time-out, the node retries. With anti-entropy, which compares vectors with random
@@ -93,8 +97,13 @@ extension HubNode {
     mutating func sendBatch(on host: inout some NodeHost) {
         let now = host.now
         isHubIdle = pending.isEmpty
+
+        // A heartbeat carries a hash of the hub's vector, by which a spoke checks that it has the
+        // same entries. While values are flowing, the vectors differ even without a loss, so the
+        // spokes ignore this field in other batches, and 0 merely fills it.
+        let fingerprint = isHubIdle ? log.vector.fingerprint : 0
         let batch = HubMessage.Batch(
-            number: batchCount, fingerprint: isHubIdle ? log.vector.fingerprint : 0,
+            number: batchCount, fingerprint: fingerprint,
             receipts: reportsAwaitingReceipt.map { source, number, arrival in
                 HubMessage.Receipt(source: source, reportNumber: number, wait: now - arrival)
             })

@@ -168,14 +168,18 @@ struct HubNode: DisseminationStrategy {
         schedule(on: &host)
     }
 
+    /// Handles one of the three `Timer`s.
+    ///
+    /// Just after a switch of protocols, a timer that the previous protocol has set may still fire
+    /// under one of these numbers. That does no harm: `handleTimeout` does nothing unless a report
+    /// is outstanding, and in the other cases the node at most sends a batch or report early.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
-        // After a switch of protocols, a timer of the previous protocol may still fire. If it has
-        // the number of `Timer.announcement`, there is no announcement to continue.
         if timer == Timer.timeout {
             handleTimeout(on: &host)
         } else if timer == Timer.announcement, announcement.hasBegun {
             sendHellos(on: &host)
         } else {
+            // This is `Timer.sending`, or a timer of the previous protocol.
             sendBatchOrReport(on: &host)
         }
     }
