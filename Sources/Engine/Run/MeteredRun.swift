@@ -70,8 +70,9 @@ package struct MeteredRun: Sendable {
         updateProtocolCosts()
     }
 
-    /// The divisor that makes steps count less towards `work`. With 20, the steps may take 20 times
-    /// as long as the events that a limit allows.
+    /// The factor by which the steps may exceed a limit on `work`. Lessons set it to 20: their
+    /// limit is meant for events, and the estimated costs should stop only a run that would take
+    /// minutes.
     package var allowance = 1
 
     /// The work so far, in events: the largest of the events, the messages and the converted steps.
@@ -131,8 +132,11 @@ package struct MeteredRun: Sendable {
     /// True if `sampleMembers` must be called after each `samplingInterval`.
     package var samplesMembers: Bool { detector != nil }
 
-    /// Returns the time between two samples: at most 10 ms, and at most the time in which clients
-    /// start two operations, at `rate` operations per second.
+    /// Returns the simulated time between two samples, which is at most 10 ms.
+    ///
+    /// Callers also use the pause at each sample to check whether they should stop. So that little
+    /// work passes between two checks, the interval shrinks if clients are busy: it holds at most
+    /// two operations at `rate` per second. At a rate of 1,000, that is 2 ms.
     package static func samplingInterval(at rate: Double) -> TimeSpan {
         let microsecondsForTwoOperations = Int64(2e6 / max(1, rate))
         return min(.milliseconds(10), .microseconds(max(1, microsecondsForTwoOperations)))
@@ -233,7 +237,8 @@ package struct MeteredRun: Sendable {
         if cluster.activity >= nextBacklogActivity { measureBacklog() }
 
         let inFlightCount = inFlightCount
-        // The entries of a full version vector: one for each node at which a value has started.
+        // A *version vector* summarizes a node's values, with one entry for each *origin*, a node
+        // at which a value has started. We assume that values start at different nodes.
         let originCount = protocolCosts.usesVectors ? min(counted.valueCount, nodeCount) : 0
         chargeMessages(since: old, inFlightCount: inFlightCount)
         chargeValues(since: old, originCount: originCount)
@@ -261,35 +266,48 @@ package struct MeteredRun: Sendable {
     }
 
     private mutating func chargeValues(since old: Counts, originCount: Int) {
-        steps += (counted.valueCount - old.valueCount) * (300 + nodeCount / 2)
+        let stepsPerNewValue = 300 + nodeCount / 2
+        steps += (counted.valueCount - old.valueCount) * stepsPerNewValue
 
         let arrivalCount = counted.learnedCount - old.learnedCount
         steps += arrivalCount * 16
 
-        // A node adds an entry to its version vector when it learns its first value from an origin.
-        // As an estimate, the vectors grow until there has been one arrival per node and origin.
-        let areVectorsGrowing = counted.learnedCount <= originCount * nodeCount
-        if areVectorsGrowing { steps += arrivalCount * 400 }
+        // An arrival costs much more if it adds an entry to the node's version vector. We do not
+        // know which arrivals do, but 25 nodes and 10 origins have room for only 250 entries. So
+        // the extra cost is charged until there have been that many arrivals.
+        let entriesOfAllVectors = originCount * nodeCount
+        if counted.learnedCount <= entriesOfAllVectors { steps += arrivalCount * 400 }
     }
 
     private mutating func chargeTimersAndRounds(
         since old: Counts, originCount: Int, inFlightCount: Int
     ) {
+        // When a timer fires, its node is assumed to visit its peers, to search its lists, and to
+        // read its whole state once: the lists, the version vector and the set of values.
         let searchSteps = protocolCosts.searchesPerTimer * (1 + backlog / 8)
-        let stateSteps = 2 * (backlog + 2 * originCount) + counted.wordsPerValueSet / 4
+        let listSteps = 2 * backlog
+        let vectorSteps = 4 * originCount
+        let valueSetSteps = counted.wordsPerValueSet / 4
+        let stateSteps = listSteps + vectorSteps + valueSetSteps
         let timerSteps = protocolCosts.peerStepsPerTimer + searchSteps + stateSteps
         steps += (counted.effort.timerCount - old.effort.timerCount) * timerSteps
 
+        // A round of gossip is charged for every node and every message in flight.
         let roundSteps = 500 + 20 * nodeCount + 4 * inFlightCount
         steps += (counted.effort.roundCount - old.effort.roundCount) * roundSteps
     }
 
     /// Charges the faults that have begun or ended, and the crashes.
     private mutating func chargeFaults(since old: Counts, inFlightCount: Int) {
-        let activeFaultCount = cluster.simulation.faults.count
-        let faultSteps = nodeCount * (nodeCount + 20 * (1 + activeFaultCount)) + inFlightCount
+        // Each time, the simulation works out the combined effect of the active faults anew. The
+        // estimate covers each pair of nodes, whose link a fault may block, each node once more
+        // for each fault, and the messages in flight.
+        let nodePairSteps = nodeCount * nodeCount
+        let nodeSteps = 20 * nodeCount * (1 + cluster.simulation.faults.count)
+        let faultSteps = nodePairSteps + nodeSteps + inFlightCount
         steps += (counted.effort.faultCount - old.effort.faultCount) * faultSteps
 
+        // A crash erases what the node has held, which touches every value.
         let crashCount = counted.effort.crashCount - old.effort.crashCount
         if crashCount > 0 { steps += crashCount * valueSteps }
     }
@@ -299,7 +317,8 @@ package struct MeteredRun: Sendable {
         // Measuring visits every node, so a large cluster is measured less often.
         nextBacklogActivity = cluster.activity + max(2_000, 10 * nodeCount)
 
-        // Only a protocol with its own messages and state, a *strategy*, is charged for its lists.
+        // A *strategy* is the code of a protocol that has messages and state of its own. For any
+        // other protocol, the backlog counts as 0.
         let hasStrategy = cluster.simulation.current.broadcastProtocol.strategyType != nil
         var total = 0
         if hasStrategy {

@@ -112,9 +112,9 @@ public struct RunHistory: Sendable {
     }
 
     private mutating func forgetOldest(keeping count: Int, ifMoreThan limit: Int) {
-        guard var recording, !recording.isClosed,
-            recording.events.count - beginning.eventCount > limit
-        else { return }
+        // A recording is closed once its nodes have ended. It no longer grows, and is left whole.
+        guard var recording, !recording.isClosed else { return }
+        guard recording.events.count - beginning.eventCount > limit else { return }
 
         // The discarded events cannot be replayed, so the state after them becomes a checkpoint.
         let firstKept = recording.events.count - count
@@ -171,7 +171,8 @@ public struct RunHistory: Sendable {
     /// Runs to the next milestone, such as the arrival of a message. Returns false if there is none
     /// at `limit` or before; all other events up to `limit` have then happened.
     ///
-    /// In the past, this repeats the recorded events and commands. A command counts as an event.
+    /// In the past, this repeats the recorded events and commands. With the milestone `.event`, it
+    /// stops after one of either.
     public mutating func step(to milestone: WatchedRun.Milestone, until limit: Instant) -> Bool {
         let oldCount = run.count(of: milestone)
         let isAnyStepEnough = milestone == .event
@@ -204,7 +205,8 @@ public struct RunHistory: Sendable {
 
     /// Repeats the next recorded command if no event comes before it, and otherwise runs the next
     /// event. Returns false if there is neither at `limit` or before.
-    private mutating func stepOnce(until limit: Instant) -> Bool {
+    mutating func stepOnce(until limit: Instant) -> Bool {
+        // A command is next once all the events that preceded it have run again.
         let isCommandNext =
             appliedCount < entries.count
             && entries[appliedCount].moment.eventCount == run.moment.eventCount
@@ -220,8 +222,7 @@ public struct RunHistory: Sendable {
     /// Carries out a command and discards the recorded run after this moment. Returns true if there
     /// was anything to discard.
     ///
-    /// All events due by now run first, so that the time alone identifies the command's position.
-    /// If a call also fits the public `apply` for a `ClusterCommand`, the compiler chooses that.
+    /// The attribute ranks this method below its public overload, which takes a `ClusterCommand`.
     @discardableResult
     @_disfavoredOverload
     package mutating func apply(_ command: LiveCommand) -> Bool {
@@ -231,8 +232,11 @@ public struct RunHistory: Sendable {
         entries.removeSubrange(appliedCount...)
         checkpoints.removeAll(after: run.moment, commandCount: appliedCount)
 
-        // 2. Record the command, and carry it out.
+        // 2. The user may have stepped into the middle of an instant. Run its remaining events, so
+        // that giving the command at the same time in another run has the same effect.
         run.run(until: run.now)
+
+        // 3. Record the command, and carry it out.
         entries.append(Entry(moment: run.moment, command: command))
         appliedCount += 1
         run.apply(command)
@@ -258,101 +262,8 @@ public struct RunHistory: Sendable {
         advance(to: instant)
     }
 
-    /// Goes back to the latest milestone before the moment shown. Returns false and changes nothing
-    /// if there is none at `limit` or later. For the milestone `.event`, the start of the run
-    /// counts as the milestone before the first event.
-    ///
-    /// The search runs forward from checkpoints, so it may also find a milestone shortly before
-    /// `limit`.
-    public mutating func stepBack(
-        to milestone: WatchedRun.Milestone, since limit: Instant
-    ) -> Bool {
-        stepBack(toLatest: .milestone(milestone), since: limit)
-    }
-
-    /// Goes back to the latest moment at which a node has learned a value. Returns false and
-    /// changes nothing if there is none at `limit` or later.
-    package mutating func stepBackToNews(since limit: Instant) -> Bool {
-        stepBack(toLatest: .news, since: limit)
-    }
-
-    /// A kind of event at which a step back ends.
-    private enum Stop {
-        case milestone(WatchedRun.Milestone)
-        /// A node learns a value.
-        case news
-
-        var isAnyEvent: Bool {
-            if case .milestone(.event) = self { true } else { false }
-        }
-
-        /// Returns a counter of `run` that changes with each event of this kind.
-        func count(in run: WatchedRun) -> Int {
-            switch self {
-            case .milestone(let milestone): run.count(of: milestone)
-            case .news: run.learnedCount
-            }
-        }
-    }
-
-    /// Goes back to the latest `stop`. Returns false and changes nothing if it finds none.
-    private mutating func stepBack(toLatest stop: Stop, since limit: Instant) -> Bool {
-        let originalRun = run
-        let originalAppliedCount = appliedCount
-
-        guard let moment = findLatest(stop, since: limit) else {
-            run = originalRun
-            appliedCount = originalAppliedCount
-            return false
-        }
-        go(to: moment)
-        return true
-    }
-
-    /// Returns the moment to which `stepBack` leads, and leaves `run` wherever the search ended.
-    ///
-    /// A run cannot go backwards. The search therefore replays the segments between checkpoints,
-    /// newest first, until a segment contains a stop:
-    ///
-    ///     ●──── third ────▶●──── second ────▶●── first ──▶ moment shown
-    private mutating func findLatest(_ stop: Stop, since limit: Instant) -> WatchedRun.Moment? {
-        let shown = run.moment
-        var segmentEnd = shown
-        while segmentEnd > beginning {
-            guard segmentEnd.instant >= limit else { return nil }
-            restoreLastCheckpoint { $0.run.moment < segmentEnd }
-            let segmentStart = run.moment
-            if let found = replay(to: segmentEnd, findingLast: stop, before: shown) { return found }
-            segmentEnd = segmentStart
-        }
-
-        // From the first event, a step back leads to the start.
-        return stop.isAnyEvent ? .start : nil
-    }
-
-    /// Replays up to `segmentEnd`, and returns the last `stop` on the way. A stop at `shown` itself
-    /// does not count, because going there would be no step back.
-    private mutating func replay(
-        to segmentEnd: WatchedRun.Moment, findingLast stop: Stop, before shown: WatchedRun.Moment
-    ) -> WatchedRun.Moment? {
-        let stopsAtAnyEvent = stop.isAnyEvent
-        var lastStop: WatchedRun.Moment?
-        var count = stop.count(in: run)
-        while run.moment < segmentEnd {
-            let before = run.moment
-            guard stepOnce(until: segmentEnd.instant), run.moment < shown else { break }
-            // A repeated command may leave the moment as it was, and is then no stop.
-            guard run.moment > before else { continue }
-            if stopsAtAnyEvent || stop.count(in: run) != count {
-                count = stop.count(in: run)
-                lastStop = run.moment
-            }
-        }
-        return lastStop
-    }
-
     /// Shows a moment of the recorded run, before any command given at that moment.
-    private mutating func go(to moment: WatchedRun.Moment) {
+    mutating func go(to moment: WatchedRun.Moment) {
         // Start strictly before the moment, because a checkpoint at the moment itself may already
         // include the commands given then.
         restoreLastCheckpoint { $0.run.moment < moment }
@@ -363,7 +274,7 @@ public struct RunHistory: Sendable {
     }
 
     /// Shows the latest checkpoint that matches, or the beginning if none does.
-    private mutating func restoreLastCheckpoint(
+    mutating func restoreLastCheckpoint(
         where isMatch: (RunCheckpoints.Checkpoint) -> Bool
     ) {
         let checkpoint = checkpoints.lastOrBeginning(where: isMatch)

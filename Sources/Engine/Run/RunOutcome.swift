@@ -1,6 +1,17 @@
 /// A small summary of a `RunReport`. It is kept of each run where many runs are compared: in a
 /// series (one scenario under many seeds), a sweep (many scenarios) or a race.
 ///
+/// A run ends in one of four ways. It *ends early* if its script stops it before it can be judged.
+///
+///     the run                                  isValid   endsEarly   hasFailed
+///     passed                                   true      false       false
+///     did not pass                             false     false       true
+///     ended early, with nothing wrong so far   true      true        false
+///     ended early, after a value had stopped   true      true        true
+///
+/// To find the runs that went wrong, ask `hasFailed`. To count those that passed, first leave out
+/// the runs that ended early, with `judged`.
+///
 /// An outcome is either made from a report or read from a file of earlier runs. A file stores less
 /// than a report has, and older files store even less, so several properties say what they hold in
 /// that case.
@@ -9,8 +20,8 @@ public struct RunOutcome: Hashable, Sendable {
     public let seed: UInt64
     /// A hash of the run's trace.
     public let digest: UInt64
-    /// True if every value reached every node and Maelstrom would accept the run. Also true if the
-    /// run `endsEarly`, because such a run has no verdict and must not count as invalid.
+    /// False if the run was judged and did not pass. To pass, every value must reach every node,
+    /// and the checker of the test bench Maelstrom must accept the run.
     public let isValid: Bool
     /// True if the scenario's script ended the run before it could be judged.
     package var endsEarly = false
@@ -44,6 +55,9 @@ public struct RunOutcome: Hashable, Sendable {
     package private(set) var unusedCommands: [MessageCommand] = []
 
     /// Creates an outcome, calling `value` for each metric of `Metric.stored`.
+    ///
+    /// With a trailing closure, a call may also fit the older `init(seed:digest:isValid:value:)` in
+    /// RunFigure.swift. The attribute makes the compiler choose that one.
     @_disfavoredOverload
     package init(seed: UInt64, digest: UInt64, isValid: Bool, measuring value: (Metric) -> Double?)
     {
@@ -85,25 +99,13 @@ public struct RunOutcome: Hashable, Sendable {
         }
     }
 
-    /// True if the run has messages per operation and stable latencies, on which the
-    /// *challenges*, which are standard tests, set limits.
+    /// True if two metrics have a value: `msgs/op` and the maximum stable latency. The
+    /// *challenges*, which are standard tests, set limits on both.
     public var isMeasured: Bool { isMeasured(by: .maxStableLatency) }
 
-    /// True if the run has messages per operation and `latency`.
+    /// True if both `msgs/op` and the metric `latency` have a value.
     package func isMeasured(by latency: Metric) -> Bool {
         Metric.messagesPerOperation.value(in: self) != nil && latency.value(in: self) != nil
-    }
-
-    /// True if both agree in `Metric.columns`, the metrics that even the oldest files store.
-    package func hasSameMetrics(as other: RunOutcome) -> Bool {
-        Metric.columns.allSatisfy { $0.value(in: self) == $0.value(in: other) }
-    }
-
-    /// True if both are outcomes of the same run, even if different versions of the program have
-    /// stored them. Unlike `==`, this ignores the results that older files lack.
-    package func isSame(as other: RunOutcome) -> Bool {
-        (seed, digest, isValid) == (other.seed, other.digest, other.isValid)
-            && hasSameMetrics(as: other)
     }
 
     /// True if the run is valid, measured, and below all of `limits`. That alone does not pass the
@@ -113,8 +115,24 @@ public struct RunOutcome: Hashable, Sendable {
     }
 }
 
+/// Three comparisons, each stricter than the one before:
+///
+///     hasSameMetrics(as:)   the basic metrics, which even the oldest files store
+///     isSame(as:)           also the seed, the digest and the validity
+///     ==                    also all other metrics, the readings and the traffic by kind
 extension RunOutcome {
-    /// Returns true if both have the same results, whether they were simulated or read from a file.
+    /// True if both agree in `Metric.columns`, the metrics that even the oldest files store.
+    package func hasSameMetrics(as other: RunOutcome) -> Bool {
+        Metric.columns.allSatisfy { $0.value(in: self) == $0.value(in: other) }
+    }
+
+    /// True if both are outcomes of the same run, even if one comes from an older file.
+    package func isSame(as other: RunOutcome) -> Bool {
+        (seed, digest, isValid) == (other.seed, other.digest, other.isValid)
+            && hasSameMetrics(as: other)
+    }
+
+    /// Returns true if both are outcomes of the same run, and have all the same measurements.
     public static func == (left: RunOutcome, right: RunOutcome) -> Bool {
         left.isSame(as: right) && left.values == right.values && left.readings == right.readings
             && left.protocolMetrics == right.protocolMetrics && left.kinds == right.kinds

@@ -7,9 +7,13 @@
 /// The spread of values is judged twice: `workload` as Maelstrom's checker infers it from the
 /// clients' reads, and `propagation` as it really happened.
 ///
-/// Most runs restart all nodes before the final reads, and are judged by all nodes. A *run until
-/// convergence* spreads one value, ends when the gossip does, and is judged by the nodes that are
-/// live then (`Scenario.judgesLiveNodes`), unless it follows the legacy rules of version 0.7.0.
+/// A node is *live* unless it has crashed and not restarted. The *judged nodes* are those that must
+/// hold every value at the end. Usually these are all nodes. A *run until convergence*, which
+/// spreads one value and ends when the gossip does, judges only the live nodes
+/// (`Scenario.judgesLiveNodes`), unless it follows the legacy rules of version 0.7.0.
+///
+/// A value is *missing* if a live node lacks it, and *incomplete* if a judged node lacks it. So if
+/// a judged node is down at the end, a value that all others hold is incomplete, but not missing.
 public struct RunReport: Sendable {
     /// The scenario that was run.
     public let scenario: Scenario
@@ -76,7 +80,8 @@ public struct RunReport: Sendable {
     let missedDeliveryCount: Int
     /// The kinds of changes and faults that have occurred.
     let disturbances: Disturbances
-    /// The number of nodes, without those that have been down since before the first value.
+    /// The number of nodes that took part: all but those that have been down since before the first
+    /// value. It serves the metrics per node, and has no bearing on the verdict.
     let nodeCount: Int
     /// The share of the deliveries that took place, among the nodes that were up when a value was
     /// accepted; nil if none was due.
@@ -151,8 +156,7 @@ public struct RunReport: Sendable {
         nodeCount = measurements.participantCount
         deliveredShare = measurements.deliveredShare
 
-        // The ledger knows which nodes hold each value. A value is complete if all the nodes by
-        // which the run is judged hold it.
+        // The ledger knows which nodes hold each value. Its `nodeCount` is the whole cluster.
         let allValues = 0..<Int.max
         missingCount = ledger.incompleteCount(among: allValues)
         slowestValue = ledger.slowestValue
@@ -165,7 +169,7 @@ public struct RunReport: Sendable {
             waits: Quantiles(sorted: ledger.waits(forNearlyAll: false, never: .never)),
             nearlyAllLatencies: Quantiles(sorted: ledger.waits(forNearlyAll: true, never: .never)))
 
-        // Each value is due at all those nodes except its origin.
+        // Each value is due at all judged nodes except its origin.
         let acceptedCount = propagation.completeCount + propagation.incomplete.count
         let dueCount = acceptedCount * (judgedNodeCount - 1)
         missedDeliveryCount =
@@ -186,11 +190,12 @@ public struct RunReport: Sendable {
             epidemic.downCount = ledger.nodeCount - ledger.liveCount
         }
 
-        // Unlike the verdict, the share also leaves out down nodes if the gossip is in rounds.
+        // The share has two conventions. Epidemics, which gossip in rounds or until convergence,
+        // give it among the live nodes: reaching all 90 survivors of 100 nodes is 100 %. Other runs
+        // give it among all nodes, here 90 %, to agree with the results in stored files.
         let gossipsInRounds = scenario.broadcastProtocol.roundInterval != nil
-        if scenario.endsAtConvergence || gossipsInRounds {
-            epidemic.excludedCount = epidemic.downCount
-        }
+        let isEpidemic = scenario.endsAtConvergence || gossipsInRounds
+        if isEpidemic { epidemic.excludedCount = epidemic.downCount }
         epidemic.reachedShare = ledger.reachedShare(of: ledger.nodeCount - epidemic.excludedCount)
     }
 
@@ -273,9 +278,11 @@ public struct RunReport: Sendable {
     private func endingAtLimit(of cluster: SimulatedCluster) -> RunEnding {
         let broadcastProtocol = cluster.simulation.current.broadcastProtocol
 
-        // The tests below look only at the value at the live nodes, which must be what counts.
+        // We can tell the ending only if converging means that all live nodes have the value. It
+        // means something else under the legacy rules, and for a protocol with a goal of its own.
         let hasOwnGoal = broadcastProtocol.traits.goal != nil
         guard scenario.judgesLiveNodes, !hasOwnGoal else { return .limit }
+
         if propagation.completeCount > 0 && propagation.incomplete.isEmpty { return .converged }
 
         let hasDiedOut =

@@ -4,10 +4,15 @@
 /// `axes`, by default latency and messages per operation, and finds the best trade-offs (`front`)
 /// and the cheapest combination that meets a challenge (`cheapest`).
 ///
-/// The challenges are those of Gossip Glomers. Only 3d and 3e have *limits* on messages and
-/// latency, and these two prescribe the same cluster and load.
+/// The challenges are the exercises 3a to 3e of Gossip Glomers, which the test bench Maelstrom
+/// judges. Only 3d and 3e have *limits*, and these two prescribe the same cluster and load. They
+/// limit the messages per operation and the *stable latency*: the time that a value takes to
+/// spread, as Maelstrom estimates it from the clients' reads.
 public struct SweepReport: Sendable {
     /// A scenario and its runs, which differ only in their seeds.
+    ///
+    /// The report asks it two questions: `isComparable(by:)` admits it to the `front`, and
+    /// `isWithin` or `result(in:)` makes it a candidate for `cheapest`.
     public struct Combination: Sendable {
         /// The scenario, with the seed of the first run.
         public let scenario: Scenario
@@ -29,14 +34,6 @@ public struct SweepReport: Sendable {
         private var isFreeOfFailures: Bool {
             !outcomes.isEmpty && !outcomes.contains(where: \.hasFailed)
         }
-
-        /// The number of runs that measured both messages per operation and stable latencies, as a
-        /// challenge requires. For any other pair of quantities, use `measuredCount(by:)`.
-        public var measuredCount: Int { outcomes.count(where: \.isMeasured) }
-
-        /// True if no run has failed, and all have measured messages per operation and stable
-        /// latencies. For any other pair of quantities, use `isComparable(by:)`.
-        public var isComparable: Bool { isFreeOfFailures && measuredCount == outcomes.count }
 
         /// Returns the mean of `quantity` over the runs in which it is known and finite.
         package func mean(of quantity: Quantity) -> MeanEstimate {
@@ -109,18 +106,22 @@ public struct SweepReport: Sendable {
     // MARK: Challenges
 
     /// True if the sweep has the default axes, and every scenario has the cluster and load of 3d
-    /// and 3e. Their limits and the `ReferenceCurve` then apply.
+    /// and 3e. Their limits then apply, and charts can compare the runs with the `ReferenceCurve`,
+    /// the cost of a well-tuned design at each latency.
     public var isChallenge: Bool {
         !combinations.isEmpty && chosenAxes == nil
             && combinations.allSatisfy { ChallengeLimits.areMeant(for: $0.scenario) }
     }
 
-    /// The challenges in which the combinations are judged: the chosen challenges. If the sweep has
-    /// the load of 3d and 3e, and no other challenge was chosen, it is judged in both.
+    /// The challenges in which the combinations are judged:
+    ///
+    /// * both 3d and 3e, if `isChallenge` holds and the user has chosen no challenge, or only among
+    ///   these two;
+    /// * otherwise, those that the user has chosen.
     package var challenges: [BroadcastChallenge] {
         let chosen = BroadcastChallenge.all.filter(chosenChallenges.values.contains)
-        let isNoOtherChosen = chosen.allSatisfy(\.is3dOr3e)
-        return isNoOtherChosen && isChallenge ? BroadcastChallenge.withLimits : chosen
+        let hasChosenAnother = chosen.contains { !$0.is3dOr3e }
+        return !hasChosenAnother && isChallenge ? BroadcastChallenge.withLimits : chosen
     }
 
     /// Returns true if `combination` takes part in `challenge`. A combination that was made for one
@@ -132,8 +133,8 @@ public struct SweepReport: Sendable {
 
     // MARK: Trade-offs
 
-    /// The latency by which combinations are compared: the maximum propagation latency or, for the
-    /// challenges, Maelstrom's estimate of it.
+    /// The latency by which combinations are compared: the maximum stable latency for the
+    /// challenges, and otherwise the true maximum time until all nodes have a value.
     package var latency: Metric {
         isChallenge ? .maxStableLatency : .maxLatency
     }
@@ -199,6 +200,15 @@ public struct SweepReport: Sendable {
         }
         return candidates.min { $0.cost < $1.cost }?.combination
     }
+}
+
+/// Shorthands for the two quantities that challenges limit, whatever the report's axes are.
+extension SweepReport.Combination {
+    /// The number of runs that measured both messages per operation and stable latencies.
+    public var measuredCount: Int { outcomes.count(where: \.isMeasured) }
+
+    /// True if no run has failed, and all have measured those two quantities.
+    public var isComparable: Bool { isFreeOfFailures && measuredCount == outcomes.count }
 }
 
 extension BroadcastChallenge {

@@ -6,6 +6,15 @@ private enum CostStatus {
     case spreading
     /// Its messages count.
     case counted
+
+    /// The form in which `CostLog.mean` takes the status.
+    var hasSpread: Bool? {
+        switch self {
+        case .outOfScope: nil
+        case .spreading: false
+        case .counted: true
+        }
+    }
 }
 
 /// The statistics that the dashboard shows, computed in the same way for simulated and real nodes:
@@ -36,6 +45,7 @@ extension WatchedCluster {
         let arrivalDeadline = now - batchInterval
 
         func status(of value: ValueID) -> CostStatus {
+            // The ledger has no answer for a value that was not accepted since `start`.
             guard let hasArrived = ledger.hasArrived(value, from: start, by: arrivalDeadline) else {
                 return .outOfScope
             }
@@ -48,19 +58,16 @@ extension WatchedCluster {
             return isHeldUp ? .counted : .spreading
         }
 
+        // `traffic` covers either the whole run, or the time since the last change of settings.
         var cost = watchLog.costs.mean(
             of: traffic, isSinceChange: start > .zero, isOver: phase == .finished,
-            hasSpread: { value in
-                switch status(of: value) {
-                case .outOfScope: nil
-                case .spreading: false
-                case .counted: true
-                }
-            })
+            hasSpread: { status(of: $0).hasSpread })
 
-        // Redundant copies get the same correction while clients work, unless they send requests
-        // at a rate (`isConcurrent`). Without it, the metrics count the copies of all values.
-        if phase == .operating, !current.workload.isConcurrent {
+        // If values come one at a time, a single spreading value can halve the mean of the
+        // redundant copies, so it is left out there too. With a stream of overlapping values, or
+        // once the clients have stopped, the metrics use the plain mean over all values.
+        let doValuesComeSingly = !current.workload.isConcurrent
+        if phase == .operating, doValuesComeSingly {
             cost?.redundantCount = settledRedundantCount(of: traffic, status: status)
         }
         return cost
@@ -71,11 +78,14 @@ extension WatchedCluster {
     private func settledRedundantCount(of traffic: TrafficCounts, status: (ValueID) -> CostStatus)
         -> Double?
     {
+        // The log has separate counts for the 32 `newestValues` only. An older value cannot be
+        // taken out of the totals, and so counts even if it is still spreading.
         let log = watchLog.redundancy
 
         // Redundant copies keep arriving after the last node has a value. If the clients' newest
         // value counted at once, the mean would dip with each new value, until its copies had
         // arrived.
+        // Even if clients broadcast one value at a time, a `rate` of 0 turns them off.
         let doClientsBroadcast = current.workload.rate > 0
         let newestOfClients = doClientsBroadcast ? log.newestValues.last : nil
         let unsettled = log.newestValues.map(ValueID.init).filter { value in

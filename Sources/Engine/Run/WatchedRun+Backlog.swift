@@ -11,6 +11,11 @@ package struct UndisturbedValues: Hashable, Sendable {
 
 /// The deliveries that are still missing, for the dashboard's comparisons. A *delivery* is the
 /// arrival of one value at one node, and a `Backlog` counts the deliveries that have not happened.
+/// A value is *complete* once every live node holds it.
+///
+/// The backlog shows a delivery that a fault has delayed as *held up*, also after the fault has
+/// ended. The exception is a *detour*: the fault is still there, but the value can get around it to
+/// the node. Such a delivery is shown as under way.
 extension WatchedRun {
     /// Returns the missing deliveries of the values with the numbers `values`. `snapshot` must be
     /// that of this moment. O(incomplete values).
@@ -26,8 +31,7 @@ extension WatchedRun {
 
         // Adds `lackingCount` missing deliveries of `value`, which include all its delayed ones.
         func add(_ value: IncompleteValue, lackingCount: Int) {
-            // A delayed node is on a *detour* if the value can get around the fault to reach it.
-            // Once nothing is in the way, there are no detours.
+            // Without an obstacle there is nothing to get around, and so no detour.
             let reachable =
                 hasObstacles ? snapshot.valueStates.reachableNodes(of: value.entry) : NodeSet()
             let detourCount = value.delayedNodes.intersection(reachable).count
@@ -52,13 +56,15 @@ extension WatchedRun {
     package func undisturbedValues(of period: RunPeriod, in snapshot: ClusterSnapshot)
         -> UndisturbedValues
     {
-        // Start with the complete values that no fault delayed, which the period calls `timely`.
-        // Each has one entry in `propagation`.
+        // Start with the complete values that no fault delayed at any node. The period calls them
+        // *whole*, and has one entry for each in `timely.propagation`.
         var undisturbed = UndisturbedValues(
             count: period.timely.propagation.count,
             deliveries: period.timely.deliveriesOfWholeValues)
 
-        // Add the incomplete values that began after the latest change of settings.
+        // Add the incomplete values. If the settings have changed since `period`, its incomplete
+        // values have met that change, and `sinceChange` is empty. Otherwise it is all the period's
+        // values. (A change of the load alone ends a period, but disturbs no value.)
         let latenciesByValue = cluster.measurements.undisturbedLatencies
         let firstSinceChange = cluster.measurements.periods.firstValueOfSettings
         let sinceChange = period.values.clamped(to: firstSinceChange..<Int.max)

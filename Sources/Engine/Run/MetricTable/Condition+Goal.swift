@@ -1,8 +1,12 @@
 /// A condition that is judged over many runs, as with `--goal`.
 package typealias Goal = Condition
 
-/// The judging of a condition over runs with several seeds. Each side then has an estimate with a
-/// confidence interval, and `limitRatio` says how near the estimates are to meeting the goal.
+/// The judging of a condition, such as `max <= 500`, over runs with several seeds. It takes two
+/// steps:
+///
+///  1. `Quantity.estimate(in:)` sums up the runs in one *typical value* for each side: a mean, a
+///     median or a percentile. A `MeanEstimate` holds it, often with a confidence interval.
+///  2. `limitRatio` says how near those estimates are to meeting the goal.
 extension Condition {
     /// The metric on the left side.
     package var metric: Metric { quantity.metric }
@@ -34,23 +38,22 @@ extension Condition {
         let left = estimate(quantity)
         let right =
             switch bound {
-            case .number(let number): [number].meanEstimate
+            case .number(let number): MeanEstimate(meanAllowingInfinity: [number])
             case .quantity(let other): estimate(other)
             }
         guard left.count > 0, right.count > 0 else { return .infinity }
 
-        // `MeanEstimate` has no mean if the mean would be infinite, and then no interval either. A
-        // single run has a mean, but no interval.
-        let mean = left.mean ?? .infinity
-        let limit = right.mean ?? .infinity
-        let low = left.interval?.lowerBound ?? mean
-        let high = left.interval?.upperBound ?? mean
+        // An estimate without an interval, such as that of a single run, is taken as exact.
+        let typical = left.typicalValue
+        let limit = right.typicalValue
+        let low = left.interval?.lowerBound ?? typical
+        let high = left.interval?.upperBound ?? typical
 
         let value: Double =
             switch relation {
             case .atMost, .below: isOptimistic ? low : high
             case .atLeast, .above: isOptimistic ? high : low
-            case .equal, .near: mean
+            case .equal, .near: typical
             }
 
         // The relation decides on which side of 1 the result is. The ratio alone would not do: it
@@ -87,18 +90,25 @@ extension Quantity {
     /// Returns the typical value over `outcomes`: the 95th percentile of `detect` (the time to
     /// detect a crash), the median of any other time, or else the mean.
     ///
-    /// The estimate is empty unless every run has a value, and has no mean if that would be
-    /// infinite.
+    /// The estimate is empty unless every run has a value.
     package func estimate(in outcomes: [RunOutcome]) -> MeanEstimate {
-        // In an invalid run, `judged` replaces a latency by a variant that counts missing
-        // deliveries as infinitely late.
-        let values = outcomes.compactMap { run in
-            value { operand in run.value(of: run.judged(operand)) }
-        }
+        let values = outcomes.compactMap { judgedValue(in: $0) }
         guard values.count == outcomes.count else { return MeanEstimate(of: []) }
 
         if metric == .detection { return MeanEstimate(detectionTimes: values) }
-        return metric.isTime ? MeanEstimate(medianOf: values) : values.meanEstimate
+        if metric.isTime { return MeanEstimate(medianOf: values) }
+        return MeanEstimate(meanAllowingInfinity: values)
+    }
+
+    /// Returns the value of this quantity in one run. An expression such as `max / median` is
+    /// computed from its operands; any other quantity is its own single operand.
+    private func judgedValue(in run: RunOutcome) -> Double? {
+        func readOperand(_ operand: Quantity) -> Double? {
+            // A run whose values miss some nodes must not look fast. For such an invalid run,
+            // `judged` picks a variant of a latency in which a missing delivery is infinitely late.
+            run.value(of: run.judged(operand))
+        }
+        return value { readOperand($0) }
     }
 }
 
@@ -106,20 +116,27 @@ extension MeanEstimate {
     /// Creates the p95 of the times until all nodes knew of a crash; 0 if there are none.
     package init(detectionTimes times: [Double]) {
         let p95 = times.isEmpty ? 0 : times.sorted()[(times.count - 1) * 95 / 100]
-        // `MeanEstimate` has no initializer for a plain number. The median of a single element
-        // gives one: that element, without an interval.
-        self.init(medianOf: [p95])
+        self.init(withoutInterval: p95, count: 1)
     }
-}
 
-extension [Double] {
-    /// The estimate of the mean, which has no mean if an element is infinite.
-    fileprivate var meanEstimate: MeanEstimate {
-        guard contains(.infinity) else { return MeanEstimate(of: self) }
-        // The estimate must keep the count of the elements, but have no mean. The median of as many
-        // infinities gives exactly that.
-        return MeanEstimate(medianOf: map { _ in .infinity })
+    /// Creates the mean of `sample`, which is infinite if an element is.
+    fileprivate init(meanAllowingInfinity sample: [Double]) {
+        if sample.contains(.infinity) {
+            self.init(withoutInterval: .infinity, count: sample.count)
+        } else {
+            self.init(of: sample)
+        }
     }
+
+    /// Creates an estimate that is a plain number. Infinity is stored as a `mean` of nil.
+    private init(withoutInterval value: Double, count: Int) {
+        self.count = count
+        mean = value.isFinite ? value : nil
+        interval = nil
+    }
+
+    /// The estimated number of a sample that is not empty; it may be infinite.
+    fileprivate var typicalValue: Double { mean ?? .infinity }
 }
 
 extension [Goal] {

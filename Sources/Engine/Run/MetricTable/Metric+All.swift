@@ -8,7 +8,12 @@
 ///         .statistics { Double($0.traffic.sentBytes) })   the formula
 ///
 /// The case of the formula says what `$0` is: a run's `.statistics`, its `.report`, or a `.sample`
-/// of the cluster's state at one moment.
+/// of the cluster's state at one moment. A row may also name its `Subject` with `of:`, which tells
+/// a run to collect data that it would otherwise skip.
+///
+/// A *value* is what a client broadcasts, and a node is *live* unless it has crashed. A *run until
+/// convergence* spreads one value and ends when the gossip does; it is judged by the live nodes.
+/// Maelstrom is the test bench whose workload and figures the laboratory reproduces.
 ///
 /// A quantile is given as a `share`: 0 for the minimum, 0.5 for the median, and 1 for the maximum.
 /// `Quantiles.shares` lists those that have rows: 0, 0.5, 0.95, 0.99 and 1.
@@ -30,7 +35,7 @@ extension Metric {
         + Quantiles<Int>.shares.map(latency) + Quantiles<Int>.shares.map(stable)
         + [.lost, .incomplete]
 
-    /// The metrics that those formats also have since version 0.8.0.
+    /// The further metrics that series, races and CSV files have since version 0.8.0.
     package static let deliveryColumns: [Metric] = ofDeliveries + [duplicatesPerNode]
 
     // MARK: Times
@@ -47,6 +52,9 @@ extension Metric {
         + Quantiles<Int>.shares.map(latency) + Quantiles<Int>.shares.map(stable) + [rounds]
 
     /// Returns the quantile `share`, over all values, of the time until all nodes have a value.
+    ///
+    /// A report has these times twice. Its `waits` cover all values, with `never` for a value that
+    /// has missed a node, whereas its `latencies` leave such a value out.
     package static func untilAll(_ share: Double) -> Metric {
         Metric(
             share.quantileName, .milliseconds, "\(share.quantileName) time to all nodes",
@@ -146,9 +154,15 @@ extension Metric {
         "All messages divided by all broadcasts. It is too low while values are spreading.",
         .statistics { $0.traffic.messagesPerBroadcast })
 
+    /// `messagesPerBroadcast`, corrected for use in the middle of a run. A value that is still
+    /// spreading has caused only some of its messages, so it is left out. A value that is stuck
+    /// behind a fault is counted.
+    ///
+    /// At the end of a run the two metrics are equal. The JSON report therefore has one number for
+    /// both, and both rows have its path.
     package static let messagesPerValue = Metric(
         "msgs/value", .number, "messages per value", of: .valueCosts,
-        path: messagesPerBroadcast.path,  // the two are equal at the end of a run
+        path: messagesPerBroadcast.path,
         "The messages per value. Once some value has arrived, it leaves out the values that are "
             + "still spreading, and their messages. "
             + "A value that a fault holds up is not spreading. "
@@ -191,6 +205,8 @@ extension Metric {
         "missing", .count, "values still missing", "The values that a live node lacks.",
         .statistics { Double($0.missingCount) })
 
+    /// Unlike `missing`, this makes every value count while a node is down. A run until convergence
+    /// ignores the nodes that are down.
     package static let incomplete = Metric(
         "incomplete", .count, "incomplete values", path: ["propagation", "incomplete-count"],
         "The values that any node lacks. A node that is down lacks all, except in a run until "
@@ -228,10 +244,12 @@ extension Metric {
         Metric.of($0)
     }
 
-    /// Returns the row for a protocol's own metric.
+    /// Returns the row for a metric that a protocol defines itself. Its name also serves as its
+    /// title.
     package static func of(_ own: ProtocolMetric) -> Metric {
-        Metric(
-            own.name, own.unit, own.name, own.definition, .report { $0.protocolMetrics[own.name] })
+        let title = own.name
+        return Metric(
+            own.name, own.unit, title, own.definition, .report { $0.protocolMetrics[own.name] })
     }
 }
 

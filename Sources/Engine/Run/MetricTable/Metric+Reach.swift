@@ -1,9 +1,24 @@
-/// Keeps goals and races from rewarding a setting for its low *reach*, the share of the nodes that
-/// its values get to.
+/// Keeps a protocol from looking good merely because its values get to few nodes. The fraction of
+/// the nodes that they get to is its *reach*.
 ///
-/// Most latencies cover only the deliveries that have happened, so a protocol that reaches just the
-/// nearest nodes would look fast. In an invalid run, a goal therefore reads a variant of the
-/// latency in which a missing delivery is infinitely late.
+/// A *goal* is a condition such as `latency <= 500`, for which the user wants the best settings.
+/// Most latencies cover only the deliveries that have happened, so settings that reach just the
+/// nearest nodes would meet it easily. There are two defences:
+///
+/// * In an invalid run, such as one whose values have missed nodes, a goal reads a variant of the
+///   latency in which a missing delivery is infinitely late (`RunOutcome.judged`).
+/// * If no goal demands any reach (`boundsReach`), the search for the best settings considers only
+///   those with the highest reach (`isSameReach`).
+///
+/// The latencies come in families, with one metric for each quantile. In this file, `share` always
+/// means that quantile: 0.5 for the median, and 1 for the maximum.
+///
+///     family           the time until                          a miss is
+///     untilAll         all live nodes have a value             infinitely late
+///     untilNearlyAll   99 % of them have it                    infinitely late
+///     latency          all live nodes have a value             left out
+///     stable           clients' reads keep showing a value     left out
+///     delivery         one node has a value                    left out
 extension Metric {
     /// Returns true if two reaches differ by at most 1 % of the larger.
     package static func isSameReach(_ one: Double, _ other: Double) -> Bool {
@@ -12,13 +27,13 @@ extension Metric {
 
     /// True if a goal on this metric already demands some reach. That holds for the metrics of
     /// reach and coverage themselves, and for the times that become infinite if values miss nodes.
-    /// If no goal demands any reach, only the settings with the highest reach can be the answer.
     package var boundsReach: Bool {
         if Self.ofReach.contains(self) || Self.coverageColumns.contains(self) { return true }
 
         let hasVariantWithMisses = Self.variantsWithMisses[self] != nil
         if hasVariantWithMisses { return true }
 
+        // These families have metrics for the quantiles above 0, from the median to the maximum.
         return Self.sharesAboveMinimum.contains { share in
             self == Self.untilAll(share) || self == Self.untilNearlyAll(share)
         }
@@ -42,9 +57,8 @@ extension Metric {
             return isAnyValueIncomplete ? .infinity : rounds.value(in: report)
         }
 
-        // A `share` is a quantile: 0.5 for the median, and 1 for the maximum.
         for share in sharesAboveMinimum {
-            // The table already has this variant: `untilAll` includes the incomplete values.
+            // `latency` needs no new variant, because `untilAll` is just that.
             variants[latency(share)] = untilAll(share)
             addVariant(of: stable(share)) { report in
                 report.isNeverComplete(at: share) ? .infinity : stable(share).value(in: report)

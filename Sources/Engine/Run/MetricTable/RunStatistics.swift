@@ -13,7 +13,9 @@ protocol RunStatistics {
     var valueCost: ValueCost? { get }
     /// The number of values that some live node lacks. A node is live unless it is down.
     var missingCount: Int { get }
-    /// Like `missingCount`, but also counts the values that only a node that is down lacks.
+    /// The number of values that some node lacks, be it live or down. A crash erases a node's
+    /// values, so with 10 values that have reached everyone and one node down, this is 10 and
+    /// `missingCount` is 0. (The report on a run until convergence ignores nodes that are down.)
     var incompleteAtAnyNodeCount: Int { get }
 
     /// Returns a quantile of the times until all live nodes had a value, in milliseconds.
@@ -34,11 +36,16 @@ extension RunReport: RunStatistics {
 }
 
 extension RunFigures: RunStatistics {
+    /// `RunFigures.incompleteCount` looks only at live nodes, unlike a report's `incomplete`.
     var missingCount: Int { incompleteCount }
 
-    /// A node that is down holds nothing, so all accepted values count while any node is down.
-    /// `countIfAnyNodeIsDown` is their number, and nil while all nodes are live.
-    var incompleteAtAnyNodeCount: Int { countIfAnyNodeIsDown ?? incompleteCount }
+    var incompleteAtAnyNodeCount: Int {
+        // A node that is down lacks every accepted value.
+        if let acceptedValueCount = countIfAnyNodeIsDown { return acceptedValueCount }
+
+        // All nodes are live, so the two counts agree.
+        return missingCount
+    }
 
     func latency(at share: Double) -> Double? { propagation.quantile(share)?.inMilliseconds }
 

@@ -112,11 +112,13 @@ struct RecordedCluster: WatchedCluster {
 
     /// Updates all fields with the next event of the recording.
     private mutating func replay(_ next: RecordedEvent) {
+        // This must precede `measurements.fold`, which adds the change to the earlier ones.
         if case .changed(let change) = next.event { applyChange(change) }
 
-        // To tell which deliveries a fault has delayed, the measurements need the *routes*: the
-        // links that values take. Update them before a fault, and before a value without a known
-        // sender, as from a client.
+        // The measurements work out which nodes a fault cuts off from a value, by following the
+        // *routes*, the links that values take. They do so when a fault begins or ends, and when a
+        // client brings a new value (which is learned from no node). The routes must be current
+        // then.
         switch next.event {
         case .cut, .impaired, .nodes, .learned(_, _, from: nil): updateRoutes()
         default: break
@@ -187,11 +189,11 @@ struct RecordedCluster: WatchedCluster {
         change.apply(to: &current)
         guard change.overlay != nil else { return }
 
-        // A *period* is a part of the run with the same settings. The present change has not ended
-        // its period yet, so these are the earlier changes.
+        // Each earlier change has ended one of the run's periods.
         let replacesFirstTopology = measurements.periods.ended.allSatisfy {
             $0.change.overlay == nil
         }
+        // Save the finding on the first topology, before `usedLinks` forgets it.
         if replacesFirstTopology { hasIgnoredFirstTopology = !usedLinks.followsSuggestion }
         usedLinks = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)
     }
@@ -251,6 +253,15 @@ struct RecordedCluster: WatchedCluster {
         return spread
     }
 
+    /// True if the dashboard should say that the nodes ignore their topology, and not offer others.
+    ///
+    /// The rule is a heuristic. Straying from the first topology is taken as a trait of the
+    /// program, and counts for the whole run. Straying from a later one counts only while that
+    /// topology is in force.
+    private var ignoresTopology: Bool {
+        recording.hasTopology && (hasIgnoredFirstTopology || !usedLinks.followsSuggestion)
+    }
+
     /// Returns what the dashboard draws, with the spreads of the `newest` most recent values.
     func snapshot(newest: Int) -> ClusterSnapshot {
         var snapshot = ClusterSnapshot(
@@ -271,8 +282,7 @@ struct RecordedCluster: WatchedCluster {
         let shownLinks = usedLinks.shown(at: now)
         snapshot.neighbors = shownLinks.neighbors
         snapshot.observedOverlay = shownLinks.observedOverlay
-        snapshot.ignoresTopology =
-            recording.hasTopology && (hasIgnoredFirstTopology || !usedLinks.followsSuggestion)
+        snapshot.ignoresTopology = ignoresTopology
         snapshot.names = recording.names
         snapshot.names.groups = current.network.latencyMap?.division
 
@@ -292,6 +302,10 @@ struct RecordedCluster: WatchedCluster {
     private func expectedTransfer(of message: Message) -> Transfer {
         let latency = current.network.latency(from: message.source, to: message.destination)
         let due = message.sentAt + latency.mean
-        return Transfer(message: message, due: due, canBeCut: now < due)
+
+        // An overdue message is taken to have crossed its link, and to wait at its receiver, which
+        // may be paused. Cutting the link would then no longer stop it.
+        let isStillOnLink = now < due
+        return Transfer(message: message, due: due, canBeCut: isStillOnLink)
     }
 }
