@@ -1,10 +1,11 @@
 package import Engine
 
-/// Facts that the map and its captions derive from a snapshot: how far values can spread, and which
-/// links they take.
+/// Facts that the map and its captions derive from a snapshot: how far values have spread, and how
+/// far they can still spread while faults block links.
 ///
-/// Entry i of `sides` is the part of a partition that node i is in, counted from 0. An `Overlay` is
-/// a topology. A "protocol file" is a protocol that the user has written.
+/// Entry i of `sides` is the part of a partition that node i is in, counted from 0. Anti-entropy is
+/// the periodic exchange with a random peer that repairs losses. That peer may be any node, unless
+/// the protocol `gossipsWithNeighbors`.
 extension ClusterSnapshot {
     /// The number of nodes that are not down.
     package var liveCount: Int { nodeStates.count { $0 != .down } }
@@ -45,7 +46,7 @@ extension ClusterSnapshot {
     }
 
     /// True if links are cut, but anti-entropy still connects all nodes, since it ignores the
-    /// topology.
+    /// topology. The screen then tells the user that gossip goes around the cut.
     package var gossipBypassesCut: Bool {
         let broadcast = scenario.broadcastProtocol
         return !blockedLinks.isEmpty && !hasSeveralSides && broadcast.antiEntropy != nil
@@ -74,12 +75,20 @@ extension ClusterSnapshot {
         let receivers = valueStates.incomplete.last { $0.value == spread.value }?.receivers
         let holders = spread.holders.union(receivers ?? NodeSet())
 
-        // The links must be searched only if some are blocked, and the value is confined to them.
+        let mustSearchLinks = valuesNeedListedLinks && !blockedLinks.isEmpty
+        if mustSearchLinks { return nodesReachable(from: holders) }
+        return liveNodesOnSides(reachedBy: holders)
+    }
+
+    /// True if a value can travel only over the links in `neighbors`.
+    private var valuesNeedListedLinks: Bool {
+        if ignoresLinks || hasImplicitLinks { return false }
+
+        // Any repair can deliver a value, so not only anti-entropy counts here, but also a repair
+        // that is built into the protocol, as in `hub`.
         let broadcast = scenario.broadcastProtocol
         let repairsWithAnyPeer = broadcast.repairsLosses && !broadcast.gossipsWithNeighbors
-        let canSendToAnyNode = ignoresLinks || repairsWithAnyPeer || hasImplicitLinks
-        if canSendToAnyNode || blockedLinks.isEmpty { return liveNodesOnSides(reachedBy: holders) }
-        return nodesReachable(from: holders)
+        return !repairsWithAnyPeer
     }
 
     /// Returns the live nodes on the sides of `holders`, and beyond a one-way cut that lets their
@@ -109,59 +118,8 @@ extension ClusterSnapshot {
         return reached
     }
 
-    /// True if the topology is a complete graph so large that `neighbors` has only empty lists.
-    package var hasImplicitLinks: Bool {
-        overlay.isImplicitCompleteGraph(nodeCount: neighbors.count)
-    }
-
     /// True if nodes collect values, and send them in batches.
     package var sendsBatches: Bool { scenario.broadcastProtocol.batching != .eager }
-
-    /// True if a file defines the protocol. Its nodes may send to any node, at any time.
-    package var runsProtocolFile: Bool { scenario.broadcastProtocol.traits.file != nil }
-
-    /// True if `neighbors` holds the peers that the nodes of a protocol file have chosen.
-    package var hasChosenLinks: Bool { runsProtocolFile && protocolState.links != nil }
-
-    /// Returns true if nodes choose their own peers, and `node` is down, so that links to it are
-    /// dead.
-    func isStalePeer(_ node: NodeID) -> Bool { hasChosenLinks && nodeStates[node.index] == .down }
-
-    /// True if values do not follow the topology's links, but go to random nodes, to all nodes, or
-    /// through a hub.
-    package var ignoresLinks: Bool {
-        switch scenario.broadcastProtocol.routing {
-        case .given:
-            // The protocol is offered the topology, but a protocol file need not use it. If the
-            // file has links of its own, chosen or observed, the map follows those.
-            guard runsProtocolFile, ignoresTopology else { return false }
-            let hasOwnLinks = hasChosenLinks || observedOverlay != nil
-            return !hasOwnLinks
-        case .own(let protocolsTopology):
-            return overlay != protocolsTopology
-        case .random:
-            return true
-        }
-    }
-
-    /// True if a change of the topology would have no effect on simulated nodes.
-    package var isTopologyUnused: Bool { !scenario.broadcastProtocol.usesTopology }
-
-    /// True if the nodes of a protocol file choose their links, and these do not form any known
-    /// topology. The map then expects them to change at any time.
-    package var hasVolatileLinks: Bool { hasChosenLinks && observedOverlay == nil }
-
-    /// True if the protocol has named a node, such as its hub, around which to draw a star.
-    private var isDrawnAroundHub: Bool { protocolState.center != nil }
-
-    /// The topology whose layout the map has.
-    package var drawnOverlay: Overlay { isDrawnAroundHub ? .star : overlay }
-
-    /// The adjacency lists of the links on the map.
-    var drawnLinks: [[NodeID]] { protocolState.links ?? neighbors }
-
-    /// True if the map has links: those of the topology, or the protocol's own star.
-    package var showsLinks: Bool { !ignoresLinks || isDrawnAroundHub }
 }
 
 extension ValueArrivals {

@@ -22,10 +22,15 @@ extension ClusterLayout {
     /// The least height of a picture in which nodes with value sets may keep a margin from the
     /// edges. A lower picture gives those cells to the links (see `Region.hasMargins`).
     private static let minRowsForMargins = 24
+
+    // A node with a value set grows wider than its name to show more of the set. Up to the next two
+    // widths, that is worth short links. A wider node must leave room for messages, or else give
+    // way to a narrower size. The limits are a matter of taste.
+
     /// The widest node with a value set that may have short links in a small cluster.
-    private static let widestCrowdedNode = 9
+    private static let widestWithShortLinks = 9
     /// The widest node with a value set that may be close to the next leaf of a star.
-    private static let widestCrowdedLeaf = 7
+    private static let widestCloseLeaf = 7
 
     /// Returns the layout of a topology with a fixed outline; nil if nodes of this size do not fit.
     static func withFixedOutline(_ topology: GraphPlacement.Key, size: NodeSize, in area: Rect)
@@ -45,6 +50,8 @@ extension ClusterLayout {
         region.hasMargins = !size.hasValueSet || area.rows >= minRowsForMargins
         region.hasLabels = size != .dot && overlay.hasLinksOutsideTree
         var layout = ClusterLayout(size: size, positions: region.positions(of: outline))
+
+        // The arrow keys move the selection along rows, except in the two round outlines.
         layout.isInRows = outline != .circle && outline != .star
 
         // 3. Judge the result.
@@ -90,15 +97,14 @@ extension ClusterLayout {
         let roomForMessages: NodeGap = (columns: Self.messageColumns, rows: 2)
         let narrowGap: NodeGap = (columns: 1, rows: 1)
 
-        // A small cluster shows its value sets even at the price of short links. Only wide nodes
-        // are held to the rule.
+        // A small cluster shows its value sets even at the price of short links.
         if positions.count <= Self.largestSmallCluster {
-            return size.columns <= Self.widestCrowdedNode ? narrowGap : roomForMessages
+            return size.columns <= Self.widestWithShortLinks ? narrowGap : roomForMessages
         }
 
         // No link runs between the nodes of a tree's layer, or between the leaves of a star.
         if case .tree = outline { return (columns: narrowGap.columns, rows: roomForMessages.rows) }
-        if outline == .star, size.columns <= Self.widestCrowdedLeaf { return narrowGap }
+        if outline == .star, size.columns <= Self.widestCloseLeaf { return narrowGap }
         return roomForMessages
     }
 
@@ -128,10 +134,13 @@ extension ClusterLayout {
     private func isLegible(as outline: Overlay.Outline, hasLabels: Bool, in area: Rect) -> Bool {
         switch outline {
         case .tree(let arity):
+            // The heap, whose leaves have labels, is judged only by the room for its lines and
+            // labels. Its parents may be off centre, even if they show value sets.
             if hasLabels { return isLegibleTree(arity: arity, in: area) }
-            // Value sets are not worth a tree that had to be squeezed out of shape.
-            if size.hasValueSet { return hasCenteredParents(arity: arity) }
-            return true
+
+            // Other trees have no labels to make room for. Their one rule is about looks: give up
+            // the value sets rather than squeeze the tree until its parents are off centre.
+            return !size.hasValueSet || hasCenteredParents(arity: arity)
         case .line:
             return isLegibleLine
         case .square:
@@ -139,7 +148,10 @@ extension ClusterLayout {
             // Otherwise the next size, without the padding, gives those cells to the links.
             guard hasPaddedShortNames else { return true }
             return areNodesApart(by: (columns: Self.messageColumns, rows: 0), in: area)
-        case .circle, .star, .free:
+        case .circle, .star:
+            return true
+        case .free:
+            // Not reached: a graph without a fixed shape goes to `withFreeOutline` instead.
             return true
         }
     }

@@ -7,8 +7,10 @@
 ///   →0    →0       A "label" below a leaf stands for a link that has no line (`LinkLabel`).
 /// ```
 ///
-/// Only the `heap` topology has labels, for the links from its leaves back up. A `Region`'s
-/// `columns` and `rows` count the cells at which a node's top left corner may be.
+/// Only the `heap` topology has labels, for the links from its leaves back up.
+///
+/// A `Region` has the `size` of one node. Its `columns` and `rows` count the cells at which a
+/// node's top left corner may be, so the last layer may start as low as row `rows - 1`.
 extension ClusterLayout.Region {
     /// Returns the top left cells of the nodes of a tree with `arity` children per node.
     func tree(arity: Int) -> [Point] {
@@ -38,7 +40,9 @@ extension ClusterLayout.Region {
     /// crowded.
     private func rowsOfTree(_ count: Int) -> [Int] {
         let (step, spare) = (rows - 1).quotientAndRemainder(dividingBy: max(1, count - 1))
-        // `evenly` gives up to three layers a margin, and copes with fewer rows than layers.
+
+        // Two cases are left to `evenly`: a shallow tree, which may keep a margin above and below,
+        // and a tree with more layers than there are rows.
         let hasFewLayers = count <= 3
         if hasFewLayers || step <= 0 {
             return Self.evenly(count, over: rows, hasMargins: hasMargins)
@@ -56,7 +60,11 @@ extension ClusterLayout.Region {
     /// order of the steps below, so that a low picture gets what matters most.
     private func rowsAboveLabels(_ layers: [Range<Int>], arity: Int) -> [Int] {
         let gapCount = layers.count - 1
-        var gaps = LayerGaps(count: gapCount, spare: max(0, rows - 1 - gapCount * size.rows))
+        // Without gaps, the last layer starts right below the others. It can move down from there.
+        let highestStartOfLastLayer = gapCount * size.rows
+        let lowestStartOfLastLayer = rows - 1
+        let spareRows = max(0, lowestStartOfLastLayer - highestStartOfLastLayer)
+        var gaps = LayerGaps(count: gapCount, spare: spareRows)
 
         // 1. The forks, from the bottom up. In a deep tree, the root's fork waits for step 4: the
         // root's links can leave at its sides, and so can do without a free row.
@@ -69,9 +77,10 @@ extension ClusterLayout.Region {
         // 2. The labels below the last layer. These rows simply stay free at the bottom.
         gaps.setAside(LinkLabel.rows)
 
-        // 3. The labels of the layer above, unless the last layer is full, that is, ends where the
-        // children of its first node would begin. They share the last gap with a row for the forks.
-        let isLastLayerFull = nodeCount == arity * layers[layers.count - 1].lowerBound + 1
+        // 3. If the last layer is not full, the nodes at the right end of the layer above lack
+        // children, and have labels too. The last gap must hold these, and a row for the forks.
+        let nodeCountIfFull = arity * layers[layers.count - 1].lowerBound + 1
+        let isLastLayerFull = nodeCount == nodeCountIfFull
         let labelRows = isLastLayerFull ? 0 : LinkLabel.rows
         gaps.widen(gapCount - 1, to: labelRows + 1)
 
@@ -100,12 +109,16 @@ extension ClusterLayout.Region {
         let widestCount = layers.map(\.count).max() ?? 1
 
         // The tidy tree centres each parent above its children, and keeps the nodes of a layer at
-        // least 1 apart. It is scaled to the picture's width. If that would make nodes touch,
-        // squeeze the tree instead, provided that its widest layer fits at all.
+        // least 1 apart. It is scaled to the picture's width, if its nodes then stay apart.
         let fitsTidily = Double(columns - 1) >= tree.width * Double(separation)
         if fitsTidily || widestCount == 1 { return tree.columns(over: columns) }
-        let fitsSqueezed = columns - 1 >= (widestCount - 1) * separation
-        return fitsSqueezed ? squeezed(tree, layers, arity: arity) : tree.columns(over: columns)
+
+        let widestLayerFits = columns - 1 >= (widestCount - 1) * separation
+        if widestLayerFits { return squeezed(tree, layers, arity: arity) }
+
+        // Nodes touch or overlap however they are placed. `withFixedOutline` checks the result, and
+        // rejects this node size, unless the nodes are single cells that merely touch.
+        return tree.columns(over: columns)
     }
 
     /// Packs the widest layer from the left, and moves nodes of the others inwards where they

@@ -11,6 +11,8 @@ extension Overlay {
 
     /// Returns the graph with a position for each node. A graph that has positions keeps them; any
     /// other gets those of the map, in Graphviz's points. A very large graph is returned as it is.
+    ///
+    /// `nodeCount` is the size of the cluster. It is ignored if the topology dictates its own size.
     package func placedGraph(nodeCount: Int) -> TopologyGraph {
         var graph = graph(nodeCount: nodeCount)
         guard graph.nodeCount <= Self.largestWithPositions else { return graph }
@@ -21,13 +23,7 @@ extension Overlay {
         }
         let hasOwnPositions = given.contains { $0 != nil }
         if !hasOwnPositions {
-            // Removing a node renumbers the later ones. A node's edit number is the index that it
-            // had in the base; added nodes have higher numbers, and so get no position here.
-            let points = base.pointsOnMap(nodeCount: baseNodeCount ?? nodeCount)
-            given = (0..<graph.nodeCount).map { index in
-                let number = editNumber(of: NodeID(index))
-                return number < points.count ? points[number] : nil
-            }
+            given = pointsFromBase(nodeCountAfterEdits: graph.nodeCount, clusterSize: nodeCount)
         }
 
         // 2. Compute the missing positions. A graph's own positions may have any unit, so only the
@@ -38,6 +34,20 @@ extension Overlay {
                 : TopologyGraph.Position(x: point.x.rounded(), y: point.y.rounded())
         }
         return graph
+    }
+
+    /// Returns the position that each node has in the base; nil for a node that an edit has added.
+    private func pointsFromBase(nodeCountAfterEdits: Int, clusterSize: Int) -> [LayoutPoint?] {
+        // A ring of 5 with one added node has a `baseNodeCount` of 5, and 6 nodes after the edits.
+        // A plain ring has no `baseNodeCount`, because it is built for a cluster of any size.
+        let basePoints = base.pointsOnMap(nodeCount: baseNodeCount ?? clusterSize)
+
+        // Removing a node renumbers the later ones. A node's edit number is the index that it had
+        // in the base; added nodes have higher numbers.
+        return (0..<nodeCountAfterEdits).map { index in
+            let number = editNumber(of: NodeID(index))
+            return number < basePoints.count ? basePoints[number] : nil
+        }
     }
 
     /// Returns the positions of a topology without edits, with neighbours about `spacing` apart.
@@ -52,19 +62,30 @@ extension Overlay {
         }
 
         // Lay the shape out as the map would, in a huge picture with one cell per Graphviz point.
-        let side = Self.gridSide(nodeCount: nodeCount)
-        let isRound = outline == .circle || outline == .star
-        // A circle's diameter is about a third of its circumference. Tiny circles need some more.
-        let nodesInDiameter = nodeCount / 3 + 2
-        let nodesAcross =
-            if outline == .square { side } else if isRound { nodesInDiameter } else { nodeCount }
-        let width = Self.spacing * nodesAcross
-        let height = isRound ? width : Self.spacing * side
-        let region = ClusterLayout.Region(
-            nodeCount: nodeCount, size: .dot, area: Rect(columns: width, rows: height))
-        // Rows count downwards, but y counts upwards.
-        return (region?.positions(of: outline) ?? []).map {
-            LayoutPoint(x: Double($0.column), y: Double(height - $0.row))
+        let area = pictureArea(nodeCount: nodeCount)
+        guard let region = ClusterLayout.Region(nodeCount: nodeCount, size: .dot, area: area) else {
+            return []  // Not reached: only an area without a single cell has no region.
         }
+        // Rows count downwards, but y counts upwards.
+        return region.positions(of: outline).map {
+            LayoutPoint(x: Double($0.column), y: Double(area.rows - $0.row))
+        }
+    }
+
+    /// Returns a picture in which the nodes of a fixed shape have about `spacing` cells each way.
+    private func pictureArea(nodeCount: Int) -> Rect {
+        let gridLength = Self.spacing * Self.gridSide(nodeCount: nodeCount)
+        if outline == .square { return Rect(columns: gridLength, rows: gridLength) }
+
+        if outline == .circle || outline == .star {
+            // A diameter is about a third of the circumference. Tiny circles need some more.
+            let diameter = Self.spacing * (nodeCount / 3 + 2)
+            return Rect(columns: diameter, rows: diameter)
+        }
+
+        // A line or a tree gets the width for all nodes side by side. A line then needs just one
+        // row, and a tree spreads its layers over any height. The grid's height is merely a
+        // convenient one that grows slowly with the number of nodes.
+        return Rect(columns: Self.spacing * nodeCount, rows: gridLength)
     }
 }

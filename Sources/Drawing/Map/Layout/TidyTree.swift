@@ -27,13 +27,22 @@ struct TidyTree {
     /// Creates any tree. Entry i of `parents` is the parent of node i; nil for the root. A parent
     /// comes before its children, and siblings are in their order.
     ///
-    /// - Parameters:
-    ///   - cells: Entry i has the cells that node i takes, relative to its position, as in
-    ///     `-1...2`. Positions are then whole numbers. Nil for nodes without width.
-    ///   - firstCovering: The nodes from this index on count as at least as wide as the span from
-    ///     their first to their last child, so that no other node of their layer is placed there.
-    ///     By default, no node does.
+    /// Entry i of `cells` has the cells that node i takes, relative to its position, as in
+    /// `-1...2`. Positions are then whole numbers. Without `cells`, nodes have no width.
+    ///
+    /// A node may "cover" its children: it then keeps the other nodes of its layer out of the room
+    /// above them, which the caller needs for drawing lines. Here `a` has the children `c d e`:
+    ///
+    /// ```
+    /// not covering     covering
+    ///   a b              a   b
+    /// c d e            c d e
+    /// ```
+    ///
+    /// The nodes from the index `firstCovering` on cover their children; by default, none does.
+    /// `SpreadLayout` numbers its nodes layer by layer, and so selects the lower layers.
     init(parents: [Int?], cells: [ClosedRange<Int>]? = nil, firstCovering: Int = .max) {
+        let coveringNodes = firstCovering...
         var children = [[Int]](repeating: [], count: parents.count)
         for case (let node, let parent?) in parents.enumerated() { children[parent].append(node) }
 
@@ -56,11 +65,16 @@ struct TidyTree {
             }
             for child in children[node] { offsets[child] -= middle }
 
-            // The node's own cells become the top layer of its contour.
-            let coversChildren = node >= firstCovering
+            // The top layer of the node's contour has its own cells, and any that it covers.
             let own = cells?[node] ?? 0...0
-            let left = min(Double(own.lowerBound), coversChildren ? -middle : 0)
-            let right = max(Double(own.upperBound), coversChildren ? span - middle : 0)
+            var left = min(Double(own.lowerBound), 0)
+            var right = max(Double(own.upperBound), 0)
+            if coveringNodes.contains(node) {
+                let firstChildOffset = -middle
+                let lastChildOffset = span - middle
+                left = min(Double(own.lowerBound), firstChildOffset)
+                right = max(Double(own.upperBound), lastChildOffset)
+            }
             contours[node].left = [left] + merged.left.map { $0 - middle }
             contours[node].right = [right] + merged.right.map { $0 - middle }
         }

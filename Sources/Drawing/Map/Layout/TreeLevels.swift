@@ -71,17 +71,12 @@ struct TreeLevels: Hashable, Sendable {
         let maxBandCount = max(min(3, tightBandCount), roomyBandCount)
         let bandCount = min(levels.count - forkedLevelCount, maxBandCount)
 
-        // The lowest levels get a band each, and the levels above them share the first band.
-        let firstUnshared = levels.count - bandCount + 1
-        let sharedLevels = forkedLevelCount..<firstUnshared
-        let levelsOfBands = [sharedLevels] + (firstUnshared..<levels.count).map { $0..<$0 + 1 }
-
-        // A band weighs as much as its lowest level has slots. If more than half of these are
-        // empty, it weighs only twice the number of nodes.
-        let weights = levelsOfBands.map { bandLevels in
-            let lowest = bandLevels.upperBound - 1
-            return min(slotCount(of: lowest), 2 * levels[lowest].count)
-        }
+        // Each band but the first has one of the lowest levels. The other levels share the first
+        // band. For example, three bands for the levels 4 to 9 hold 4...7, 8 and 9.
+        let unsharedLevels = levels.indices.suffix(bandCount - 1)
+        let sharedLevels = forkedLevelCount..<levels.count - unsharedLevels.count
+        let levelsOfBands = [sharedLevels] + unsharedLevels.map { $0..<$0 + 1 }
+        let weights = levelsOfBands.map { heightWeight(of: $0.upperBound - 1) }
 
         // The rows beyond the two that each band needs are shared out by weight.
         let spareRows = area.rows - 2 * bandCount
@@ -91,6 +86,16 @@ struct TreeLevels: Hashable, Sendable {
             bands.append(Band(levels: bandLevels, area: bandArea))
             rest = rest.droppingRows(1 + bandArea.rows)
         }
+    }
+
+    /// Returns the weight for the height of a band whose lowest level is `level`.
+    ///
+    /// A band's width is divided among all slots, even empty ones. Weighing by slots thus gives the
+    /// nodes of all bands about the same area. But a last level with 10 nodes in 512 slots would
+    /// then take half of the spare rows, and leave them blank. So a level counts in full only if
+    /// it is at least half full. The level with 10 nodes weighs 20.
+    private func heightWeight(of level: Int) -> Int {
+        min(slotCount(of: level), 2 * levels[level].count)
     }
 
     /// Returns the number of nodes that a level has when it is full, which is `arity` to the power
@@ -114,12 +119,17 @@ struct TreeLevels: Hashable, Sendable {
     }
 
     /// Divides `0..<count` into `partCount` parts, and returns the part at `index`. Five elements
-    /// in two parts are `0..<3` and `3..<5`. If there are fewer elements than parts, neighbouring
-    /// parts have the same element.
+    /// in two parts are `0..<3` and `3..<5`.
+    ///
+    /// Element e belongs to the part `e * partCount / count`, rounded down, which is how
+    /// `middle(of:)` finds a slot's column. This is the inverse, so it rounds up: the second part
+    /// above begins at 2.5, and its first whole element is 3.
     private static func part(_ index: Int, of partCount: Int, in count: Int) -> Range<Int> {
-        // Both divisions round up.
-        let end = ((index + 1) * count + partCount - 1) / partCount
-        let start = (index * count + partCount - 1) / partCount
+        func firstElement(ofPart part: Int) -> Int { (part * count + partCount - 1) / partCount }
+        let start = firstElement(ofPart: index)
+        let end = firstElement(ofPart: index + 1)
+
+        // With fewer elements than parts, a part that would be empty repeats the previous element.
         return min(start, end - 1)..<end
     }
 
@@ -167,6 +177,7 @@ struct TreeLevels: Hashable, Sendable {
     }
 }
 
+/// The mapping between nodes and cells. A `Territory` draws nodes as patches without names.
 extension TreeLevels: Territory {
     func middle(of node: Int) -> Point {
         let level = levels.firstIndex { node < $0.upperBound } ?? levels.count - 1
@@ -196,7 +207,9 @@ extension TreeLevels: Territory {
             let fillsBand = level >= forkedLevelCount && level == band.levels.upperBound - 1
             if fillsBand { return candidates }
 
-            // A node of any other level shows only in its middle column.
+            // That leaves the forked levels, and the upper levels of a shared band. Their nodes
+            // count only in their middle column. In a shared band, a cell there stands both for
+            // such a node and for the nodes of the lowest level.
             return middle(of: first).column == cell.column ? candidates : nil
         }
     }

@@ -130,12 +130,14 @@ struct LabelPlacement {
     }
 
     /// Returns the places for a label of `size` at the node in `box`, best first.
-    ///
-    /// `widest` is the width of the widest label of all nodes. A label below its node is centred as
-    /// if it had that width, up to the node's own, so that such labels start equally far in.
+    /// `widest` is the width of the widest label that is being placed.
     private func areas(of size: Rect, at box: Rect, widest: Int, isLoop: Bool) -> [Rect] {
-        let width = max(size.columns, min(widest, box.columns))
-        let below = Point(column: box.column + (box.columns - width + 1) / 2, row: box.endRow)
+        // If each label were centred by itself, `→6` would start further in than `→10`. So labels
+        // are centred as if all had a common width. A label that is wider than that uses its own.
+        let commonWidth = min(widest, box.columns)
+        let centredWidth = max(size.columns, commonWidth)
+        let indent = (box.columns - centredWidth + 1) / 2
+        let below = Point(column: box.column + indent, row: box.endRow)
 
         // The candidates for the label's top left cell.
         var corners = [below]
@@ -157,8 +159,11 @@ struct LabelPlacement {
                 Point(column: lineColumn - size.columns, row: box.endRow),  // to its left
             ]
         }
-        let fitsOnRight = size.columns > 1 && size.rows <= box.rows
-        if fitsOnRight {
+
+        // The last resort is directly to the right of the node. A label of one column, such as `6`,
+        // does not go there; after `n1`, it would read as `n16`.
+        let isSingleColumn = size.columns <= 1
+        if !isSingleColumn && size.rows <= box.rows {
             corners.append(Point(column: box.endColumn, row: box.row + (box.rows - size.rows) / 2))
         }
         return corners.map {
@@ -225,12 +230,16 @@ struct LabelPlacement {
     /// `↺: to itself`; none if there is no room.
     func explanations(of labels: [LinkLabel]) -> [Explanation] {
         var texts: [StyledText] = []
+
+        // A label such as `→n6` serves as the example. Without one, explain the labels that have no
+        // arrow, such as `6`, if there are any.
         let example = labels.first(where: \.isSingleArrow)
         let hasBareNumbers = example == nil && labels.contains { !$0.hasArrow && !$0.isLoop }
         if let example {
             let name = input.names[example.destinations[0]]
             texts.append(.faint("\(example.text): sends to \(name)"))
         } else if hasBareNumbers {
+            // This is short for "the numbers below a node are the nodes that it sends to".
             texts.append(.faint("below: sends to"))
         }
         if labels.contains(where: \.endsInLoop) {
@@ -239,9 +248,12 @@ struct LabelPlacement {
         }
 
         let fitting = fitIntoCorners(texts)
-        guard fitting.isEmpty, hasBareNumbers else { return fitting }
+        if fitting.isEmpty && hasBareNumbers { return narrowExplanationOfBareNumbers() }
+        return fitting
+    }
 
-        // Break the text for bare numbers into two lines, which must be in the same corner.
+    /// Returns `below: sends to` broken into two lines; none unless both fit into the same corner.
+    private func narrowExplanationOfBareNumbers() -> [Explanation] {
         let narrow = fitIntoCorners([.faint("below:"), .faint("sends to")])
         let isInOneCorner = narrow.count == 2 && narrow[0].area.column == narrow[1].area.column
         return isInOneCorner ? narrow : []

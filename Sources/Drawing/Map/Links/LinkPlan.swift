@@ -12,9 +12,9 @@ import Text
 /// 1. Choose the pairs of nodes that get a line (`LinkPlan+Pairs.swift`). In a directed tree, these
 ///    are parents and their children; other arcs would cross the whole tree, so they are labels.
 ///    Dense graphs lose most links, which would hide the messages.
-/// 2. Route each line with a `LinkRouter`, in the simplest shape that passes behind no other node:
-///    straight, slanted, curved, or an orthogonal detour. A line that passed behind a node would
-///    seem to join that node.
+/// 2. Route each line (`LinkPlan+Routing.swift`), in the simplest shape that passes behind no other
+///    node: straight, slanted, curved, or an orthogonal detour. A line that passed behind a node
+///    would seem to join that node.
 /// 3. Give labels to the arcs that are left without a line, with a `LabelPlacement`.
 struct LinkPlan: Sendable {
     let input: Input
@@ -32,7 +32,7 @@ struct LinkPlan: Sendable {
     /// clutter.
     private(set) var hasAllArrowheads = false
     /// The router, with the cells of all boxes, lines and labels.
-    private(set) var router: LinkRouter
+    var router: LinkRouter
     /// The picture of the lines alone.
     private(set) var canvas: Canvas
     /// Entry i lists the arcs from node i that have a route, with their indices in `links`.
@@ -53,14 +53,6 @@ struct LinkPlan: Sendable {
     private static let maxArcs = 4_000
     /// The fewest cells of a line that has room for an arrowhead at each end, and a cell between.
     private static let shortestWithArrowheads = 3
-    /// The least `LinkRouter.searchBudget` for added links. They are routed last, when the other
-    /// lines may have spent the budget.
-    private static let searchBudgetForAddedLinks = 200_000
-    /// The distances of a curve's apex from the straight line, in columns, best first. Positive
-    /// bulges lead towards the middle of the picture.
-    static let bulges: [Double] = [0, 1, 2, 3, 4.5, 6, -1, -2, -3, 9, -4.5, -6, -9]
-    /// The bulges for a slanted line without any curve.
-    private static let noBulge: [Double] = [0]
     private static let cache = Cache<Input, LinkPlan>()
 
     /// Returns the plan. It is cached, except while the nodes move, when each frame has its own.
@@ -90,14 +82,17 @@ struct LinkPlan: Sendable {
         let added = classified.lines.filter(isAdded)
         let original = thinOut(classified.lines.filter { !isAdded($0) })
 
-        // Route and label the topology's own links.
+        // Route the topology's own links. A link without room for its line gets a label instead,
+        // unless `thinOut` has left out links anyway.
         let labelRows = Set(classified.labelled.map { input.boxes[$0.source].row })
         let unrouted = routeLines(original, clearingLabelsOf: labelRows)
-        addLabels(for: classified.labelled + (labelsUnroutedPairs ? unrouted : []))
+        let labelsUnrouted = hasNames && !omitsLinks
+        addLabels(for: classified.labelled + (labelsUnrouted ? unrouted : []))
 
-        // Added links come last, so that they move no other line.
+        // Added links come last, so that they move no other line. They too fall back on labels only
+        // while no link is missing, and by now the labels above may have run out of room.
         let unroutedAdded = routeAdded(added)
-        if labelsUnroutedPairs { addLabels(for: unroutedAdded) }
+        if hasNames && !omitsLinks { addLabels(for: unroutedAdded) }
 
         // The explanations take whatever room is left.
         if isTree { explanations = LabelPlacement(input, router: router).explanations(of: labels) }
@@ -115,8 +110,11 @@ struct LinkPlan: Sendable {
     }
 
     /// True if a message must not fly across the picture, but is shown at the label of its link and
-    /// at its receiver. That holds for the arcs that are meant to have a label. In the heap
-    /// topology, it holds for any two nodes without a line, with or without a label.
+    /// at its receiver. That holds for the arcs that are meant to have a label.
+    ///
+    /// The heap topology is drawn as a tree, although many of its links lead from the leaves back
+    /// up. To keep that tree readable, no message flies across it: there, this holds for any two
+    /// nodes without a line, even for a repair between nodes that have no link at all.
     func isShownAtEnds(from source: NodeID, to destination: NodeID) -> Bool {
         // The indices of services come after those of the nodes.
         let isBetweenNodes = max(source, destination).index < input.neighbors.count
@@ -136,15 +134,11 @@ struct LinkPlan: Sendable {
 
     // MARK: Steps of the planning
 
-    private var isTree: Bool { input.arity != nil }
+    var isTree: Bool { input.arity != nil }
 
     /// True if the nodes are wide enough to show their names. Nodes of a single cell get no labels,
     /// which could not name them, and no detours, for which they are too close.
-    private var hasNames: Bool { (input.boxes.first?.columns ?? 0) > 1 }
-
-    /// True if a pair for whose line there is no room gets a label instead. A plan that has
-    /// already left out links leaves out such pairs too.
-    private var labelsUnroutedPairs: Bool { !omitsLinks && hasNames }
+    var hasNames: Bool { (input.boxes.first?.columns ?? 0) > 1 }
 
     /// True if the graph is small and no tree, and all its lines are long and simple enough for an
     /// arrowhead at each end.
@@ -189,135 +183,11 @@ struct LinkPlan: Sendable {
         }
     }
 
-    // MARK: Routing
-
-    // Each `route…` function adds the lines that it finds, and returns the pairs that still have
-    // none. `tryToAdd` does the adding, so `pairs.filter { !tryToAdd(…) }` does both.
-
-    /// Adds the lines, and returns the pairs for which there is no room. The simplest shapes come
-    /// first, because each line is an obstacle for later ones. The forks of a tree leave room for
-    /// the labels of nodes that start in `labelRows`.
-    private mutating func routeLines(_ pairs: [Pair], clearingLabelsOf labelRows: Set<Int> = [])
-        -> [Pair]
-    {
-        var rest = pairs
-        if input.isSerpentine && !input.isMoving { rest = routeSerpentine(rest) }
-
-        // Two cases do without the full search: nodes that glide to a new layout or are single
-        // cells, and links that may change in every frame, whose detours would jump about.
-        if input.isMoving || !hasNames { return routeBehindNodes(rest) }
-        if input.isVolatile { return routeWithoutDetours(rest) }
-
-        if isTree { rest = routeBranches(rest, clearingLabelsOf: labelRows) }
-        rest = routeStraight(rest)
-
-        // Among horizontal and vertical lines, a detour looks better than a curve.
-        let areMostLinesStraight = 4 * rest.count < pairs.count  // more than three quarters
-        return routeAroundNodes(rest, prefersDetours: isTree || areMostLinesStraight)
-    }
-
-    /// Adds straight lines within the rows of a winding line of nodes, and U-turns between rows
-    /// that touch.
-    private mutating func routeSerpentine(_ pairs: [Pair]) -> [Pair] {
-        pairs.filter { pair in
-            let turn = isStacked(pair) ? router.turn(from: pair.source, to: pair.destination) : nil
-            return !tryToAdd(pair, turn ?? router.straight(from: pair.source, to: pair.destination))
-        }
-    }
-
-    /// Adds lines that take the shortest way, whatever they pass.
-    private mutating func routeBehindNodes(_ pairs: [Pair]) -> [Pair] {
-        pairs.filter { !tryToAdd($0, direct(from: $0.source, to: $0.destination)) }
-    }
-
-    /// Adds horizontal and vertical lines.
-    private mutating func routeStraight(_ pairs: [Pair]) -> [Pair] {
-        pairs.filter { !tryToAdd($0, router.straight(from: $0.source, to: $0.destination)) }
-    }
-
-    /// Adds straight or curved lines, or else lines that pass behind nodes.
-    private mutating func routeWithoutDetours(_ pairs: [Pair]) -> [Pair] {
-        pairs.filter { pair in
-            let route =
-                router.straight(from: pair.source, to: pair.destination)
-                ?? router.curve(from: pair.source, to: pair.destination, bulges: Self.bulges)
-                ?? direct(from: pair.source, to: pair.destination)
-            return !tryToAdd(pair, route)
-        }
-    }
-
-    /// Adds the forks from the parents of a tree to their children.
-    private mutating func routeBranches(_ pairs: [Pair], clearingLabelsOf labelRows: Set<Int>)
-        -> [Pair]
-    {
-        // In a crowded tree, the layout pushes parents to the left. Routing from right to left
-        // gives the upper rows between two levels to the forks of the parents on the right.
-        let rightToLeft: [Pair] = pairs.reversed()
-        return rightToLeft.filter { pair in
-            guard isBranch(pair.source, pair.destination) else { return true }
-            let stemRows = labelRows.contains(input.boxes[pair.source].row) ? LinkLabel.rows : 0
-            let elbow = router.elbow(from: pair.source, to: pair.destination, stemRows: stemRows)
-            return !tryToAdd(pair, elbow, bundle: pair.source)
-        }
-    }
-
-    /// Adds slanted lines, curves and detours, for the shortest links first.
-    private mutating func routeAroundNodes(_ pairs: [Pair], prefersDetours: Bool) -> [Pair] {
-        pairs.sorted { length(of: $0) < length(of: $1) }.filter { pair in
-            // A curve is tried both before and after the detour. The cases differ in the curves
-            // that are preferred to a detour: none, only the unbent line, or all.
-            let hasCellBetween = direct(from: pair.source, to: pair.destination) != nil
-            let bulgesBeforeDetour: [Double] =
-                if isTree || !hasCellBetween {
-                    []
-                } else if prefersDetours {
-                    Self.noBulge
-                } else {
-                    Self.bulges
-                }
-            let route =
-                router.curve(from: pair.source, to: pair.destination, bulges: bulgesBeforeDetour)
-                ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: false)
-                ?? router.curve(from: pair.source, to: pair.destination, bulges: Self.bulges)
-            return !tryToAdd(pair, route)
-        }
-    }
-
-    /// Adds the lines of added links around the nodes, without moving any other line.
-    private mutating func routeAdded(_ pairs: [Pair]) -> [Pair] {
-        if input.isMoving || !hasNames { return routeLines(pairs) }
-
-        router.searchBudget = max(router.searchBudget, Self.searchBudgetForAddedLinks)
-        return pairs.filter { pair in
-            let slanted = visibleSlantedLine(for: pair)
-            let route =
-                router.straight(from: pair.source, to: pair.destination) ?? slanted
-                ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: false)
-                ?? router.curve(from: pair.source, to: pair.destination, bulges: Self.bulges)
-                ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: true)
-            return !tryToAdd(pair, route)
-        }
-    }
-
-    /// Returns the slanted line for a pair; nil if it is blocked, or has at most two cells of its
-    /// own, so that it would be a speck that hides another link.
-    private func visibleSlantedLine(for pair: Pair) -> LinkRoute? {
-        let line = router.curve(from: pair.source, to: pair.destination, bulges: Self.noBulge)
-        guard let line else { return nil }
-        let ownCellCount = line.steps.count { router.strokes[$0.cell] == nil }
-        return ownCellCount > 2 ? line : nil
-    }
-
-    /// Returns the straight line between two nodes, whatever it passes.
-    func direct(from source: Int, to destination: Int) -> LinkRoute? {
-        LinkRoute(
-            from: input.boxes[source], to: input.boxes[destination], bulge: 0,
-            hasDots: router.hasDots)
-    }
+    // MARK: Adding lines
 
     /// Adds a link, and returns true, unless `route` is nil. Lines with the same `bundle` may join;
     /// by default, a line has a bundle of its own.
-    private mutating func tryToAdd(_ pair: Pair, _ route: LinkRoute?, bundle: Int? = nil) -> Bool {
+    mutating func tryToAdd(_ pair: Pair, _ route: LinkRoute?, bundle: Int? = nil) -> Bool {
         guard let route else { return false }
 
         let source = NodeID(pair.source)

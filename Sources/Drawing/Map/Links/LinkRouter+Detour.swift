@@ -6,7 +6,8 @@
 ///
 /// A state of the search is a cell together with the heading in which the line enters it. It has
 /// the number `4 * (row * columns + column) + heading`. One more state stands for the destination.
-/// A port is a cell on the edge of a box at which the line begins or ends.
+/// A port is a cell on the edge of a box at which the line begins or ends. A stroke is the piece of
+/// an earlier line that passes through a cell.
 extension LinkRouter {
     private static let bendCost = 5
     private static let crossingCost = 6
@@ -140,10 +141,16 @@ extension LinkRouter {
         if isCovered(cell.moved(next)) || isCovered(cell.moved(heading.opposite)) {
             cost += Self.crossingAtNodeCost
         }
-        guard case .box(let takenSides) = stroke else { return cost + Self.crossingCost }
-        let crossesAtRightAngle = heading == next && takenSides & usedSides == 0
-        if crossesAtRightAngle { return cost + Self.crossingCost }
-        return mayOverlap ? cost + Self.overlapCost : nil
+        switch stroke {
+        case .dots, .slant:
+            // The other line is slanted or curved, so this one is not mistaken for a part of it.
+            return cost + Self.crossingCost
+        case .box(let takenSides):
+            // The other line is a box-drawing character, such as `─` or `╮`, like this one.
+            let crossesAtRightAngle = heading == next && takenSides & usedSides == 0
+            if crossesAtRightAngle { return cost + Self.crossingCost }
+            return mayOverlap ? cost + Self.overlapCost : nil
+        }
     }
 
     /// True if a box or a label covers the cell.
@@ -156,7 +163,11 @@ extension Rect {
     fileprivate func portCost(at cell: Point, _ heading: Direction) -> Int {
         let across = abs(cell.column - middle.column)
         let down = abs(cell.row - middle.row)
-        // A corner is half the height and half the width from the middle. Low boxes are exempt.
+
+        // Corners cost extra, but not in a box of one or two rows, whose left and right sides
+        // consist of nothing else. Taller nodes usually have odd sizes, so that all four corners
+        // are half the height and half the width from the middle cell. With an even size, the
+        // corners that are nearer to that cell count as ordinary ports.
         let isCorner = rows > 2 && down == rows / 2 && across == columns / 2
         let cornerCost = 8
 

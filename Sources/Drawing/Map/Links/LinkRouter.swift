@@ -101,9 +101,19 @@ struct LinkRouter {
         return nil
     }
 
-    /// Returns a line down, across and down again, as in an organization chart; nil if it is
-    /// blocked. The lines of one source share their stem, which takes at least `stemRows` rows
-    /// if there is room. If no row lies between the boxes, the line leaves the source at its side.
+    /// Returns a line from a parent in a tree down, across and down again to its child; nil if it
+    /// is blocked. If no row lies between the boxes, the line leaves the parent at its side.
+    ///
+    /// The stem is the first piece, down from the parent. It should be `stemRows` long, so that the
+    /// piece across passes below the labels of the parent's neighbours. In a crowded picture, it
+    /// may be shorter.
+    ///
+    /// ```
+    ///  n1    n2
+    ///  │     →n0     a stem of one row
+    ///  ╰───────╮
+    ///          n3
+    /// ```
     func elbow(from source: Int, to destination: Int, stemRows: Int) -> LinkRoute? {
         let top = boxes[source]
         let bottom = boxes[destination]
@@ -115,16 +125,17 @@ struct LinkRouter {
             return line(top.middle, bend, bottom.middle)
         }
 
-        // An offset moves an end of the line from the middle of its box, but not off the box.
+        // An offset moves an end of the line from the middle of its box, but not off the box. The
+        // nodes of a tree are equally wide, so one limit serves both ends.
         let towardsDestination = (bottom.middle.column - top.middle.column).signum()
         let maxOffset = (top.columns - 1) / 2
 
         // The line best runs across halfway between the boxes, but below the stem.
         let rowsBetween = top.endRow..<bottom.row
         let hasRoomForStem = top.endRow + stemRows < bottom.row
-        let highestRow = hasRoomForStem ? top.endRow + stemRows : top.endRow
+        let rowBelowStem = hasRoomForStem ? top.endRow + stemRows : top.endRow
         let halfwayRow = (top.endRow + bottom.row - 1) / 2
-        let bestRow = max(highestRow, halfwayRow)
+        let bestRow = max(rowBelowStem, halfwayRow)
 
         // Try the middles of both boxes and the best row first, then move each of them by a cell.
         let endOffsets = [0, -towardsDestination, towardsDestination]
@@ -200,9 +211,11 @@ struct LinkRouter {
                 path.append(cell)
                 if owners[cell] == destination { return LinkRoute(orthogonal: path) }
                 guard owners[cell] == Self.noOwner else { return nil }
-                if let other = strokes[cell], bundles[cell] != bundle {
-                    guard Self.mayCross(other, through: corners) else { return nil }
-                }
+
+                // An earlier line in this cell must be joined or crossed.
+                guard let other = strokes[cell] else { continue }
+                let mayJoin = if let bundle { bundles[cell] == bundle } else { false }
+                guard mayJoin || Self.mayCross(other, through: corners) else { return nil }
             }
         }
         return nil

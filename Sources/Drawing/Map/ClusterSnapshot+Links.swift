@@ -1,0 +1,67 @@
+package import Engine
+
+/// The links that the map draws for a snapshot.
+///
+/// An `Overlay` is a topology. The user sets one in the scenario, and the snapshot's `overlay` is
+/// usually that one. But a "protocol file", a protocol that the user has written, may send wherever
+/// it likes, and so may real nodes. The engine therefore watches the links that they use. If these
+/// form another topology that it knows, such as a star, that is the `observedOverlay`, and it takes
+/// the place of the user's in `overlay`.
+extension ClusterSnapshot {
+    /// True if the topology is a complete graph so large that `neighbors` has only empty lists.
+    package var hasImplicitLinks: Bool {
+        overlay.isImplicitCompleteGraph(nodeCount: neighbors.count)
+    }
+
+    /// True if a file defines the protocol. Its nodes may send to any node, at any time.
+    package var runsProtocolFile: Bool { scenario.broadcastProtocol.traits.file != nil }
+
+    /// True if `neighbors` holds the peers that the nodes of a protocol file have chosen.
+    package var hasChosenLinks: Bool { runsProtocolFile && protocolState.links != nil }
+
+    /// Returns true if `node` is down in a cluster whose nodes choose their own peers. Any node
+    /// that still lists it as a peer then has a dead link.
+    func isStalePeer(_ node: NodeID) -> Bool { hasChosenLinks && nodeStates[node.index] == .down }
+
+    /// True if values do not follow the links of `overlay`, so that drawing those would mislead.
+    package var ignoresLinks: Bool {
+        switch scenario.broadcastProtocol.routing {
+        case .given:
+            // The protocol is given the user's topology, and a built-in protocol follows it.
+            return runsProtocolFile && fileSendsOverUnknownLinks
+        case .own(let protocolsTopology):
+            // For example, `hub` always sends over a star. Its values follow `overlay` if the user
+            // happens to have set a star too, but not if the user has set a grid.
+            return overlay != protocolsTopology
+        case .random:
+            return true
+        }
+    }
+
+    /// True if the protocol file never reads the neighbours that it is given, and the map has no
+    /// other links to show for it.
+    private var fileSendsOverUnknownLinks: Bool {
+        ignoresTopology && !hasChosenLinks && observedOverlay == nil
+    }
+
+    /// True if a change of the topology would have no effect on simulated nodes. This is about the
+    /// setting, whereas `ignoresLinks` is about the picture: `hub` on a star follows the links on
+    /// the map, but would do the same on any other topology.
+    package var isTopologyUnused: Bool { !scenario.broadcastProtocol.usesTopology }
+
+    /// True if the nodes of a protocol file choose their links, and these do not form any known
+    /// topology. The map then expects them to change at any time.
+    package var hasVolatileLinks: Bool { hasChosenLinks && observedOverlay == nil }
+
+    /// True if the protocol has named a node, such as its hub, around which to draw a star.
+    private var isDrawnAroundHub: Bool { protocolState.center != nil }
+
+    /// The topology whose layout the map has.
+    package var drawnOverlay: Overlay { isDrawnAroundHub ? .star : overlay }
+
+    /// The adjacency lists of the links on the map.
+    var drawnLinks: [[NodeID]] { protocolState.links ?? neighbors }
+
+    /// True if the map has links: those of the topology, or the protocol's own star.
+    package var showsLinks: Bool { !ignoresLinks || isDrawnAroundHub }
+}

@@ -1,0 +1,150 @@
+/// The second step of a `LinkPlan`: choosing the shape of the line for each `Pair` of nodes.
+///
+/// The plan's `router` offers the shapes (see `LinkRouter`), and returns nil for one that is
+/// blocked. A "detour" is a line of horizontal and vertical pieces around other nodes. The code
+/// here decides in which order the pairs and the shapes are tried.
+///
+/// Each `route…` function adds the lines that it finds, and returns the pairs that still have none.
+/// `tryToAdd` does the adding, so `pairs.filter { !tryToAdd(…) }` does both.
+extension LinkPlan {
+    /// The least `LinkRouter.searchBudget` for added links. They are routed last, when the other
+    /// lines may have spent the budget.
+    private static let searchBudgetForAddedLinks = 200_000
+    /// The distances of a curve's apex from the straight line, in columns, best first. Positive
+    /// bulges lead towards the middle of the picture.
+    static let bulges: [Double] = [0, 1, 2, 3, 4.5, 6, -1, -2, -3, 9, -4.5, -6, -9]
+    /// The bulges for a slanted line without any curve.
+    private static let noBulge: [Double] = [0]
+
+    /// Adds the lines, and returns the pairs for which there is no room. The simplest shapes come
+    /// first, because each line is an obstacle for later ones. The forks of a tree leave room for
+    /// the labels of nodes that start in `labelRows`.
+    mutating func routeLines(_ pairs: [Pair], clearingLabelsOf labelRows: Set<Int> = [])
+        -> [Pair]
+    {
+        var rest = pairs
+        if input.isSerpentine && !input.isMoving { rest = routeSerpentine(rest) }
+
+        // Two cases do without the full search: nodes that glide to a new layout or are single
+        // cells, and links that may change in every frame, whose detours would jump about.
+        if input.isMoving || !hasNames { return routeBehindNodes(rest) }
+        if input.isVolatile { return routeWithoutDetours(rest) }
+
+        if isTree { rest = routeBranches(rest, clearingLabelsOf: labelRows) }
+        rest = routeStraight(rest)
+
+        // Among horizontal and vertical lines, a detour looks better than a curve.
+        let areMostLinesStraight = 4 * rest.count < pairs.count  // more than three quarters
+        return routeAroundNodes(rest, prefersDetours: isTree || areMostLinesStraight)
+    }
+
+    /// Adds straight lines within the rows of a winding line of nodes, and U-turns between rows
+    /// that touch.
+    private mutating func routeSerpentine(_ pairs: [Pair]) -> [Pair] {
+        pairs.filter { pair in
+            let turn = isStacked(pair) ? router.turn(from: pair.source, to: pair.destination) : nil
+            return !tryToAdd(pair, turn ?? router.straight(from: pair.source, to: pair.destination))
+        }
+    }
+
+    /// Adds lines that take the shortest way, whatever they pass.
+    private mutating func routeBehindNodes(_ pairs: [Pair]) -> [Pair] {
+        pairs.filter { !tryToAdd($0, direct(from: $0.source, to: $0.destination)) }
+    }
+
+    /// Adds horizontal and vertical lines.
+    private mutating func routeStraight(_ pairs: [Pair]) -> [Pair] {
+        pairs.filter { !tryToAdd($0, router.straight(from: $0.source, to: $0.destination)) }
+    }
+
+    /// Adds straight or curved lines, or else lines that pass behind nodes.
+    private mutating func routeWithoutDetours(_ pairs: [Pair]) -> [Pair] {
+        pairs.filter { pair in
+            let route =
+                router.straight(from: pair.source, to: pair.destination)
+                ?? router.curve(from: pair.source, to: pair.destination, bulges: Self.bulges)
+                ?? direct(from: pair.source, to: pair.destination)
+            return !tryToAdd(pair, route)
+        }
+    }
+
+    /// Adds the forks from the parents of a tree to their children.
+    private mutating func routeBranches(_ pairs: [Pair], clearingLabelsOf labelRows: Set<Int>)
+        -> [Pair]
+    {
+        // In a crowded tree, parents are to the left of their children, so forks run to the right.
+        // The first fork takes the best row, and a fork that finds it taken tries the row below.
+        // So `b` must come first. With `a` in the upper row, the way down from `b` would be cut.
+        //
+        //     a   b
+        //     │   ╰─────╮
+        //     ╰─────╮   │
+        //           c   d
+        let rightToLeft: [Pair] = pairs.reversed()
+        return rightToLeft.filter { pair in
+            guard isBranch(pair.source, pair.destination) else { return true }
+            let stemRows = labelRows.contains(input.boxes[pair.source].row) ? LinkLabel.rows : 0
+            let elbow = router.elbow(from: pair.source, to: pair.destination, stemRows: stemRows)
+            return !tryToAdd(pair, elbow, bundle: pair.source)
+        }
+    }
+
+    /// Adds slanted lines, curves and detours, for the shortest links first.
+    private mutating func routeAroundNodes(_ pairs: [Pair], prefersDetours: Bool) -> [Pair] {
+        pairs.sorted { length(of: $0) < length(of: $1) }.filter { pair in
+            let bulgesBeforeDetour = bulgesPreferredToDetour(
+                for: pair, prefersDetours: prefersDetours)
+            let route =
+                router.curve(from: pair.source, to: pair.destination, bulges: bulgesBeforeDetour)
+                ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: false)
+                ?? router.curve(from: pair.source, to: pair.destination, bulges: Self.bulges)
+            return !tryToAdd(pair, route)
+        }
+    }
+
+    /// Returns the bulges of the curves that look better than a detour, which is a matter of taste.
+    /// The other curves are tried only if there is no detour.
+    private func bulgesPreferredToDetour(for pair: Pair, prefersDetours: Bool) -> [Double] {
+        // The other lines of a tree have right angles.
+        if isTree { return [] }
+
+        // Between nodes that touch, a line has no cell. It must go around their outside.
+        let nodesTouch = direct(from: pair.source, to: pair.destination) == nil
+        if nodesTouch { return [] }
+
+        return prefersDetours ? Self.noBulge : Self.bulges
+    }
+
+    /// Adds the lines of links that the user has added, without moving any other line.
+    mutating func routeAdded(_ pairs: [Pair]) -> [Pair] {
+        if input.isMoving || !hasNames { return routeLines(pairs) }
+
+        router.searchBudget = max(router.searchBudget, Self.searchBudgetForAddedLinks)
+        return pairs.filter { pair in
+            let slanted = visibleSlantedLine(for: pair)
+            let route =
+                router.straight(from: pair.source, to: pair.destination) ?? slanted
+                ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: false)
+                ?? router.curve(from: pair.source, to: pair.destination, bulges: Self.bulges)
+                ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: true)
+            return !tryToAdd(pair, route)
+        }
+    }
+
+    /// Returns the slanted line for a pair; nil if it is blocked, or has at most two cells of its
+    /// own, so that it would be a speck that hides another link.
+    private func visibleSlantedLine(for pair: Pair) -> LinkRoute? {
+        let line = router.curve(from: pair.source, to: pair.destination, bulges: Self.noBulge)
+        guard let line else { return nil }
+        let ownCellCount = line.steps.count { router.strokes[$0.cell] == nil }
+        return ownCellCount > 2 ? line : nil
+    }
+
+    /// Returns the straight line between two nodes, whatever it passes; nil if the nodes touch, so
+    /// that no cell lies between them.
+    func direct(from source: Int, to destination: Int) -> LinkRoute? {
+        LinkRoute(
+            from: input.boxes[source], to: input.boxes[destination], bulge: 0,
+            hasDots: router.hasDots)
+    }
+}
