@@ -5,6 +5,11 @@
 /// fault to blame for a slow hop.
 ///
 /// A *cut* is a set of blocked links, and an *outage* is a crash or a pause of one node.
+///
+/// "n3 was cut off" is easier to read than "the link from n1 to n3 was cut". So the queries name
+/// the *isolated node* of a blocked link, if it has one: its source or its destination, if the cut
+/// separates that node from enough other nodes. The caller's `Isolation` says how many are enough:
+/// half of the cluster (`fromHalf`), or all other nodes (`fromAll`).
 package struct FaultLog: Sendable {
     /// The duration of one cut, pause or crash. Its `obstacle` tells which of the three it is.
     package struct Period: Hashable, Sendable {
@@ -128,21 +133,23 @@ package struct FaultLog: Sendable {
         return outage.obstacle == .crash && instant < outage.end
     }
 
-    /// Returns the times for which a link was cut without a break, oldest first. Each comes with
-    /// the end of the link that was cut off, by the rule of `isolation`, for all that time; nil if
-    /// there is no such end.
+    /// Returns the periods in which the link from `source` to `destination` was blocked, oldest
+    /// first. Cuts that follow each other without a gap form one period.
+    ///
+    /// `node` is the link's isolated node. It is nil unless the same node was isolated throughout
+    /// the period.
     package func cuts(from source: NodeID, to destination: NodeID, isolation: Isolation)
         -> [(node: NodeID?, period: Period)]
     {
         var found: [(node: NodeID?, period: Period)] = []
         for cut in cuts where cut.links.contains(from: source, to: destination) {
-            let node = cut.cutOffEnd(from: source, to: destination, isolation)
+            let isolatedNode = cut.cutOffEnd(from: source, to: destination, isolation)
             if let last = found.last, last.period.end == cut.period.start {
                 // One cut has replaced another without a break, so join their periods.
-                if last.node != node { found[found.count - 1].node = nil }
+                if last.node != isolatedNode { found[found.count - 1].node = nil }
                 found[found.count - 1].period.end = cut.period.end
             } else {
-                found.append((node, cut.period))
+                found.append((isolatedNode, cut.period))
             }
         }
         return found
@@ -158,7 +165,8 @@ package struct FaultLog: Sendable {
     ///
     /// 1. A drop of the value concerned a lacking node: lost, for the reason of that drop.
     /// 2. A lacking node has lost or missed the value in a crash: lost in a crash.
-    /// 3. Otherwise it died out, and `isCutOff` tells whether it was accepted during a cut.
+    /// 3. Otherwise it died out. `isCutOff` tells whether there was a cut at `start`, when the
+    ///    first node accepted the value from a client.
     func stoppedState(of value: ValueID, acceptedAt start: Instant, missingAt lacking: NodeSet)
         -> ValueState
     {
@@ -189,9 +197,9 @@ package struct FaultLog: Sendable {
     /// Returns the fault to blame for a slow hop, with the node that it struck. `times` is the
     /// duration of the hop, in which `source` had a value that `destination` lacked.
     ///
-    /// Of the cuts of the link and the outages of its ends, the one that overlaps `times` the most
-    /// is blamed. Returns nil unless it covers more than a quarter of `times`. The node is nil for
-    /// a cut that leaves neither end cut off by the rule of `isolation`.
+    /// The candidates are the cuts of the link and the outages of the two nodes. The one that
+    /// overlaps `times` the most is blamed, provided that it covers more than a quarter of `times`;
+    /// otherwise the result is nil. For a cut, `node` is the link's isolated node, if it has one.
     package func obstacle(
         from source: NodeID, to destination: NodeID, during times: ClosedRange<Instant>,
         isolation: Isolation = .fromHalf

@@ -1,8 +1,8 @@
 /// The calls that feed the `DeliveryLog`, which decides whether a fault has made the arrival of a
 /// value at a node *late*. Only a watched run, such as the dashboard's, has that log.
 ///
-/// A *period* is the part of a run between two changes of settings, and the *ledger* records which
-/// nodes hold each value.
+/// Statistics start again when the settings change, and a *period* is the time from one such start
+/// to the next. The *ledger* records which nodes hold each value.
 extension Measurements {
     /// Passes a fault, a dropped message or a change of settings to the delivery log. Call it after
     /// the ledger and the periods have recorded the event.
@@ -11,7 +11,9 @@ extension Measurements {
         switch event {
         case .changed(let change):
             // The log knows how long values usually take, and must forget that under new settings.
-            // A change of the clients' load alone does not count as new settings.
+            // It keeps that knowledge in two cases:
+            // * The change has begun no period, as when it only switches random faults on.
+            // * It has begun a period, but only changes the load: when the clients send requests.
             let hasPeriodJustBegun = periods.current.start == instant
             if hasPeriodJustBegun, !change.changesLoad { deliveryLog?.beginPeriod() }
         case .dropped(let message, let reason):
@@ -42,6 +44,7 @@ extension Measurements {
         }
     }
 
+    /// Starts the records of a new value, which only its origin `node` holds.
     private mutating func recordAcceptance(of value: ValueID, at node: NodeID, instant: Instant) {
         let spread = ValueSpread(
             value: value, origin: node, acceptedAt: instant, holders: NodeSet([node]))
@@ -54,9 +57,13 @@ extension Measurements {
         of value: ValueID, to node: NodeID, from source: NodeID?, at instant: Instant
     ) {
         let spread = ledger.spread(of: value)
+        // Events come in the order of time, so `max` is only a safeguard.
         let latency = max(.zero, instant - spread.acceptedAt)
         let isLate =
             deliveryLog?.deliver(spread, to: node, from: source, at: instant, faults) ?? false
+
+        // `undisturbedLatencies` collects the latencies of each value that has had no late delivery
+        // so far. A late delivery is passed too, because it makes it discard the value's list.
         undisturbedLatencies.record(latency, of: value, isLate: isLate)
         periods.recordJudgedDelivery(of: value, after: latency, isLate: isLate)
     }

@@ -1,20 +1,25 @@
-/// The statistics that reports and the dashboard read from the measurements. A *period* is the part
-/// of a run between two changes of settings; see `PeriodLog`. A value is *accepted* when its first
-/// node learns it, and is *complete* while every live node holds it.
+/// The statistics that reports and the dashboard read from the measurements.
+///
+/// A *period* is the part of a run between two changes of settings; see `PeriodLog`. A value is
+/// *accepted* when its first node learns it, and is *complete* while every live node holds it.
+///
+/// The `ledger` records the *holders* of each value: the nodes that have it. For speed, a
+/// simulation that nobody observes has a ledger that records only how many they are.
 extension Measurements {
     /// The results that the test harness Maelstrom would now report for the broadcast workload.
+    /// They are valid only if the ledger knows the holders; otherwise use `workload(in:)`.
     /// O(values x nodes).
     public var workload: SetFullResults { checker.results(holders: ledger.holders) }
 
-    /// Returns the same results for a run whose ledger only counts the holders of each value. The
-    /// simulation's `holdings` tell which nodes they are.
+    /// Returns the same results, but takes the holders from the simulation's own table, `holdings`.
     func workload(in holdings: Holdings) -> SetFullResults {
         checker.results(holders: holdings.holders)
     }
 
     /// Returns the statistics at `now` since topology, protocol, network or rate last changed.
     package func statistics(at now: Instant) -> RunFigures {
-        var statistics = valueStatistics(of: periods.current, openFrom: firstOpenInPeriod, at: now)
+        var statistics = valueStatistics(
+            of: periods.current, completeBelow: firstOpenInPeriod, at: now)
 
         // The traffic of the current period is that of the whole run without the ended periods.
         statistics.traffic = traffic.since(periods.endedTraffic)
@@ -24,7 +29,7 @@ extension Measurements {
         return statistics
     }
 
-    /// Returns the statistics since the last change.
+    /// Returns the statistics since the last change. The ledger must know the holders.
     ///
     /// At the end of a run without changes, the stable latencies are those of Maelstrom's report,
     /// which include values that did not reach every node. Before that, only complete values are
@@ -39,15 +44,18 @@ extension Measurements {
 
     /// Returns the statistics at `now` of an earlier period.
     func statistics(of ended: PeriodLog.Ended, at now: Instant) -> RunFigures {
-        var statistics = valueStatistics(of: ended.period, openFrom: ledger.firstOpen, at: now)
+        var statistics = valueStatistics(of: ended.period, completeBelow: ledger.firstOpen, at: now)
         statistics.traffic = ended.traffic
         statistics.sentPerQuarterSecond = ended.sentPerQuarterSecond
         return statistics
     }
 
-    /// Returns the statistics of the values of `period`, without its traffic. The search for
-    /// incomplete values begins at the value `firstOpen`; the period's earlier values are complete.
-    private func valueStatistics(of period: RunPeriod, openFrom firstOpen: Int, at now: Instant)
+    /// Returns the statistics of the values of `period`, without its traffic.
+    ///
+    /// `bound` only saves time: the period's values with lower numbers are known to be complete, so
+    /// the search for incomplete values skips them. `ledger.firstOpen` is such a bound for any
+    /// period. `firstOpenInPeriod` is a tighter one, which holds only for the current period.
+    private func valueStatistics(of period: RunPeriod, completeBelow bound: Int, at now: Instant)
         -> RunFigures
     {
         var statistics = RunFigures(
@@ -55,15 +63,18 @@ extension Measurements {
         statistics.deliveries = period.deliveries
         statistics.lateCount = period.lateCount
         statistics.nodeCount = participantCount
-        statistics.countIfAnyNodeIsDown = ledger.countIfAnyNodeIsDown(among: period.values)
         statistics.slowestValue = period.slowest?.value
 
+        // A node that is down holds nothing, so even complete values are then missing somewhere.
+        // This is the number of the period's accepted values in that case, and otherwise nil.
+        statistics.countIfAnyNodeIsDown = ledger.countIfAnyNodeIsDown(among: period.values)
+
         // Add the incomplete values.
-        let open = period.values.clamped(to: firstOpen..<Int.max)
-        guard let oldest = ledger.firstIncomplete(among: open) else { return statistics }
+        let candidates = period.values.clamped(to: bound..<Int.max)
+        guard let oldest = ledger.firstIncomplete(among: candidates) else { return statistics }
         let age = now - oldest.acceptedAt
         statistics.oldestIncompleteAge = age
-        statistics.incompleteCount = ledger.incompleteCount(among: open)
+        statistics.incompleteCount = ledger.incompleteCount(among: candidates)
 
         // The oldest incomplete value may already have taken longer than any complete value.
         let longestLatency = period.slowest?.latency ?? .zero
@@ -95,7 +106,9 @@ extension Measurements {
 
         // A node that was down at the acceptance may catch up after its restart. Such a delivery
         // was not due, so it does not count as delivered either.
-        let deliveredCount = periods.deliveries.count - deliveries.catchUpCount
+        let countInAllPeriods = periods.deliveries.count
+        let catchUpCount = deliveries.catchUpCount
+        let deliveredCount = countInAllPeriods - catchUpCount
         return dueCount > 0 ? min(1, Double(deliveredCount) / Double(dueCount)) : nil
     }
 }

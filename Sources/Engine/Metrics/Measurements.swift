@@ -11,9 +11,12 @@
 ///     deliveries    the latency of each *delivery*, the arrival of a value at one node
 ///     deliveryLog   which deliveries a fault has made *late*
 ///
-/// A value is *complete* if every live node holds it. Values are numbered, and a search for
-/// incomplete ones begins at the first *open* value: the first that a live node may still lack.
-/// The *outcome* of a message says what it has achieved, such as being useful or redundant.
+/// A value is *complete* if every live node holds it. It is *timely* if no fault has affected its
+/// latency: none of its deliveries was late, and it did not become complete through a crash.
+///
+/// The *outcome* of a message says what it has achieved, such as being useful or redundant. The
+/// event `delivered` and `countDelivered` are about the arrival of a message. That leads to a
+/// delivery of a value only if the receiver then learns the value.
 ///
 /// For speed, the simulation also calls methods such as `countSent` and `learn` directly, without
 /// an event. They run for every message. The queries are in `Measurements+Statistics.swift`.
@@ -39,7 +42,8 @@ public struct Measurements: Sendable {
     var periods: PeriodLog
     /// The record of late deliveries; nil unless the run is watched, as on the dashboard.
     var deliveryLog: DeliveryLog?
-    /// The latencies of incomplete values without a late delivery; empty without a `deliveryLog`.
+    /// The delivery latencies of each incomplete value that may still turn out to be timely.
+    /// `judgeLearning` collects them, so there are none without a `deliveryLog`.
     var undisturbedLatencies = UndisturbedLatencies()
 
     /// The payload size of a value in bytes, in addition to its number.
@@ -49,8 +53,8 @@ public struct Measurements: Sendable {
     private(set) var sendRate = SendRate()
     /// The message that arrived last. The events that follow it show whether it was useful.
     private var latestArrival: Arrival?
-    /// The number of the first open value of the current period. In contrast, `ledger.firstOpen`
-    /// is the first open value of the whole run.
+    /// The value at which a search for incomplete values of the current period can begin. The
+    /// period's values with lower numbers are complete.
     private(set) var firstOpenInPeriod = 0
     /// The number of crashes so far.
     private(set) var crashCount = 0
@@ -87,9 +91,19 @@ public struct Measurements: Sendable {
         }
     }
 
-    /// Records many messages at once, each of which carries only `value`. The simulator's fast path
-    /// for floods calls this in place of `fold`. That caller must also call `noteLearning` for each
-    /// node that learned the value.
+    // MARK: The fast path for floods
+
+    // The simulator can record a flood in bulk. It calls `noteLearning` for each node that learns a
+    // value, and then `record` once for all those messages. Exactly one of the two records the
+    // deliveries:
+    //
+    // * `record` does until the first crash, because each useful message is then a delivery.
+    // * `noteLearning` does afterwards. A restarted node may learn a value for the second time,
+    //   which is no delivery, so each node must be checked.
+    //
+    // Neither tells the `deliveryLog`, because nodes of a watched run do not learn by this path.
+
+    /// Records many messages at once, each of which carries only `value`.
     @inline(__always)
     mutating func record(_ relays: RelayCounts, of value: ValueID, at instant: Instant) {
         count(in: periods.indexOfEndedPeriod(of: value)) { [valueSize] in
@@ -102,9 +116,6 @@ public struct Measurements: Sendable {
 
         guard relays.usefulCount > 0 else { return }
 
-        // Until the first crash, each useful message is a delivery, so all are recorded together.
-        // After a crash, a node may learn a value for the second time, which is no delivery.
-        // `noteLearning` then records the deliveries instead, node by node.
         if crashCount == 0 {
             let latency = deliveries.latency(of: value, at: instant)
             periods.recordDeliveries(relays.usefulCount, of: value, after: latency)
@@ -169,7 +180,8 @@ public struct Measurements: Sendable {
         }
 
         // A message that the network has duplicated arrives more than once, but has one outcome.
-        // So a later arrival continues from the outcome that the earlier arrival has left.
+        // So a later arrival continues from the outcome that the earlier arrival has left. For a
+        // first or only arrival, `removeCopy` returns `undelivered`; `isEmpty` just saves the call.
         let earlierOutcome = duplicated.isEmpty ? .undelivered : duplicated.removeCopy(of: number)
         latestArrival = Arrival(number: number, endedPeriod: period, outcome: earlierOutcome)
         let isFirstArrival = earlierOutcome == .undelivered
@@ -216,7 +228,9 @@ public struct Measurements: Sendable {
     }
 
     /// Updates the counts, the checker, the periods and the ledger for an event of `recordRare`.
-    /// The checker numbers all requests and replies, so it must `skip` those that it cannot judge.
+    ///
+    /// The checker orders the clients' events by their positions in the history of the run. A
+    /// time-out or an error says nothing about values, so it only takes up a position: `skip`.
     @inline(__always)
     private mutating func apply(_ event: RunEvent, at instant: Instant) {
         switch event {
@@ -249,7 +263,7 @@ public struct Measurements: Sendable {
         case .nodes(let nodes, .restarted):
             ledger.restart(nodes)
 
-            // A restarted node holds nothing, so all values are open again.
+            // A restarted node holds nothing, so no value is complete any more.
             firstOpenInPeriod = periods.firstValue
         case .nodes, .believed, .impaired, .entered:
             break
@@ -311,7 +325,8 @@ public struct Measurements: Sendable {
         deliveryLog?.record(.nodes(nodes, .killed), at: instant, ledger)
     }
 
-    /// Records that every live node holds `value` for the first time.
+    /// Records that every live node holds `value` for the first time. `isByCrash` is true if that
+    /// is because the last nodes without it have crashed.
     private mutating func complete(
         _ value: ValueID, after latency: TimeSpan, at instant: Instant, isByCrash: Bool = false
     ) {
@@ -322,10 +337,11 @@ public struct Measurements: Sendable {
 
         let stable = checker.stableLatency(ofComplete: value)
 
-        // A value is timely if no fault has affected its latency. Without a delivery log that is
-        // unknown, so no value counts as timely.
+        // Without a delivery log, lateness is unknown, so no value counts as timely.
         let hasNoLateNodes = deliveryLog?.lateNodes(of: value).isEmpty ?? false
         let isTimely = hasNoLateNodes && !isByCrash
+
+        // The value's collected latencies are removed in any case, but only used if it is timely.
         let latencies = undisturbedLatencies.take(value) ?? []
         periods.record(
             RunPeriod.Completion(value: value, latency: latency), stableLatency: stable,

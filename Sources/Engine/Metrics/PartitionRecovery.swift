@@ -5,35 +5,40 @@
 ///          ├─────────────────────┼──────────────┼──────────▶ values, in order
 ///          ├─ periods.baseline ──┼─ periods.changed ───────▶
 ///                   ├─ caught ───┤
-///          the first `valueCount` values ───────┤
+///       the values from before the healing ─────┤
 ///
 /// A value is *caught* if it may still have been spreading when the partition began, and *complete*
 /// once every live node holds it. A *delivery* is the arrival of a value at one node; `DeliveryLog`
 /// decides which deliveries a fault has made *late*.
+///
+/// `PeriodLog` first records each delivery and completion in the period of the value's broadcast,
+/// through `updatePeriod`. If a fault has delayed a caught value, that is a cost of the partition,
+/// so it is deliberately recorded in `periods.changed` as well.
 package struct PartitionRecovery: Hashable, Sendable {
-    /// The two periods that are compared. The baseline has the values from the last change of
-    /// settings up to the partition.
-    ///
-    /// The changed period has the values since the partition began, including those after its end.
-    /// It also has the late deliveries of the `caughtValues`, which are a cost of the partition.
+    /// The two periods that the dashboard compares, under the names that a `Pair` has in any
+    /// comparison. `baseline` has the values from the last change of settings up to the partition.
+    /// `changed` has the values since the partition began, including those after the healing.
     package internal(set) var periods: Pair<RunPeriod>
     /// The earlier values that may still have been spreading when the partition began.
     package let caughtValues: Range<Int>
     /// True if one of the `caughtValues` has had a late delivery.
     package private(set) var hasLateCaughtValue = false
-    /// The number of values that had been broadcast when the partition healed; nil while it lasts.
+    /// The number of values from before the healing; nil until the partition heals.
     package internal(set) var valueCount: Int?
-    /// The latest time after the healing at which one of the first `valueCount` values became
-    /// complete; nil if none has.
+    /// The latest time after the healing at which a value from before the healing became complete;
+    /// nil if none has.
     package private(set) var latestCompletion: Instant?
-    /// The slowest of the first `valueCount` values that became complete after the healing. A value
-    /// from before the partition counts only if there is no other.
+    /// The slowest value from before the healing that became complete after it.
+    ///
+    /// The dashboard's map may show this value as its example of the repair. As a choice of
+    /// presentation, a value that began during the partition is preferred to any caught value.
     package private(set) var slowest: RunPeriod.Completion?
 
     /// Creates the record of a partition that begins at `instant`, with `period` as its baseline.
     /// `openValues` run from the first value that may still be spreading to the newest value.
     init(dividing period: RunPeriod, at instant: Instant, openValues: Range<Int>) {
         let nextValue = openValues.upperBound
+        // `isExact` asks for histograms with exact quantiles, in place of approximate ones.
         periods = Pair(
             baseline: period,
             changed: RunPeriod(
@@ -48,7 +53,10 @@ package struct PartitionRecovery: Hashable, Sendable {
     /// Records that the partition has healed, at a moment when the run has `valueCount` values.
     mutating func heal(valueCount: Int) { self.valueCount = valueCount }
 
-    /// Changes the period of `value`, unless the value is older than both periods.
+    /// Records new settings, under which the period since the partition runs on.
+    mutating func recordSettings(_ scenario: Scenario) { periods.changed.scenario = scenario }
+
+    /// Applies `update` to the period in which `value` was broadcast, if that is one of the two.
     mutating func updatePeriod(of value: ValueID, _ update: (inout RunPeriod) -> Void) {
         if periods.baseline.values.contains(value.index) { update(&periods.baseline) }
         if periods.changed.values.contains(value.index) { update(&periods.changed) }
@@ -57,12 +65,15 @@ package struct PartitionRecovery: Hashable, Sendable {
     /// Adds a late delivery to the changed period, if its value is one of the `caughtValues`.
     mutating func recordLateDelivery(of value: ValueID, after latency: TimeSpan) {
         guard caughtValues.contains(value.index) else { return }
+
+        // The first call adds to the histogram of latencies, and the second to the count of late
+        // deliveries.
         periods.changed.recordDeliveries(1, after: latency)
         periods.changed.recordJudgedDelivery(after: latency, isLate: true)
         hasLateCaughtValue = true
     }
 
-    /// Records a complete value, in addition to what `updatePeriod` has recorded in its own period.
+    /// Records what a complete value says about the partition's cost and about the recovery.
     /// `isTimely` is true if the value is known to be unaffected by faults.
     mutating func record(
         _ completion: RunPeriod.Completion, stableLatency: TimeSpan, isTimely: Bool,
@@ -74,7 +85,8 @@ package struct PartitionRecovery: Hashable, Sendable {
         }
 
         // The recovery is about values from before the healing that complete after it.
-        guard let valueCount, completion.value.index < valueCount else { return }
+        guard let countAtHealing = valueCount else { return }
+        guard completion.value.index < countAtHealing else { return }
         latestCompletion = instant
         if replacesSlowest(completion) { slowest = completion }
     }

@@ -9,8 +9,11 @@
 /// on the next setting. An ended period therefore still gains latencies and messages.
 ///
 /// A change of the *load*, the rate or the schedule of the clients' requests, also begins a period.
-/// `joinedPeriod` joins such periods again. A partition begins no period; `recovery` keeps separate
-/// records of the values before and since the partition.
+/// `joinedPeriod` joins such periods again.
+///
+/// A partition begins no period in this log. Instead, `recovery` keeps two extra periods: before
+/// and since the partition. `updatePeriods` therefore updates up to two periods for a value:
+/// its period in this log, and its period in `recovery`.
 struct PeriodLog: Sendable {
     /// A period that a change has ended.
     struct Ended: Sendable {
@@ -23,7 +26,8 @@ struct PeriodLog: Sendable {
         let change: LiveChange
         /// The messages of the period, and later messages that only disseminate its values.
         var traffic: TrafficCounts
-        /// The message rate at its end, as in `RunFigures`.
+        /// The number of messages sent in each quarter of a second, oldest first, for up to 30 s
+        /// before `end`.
         let sentPerQuarterSecond: [Int]
     }
 
@@ -96,7 +100,7 @@ struct PeriodLog: Sendable {
         // Even a change that begins no period applies to the periods that are still running.
         change.apply(to: &current.scenario)
         let scenario = current.scenario
-        recovery?.periods.changed.scenario = scenario
+        recovery?.recordSettings(scenario)
     }
 
     /// Records that exactly `links` are blocked now, which may begin or end a partition.
@@ -135,8 +139,9 @@ struct PeriodLog: Sendable {
         timelyLatencies: [TimeSpan]?, at instant: Instant
     ) {
         // A value that began before a change of settings and ends after it is typical of neither
-        // setting, so a period that has ended does not count it as timely. The `recovery`'s period
-        // since the partition has not ended, because it runs on across changes, and does count it.
+        // setting, so it does not count as timely. The exception is the `recovery`'s period since
+        // the partition, which never ends and so mixes settings anyway. Of the periods that can
+        // contain such a value, it is the only one for which `hasEnded` is false.
         let spansChange = completion.value.index < firstValueOfSettings
         updatePeriods(of: completion.value) { period in
             let isAtypical = spansChange && period.hasEnded
@@ -189,8 +194,7 @@ struct PeriodLog: Sendable {
         count(&endedTraffic)
     }
 
-    /// Applies `update` to the period of `value`. The `recovery` has two periods of its own, before
-    /// and since the partition; if one of those contains the value, it is updated too.
+    /// Applies `update` to the period of `value` in this log, and to its period in `recovery`.
     @inline(__always)
     private mutating func updatePeriods(of value: ValueID, _ update: (inout RunPeriod) -> Void) {
         if value.index >= firstValue {

@@ -1,46 +1,45 @@
 /// The checker with which the test harness Maelstrom judges a broadcast run, known as "set-full".
-/// It uses the clients' reads alone. A value is *stable* if all reads from some point on show it,
-/// *lost* if it was known but the latest read lacks it, and otherwise *never read*.
+/// It judges by the clients' reads, each of which returns all values of one node.
 ///
-/// The *history* is the sequence of the clients' invocations and completions, and a history index
-/// is a position in it. A value is *known* as soon as its broadcast, or a read that shows it,
-/// completes. The *last absent* read is the last invoked read that lacked the value, and the *last
-/// present* read is the last invoked read that showed it. `ValueReads` keeps these three facts:
+/// A value is *known* to the clients once its broadcast, or a read that shows it, has completed.
+/// The reads at all nodes together, in the order of their invocations, give the verdict:
+///
+/// * *stable* if the last read shows the value;
+/// * *lost* if the last read lacks it, although it was known before that read began;
+/// * *never read* otherwise.
+///
+/// So three facts about a value suffice, and its `ValueReads` keeps them: when it became known, the
+/// last read that lacked it, and the last read that showed it.
 ///
 ///     ── broadcast ── known ────────────── last absent ── present ── last present ──▶ time
 ///                       └─ stable latency ─┘
 ///
-/// A node keeps its values until it crashes. For each value and node, only two reads therefore
-/// matter: the last read before the node learned the value, and the node's latest read. `learn`
-/// records the first. The second is added when the node crashes, or when results are asked for.
+/// Comparing each read with each value would be slow. But a node keeps its values until it crashes,
+/// so only two of its reads matter for a value:
 ///
-/// The checker stores no replies. It infers that a node's latest read showed all values that the
-/// node holds, except for its *unread* values: those that it has learned since that read. The work
-/// is linear in the number of operations and learned values, except that a crash visits every
-/// value.
+/// 1. Its last read before it learned the value, which lacked the value. `learn` records this.
+/// 2. Its latest read. This is evaluated only when the node crashes, or results are asked for. It
+///    showed the values that the node holds, except those learned since; `UnreadLog` lists these.
+///
+/// The *history* is the sequence of the clients' invocations and completions, and a history index
+/// is a position in it.
 struct SetFullChecker: Sendable {
     /// Returns the nodes that hold a value.
     typealias Holders = (ValueID) -> NodeSet
 
-    /// A value that is not known yet, and a node that holds it.
+    /// The fact that `node` holds `value`.
     private struct Holding: Sendable {
         let node: NodeID
         let value: ValueID
     }
 
-    /// The reads of the client of one node.
-    private struct Client: Sendable {
-        /// The latest read that the client invoked: its time, and its index in the history.
+    /// The reads at one node. Its clients are not told apart: if two of their reads overlap, a
+    /// reply is paired with the node's latest invocation.
+    private struct NodeReads: Sendable {
+        /// The time and the history index of the latest invocation of a read.
         var invocation: (instant: Instant, historyIndex: Int32)?
         /// The latest completed read since the node last started.
         var latest: ValueReads.Read?
-    }
-
-    /// A record that a node learned a value, at an index in the history.
-    private struct Learning: Sendable {
-        let node: NodeID
-        let value: ValueID
-        let historyIndex: Int32
     }
 
     /// The number of invocations and completions so far.
@@ -48,23 +47,12 @@ struct SetFullChecker: Sendable {
     /// For each value, when it became known and its last absent and last present reads. The latest
     /// read of each node has not been added yet.
     private var values = ValueTable<ValueReads>()
-    /// The client of each node.
-    private var clients: [Client]
-    /// The history index at which the latest read of each node completed; `noRead` if there has
-    /// been no read since the node last started. It repeats a field of `clients` compactly.
-    private var latestReadIndices: [Int32]
-    /// Greater than any real history index.
-    private static var noRead: Int32 { .max }
+    /// Entry i holds the reads at node i.
+    private var nodeReads: [NodeReads]
     /// True if a client has ever got the reply to a read.
     private var hasReads = false
-
-    /// The unread values of the nodes. The list also has entries that a later read or a crash has
-    /// made obsolete. One array for all nodes has better cache locality than an array per node.
-    private var learnings: [Learning] = []
-    /// The size of `learnings` at which obsolete entries are removed. A higher limit means fewer
-    /// passes over the list, but more memory.
-    private var learningLimit = SetFullChecker.smallestLearningLimit
-    private static var smallestLearningLimit: Int { 4_096 }
+    /// The values that each node has learned since its latest read.
+    private var unread: UnreadLog
 
     /// The holders of the values that are not known yet. A read at a holder makes its value known.
     private var unknownHoldings: [Holding] = []
@@ -72,8 +60,8 @@ struct SetFullChecker: Sendable {
     private var unknownValueCount = 0
 
     init(nodeCount: Int) {
-        clients = Array(repeating: Client(), count: nodeCount)
-        latestReadIndices = Array(repeating: Self.noRead, count: nodeCount)
+        nodeReads = Array(repeating: NodeReads(), count: nodeCount)
+        unread = UnreadLog(nodeCount: nodeCount)
     }
 
     // MARK: Requests and replies
@@ -85,7 +73,7 @@ struct SetFullChecker: Sendable {
         case .broadcast:
             values.append(ValueReads(invocation: historyIndex))
             unknownValueCount += 1
-        case .read: clients[operation.node.index].invocation = (instant, historyIndex)
+        case .read: nodeReads[operation.node.index].invocation = (instant, historyIndex)
         case .call: break
         }
     }
@@ -100,10 +88,10 @@ struct SetFullChecker: Sendable {
             markKnown(value, at: instant, historyIndex, reader: nil)
             unknownHoldings.removeAll { $0.value == value }
         case .read:
-            guard let invocation = clients[node.index].invocation else { return }
+            guard let invocation = nodeReads[node.index].invocation else { return }
             hasReads = true
-            latestReadIndices[node.index] = historyIndex
-            clients[node.index].latest = ValueReads.Read(
+            unread.recordRead(at: node, completion: historyIndex)
+            nodeReads[node.index].latest = ValueReads.Read(
                 node: node, invokedAt: invocation.instant, completedAt: instant,
                 invocation: invocation.historyIndex, completion: historyIndex)
 
@@ -138,27 +126,25 @@ struct SetFullChecker: Sendable {
     /// Records that `node` got a value that it did not hold.
     @inline(__always)
     mutating func learn(_ value: ValueID, at node: NodeID) {
-        // A learning matters if an earlier read has lacked the value, or if a later read may make
-        // it known.
+        // This test is only a shortcut. Step 1 below needs a completed read, and step 2 needs a
+        // value that is not known yet.
         if hasReads || unknownValueCount > 0 { recordLearning(of: value, at: node) }
     }
 
     private mutating func recordLearning(of value: ValueID, at node: NodeID) {
-        // If the node has answered a read, its latest read lacked the value, which is now unread.
-        let readIndex = latestReadIndices[node.index]
-        if readIndex != Self.noRead {
-            if learnings.count == learningLimit { removeObsoleteLearnings() }
-            learnings.append(Learning(node: node, value: value, historyIndex: historyCount))
+        // 1. If the node has answered a read, its latest read lacked the value.
+        if let readIndex = unread.latestReadIndex(at: node) {
+            unread.recordLearning(of: value, at: node, historyCount: historyCount)
 
             // A read that completed before the broadcast began says nothing about the value.
             if values[value.index].wasBroadcast(before: readIndex),
-                let latest = clients[node.index].latest
+                let latest = nodeReads[node.index].latest
             {
                 values.update(value.index) { $0.noteAbsence(latest) }
             }
         }
 
-        // If no client knows of the value yet, the node's next read makes it known.
+        // 2. If no client knows of the value yet, the node's next read makes it known.
         if unknownValueCount > 0, !values[value.index].isKnown {
             unknownHoldings.append(Holding(node: node, value: value))
         }
@@ -167,9 +153,10 @@ struct SetFullChecker: Sendable {
     /// Records that `nodes` crashed and lost all values. `holders` must give the holders as they
     /// were before the crash.
     mutating func crash(_ nodes: NodeSet, holders: Holders) {
-        // Record what the latest reads of these nodes showed, while `holders` can still tell.
+        // For each value, `note` records each latest read of these nodes as showing or lacking it.
+        // That must happen now, because after the crash `holders` can no longer tell which it was.
         let reads = ValueReads.LatestReads(
-            of: nodes.compactMap { clients[$0.index].latest }, unreadValues)
+            of: nodes.compactMap { nodeReads[$0.index].latest }, unread.valuesByNode)
         for index in values.indices {
             let value = ValueID(index)
             let holdersOfValue = holders(value)
@@ -177,48 +164,18 @@ struct SetFullChecker: Sendable {
         }
 
         for node in nodes {
-            clients[node.index].latest = nil
-            latestReadIndices[node.index] = Self.noRead
+            nodeReads[node.index].latest = nil
+            unread.recordCrash(of: node)
         }
         unknownHoldings.removeAll { nodes.contains($0.node) }
-    }
-
-    // MARK: Unread values
-
-    /// The unread values of each node: the values that it has learned since its latest read.
-    private var unreadValues: [ValueSet] {
-        var valuesByNode = Array(repeating: ValueSet(), count: clients.count)
-        for learning in learnings where isUnread(learning) {
-            _ = valuesByNode[learning.node.index].insert(learning.value)
-        }
-        return valuesByNode
-    }
-
-    /// True if the node has neither answered a read nor crashed since it learned the value.
-    private func isUnread(_ learning: Learning) -> Bool {
-        // A learning has the index of the next event, so an equal index means a later read. After
-        // a crash, the read's index is `noRead`, so the result is false too.
-        latestReadIndices[learning.node.index] < learning.historyIndex
-    }
-
-    /// Removes the obsolete entries of `learnings` in place, and sets the next `learningLimit`.
-    private mutating func removeObsoleteLearnings() {
-        var keptCount = 0
-        for learning in learnings where isUnread(learning) {
-            learnings[keptCount] = learning
-            keptCount += 1
-        }
-        learnings.removeLast(learnings.count - keptCount)
-
-        // Let the list double before the next pass, so that the passes take linear time in total.
-        learningLimit = max(Self.smallestLearningLimit, 2 * keptCount)
     }
 
     // MARK: Results
 
     /// Returns the `ValueReads` of each value as of now. O(nodes × values).
     func reads(holders: Holders) -> [ValueReads] {
-        let latestReads = ValueReads.LatestReads(of: clients.compactMap(\.latest), unreadValues)
+        let latestReads = ValueReads.LatestReads(
+            of: nodeReads.compactMap(\.latest), unread.valuesByNode)
         return values.indices.map { index in
             var reads = values[index]
             reads.note(latestReads, of: ValueID(index), holders(ValueID(index)))
@@ -249,5 +206,5 @@ struct SetFullChecker: Sendable {
 
     /// An estimate of the bytes that each copy of the checker needs for itself. It leaves out the
     /// reads of the values, which copies share.
-    var ownBytes: Int { learnings.capacity * MemoryLayout<Learning>.stride }
+    var ownBytes: Int { unread.estimatedBytes }
 }

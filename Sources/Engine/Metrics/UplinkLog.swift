@@ -4,13 +4,23 @@
 /// next period begins.
 ///
 /// Each message is passed to `add` when it is sent, and to `finish` when it arrives or is lost. A
-/// message with values is called a *copy*.
+/// message with values is called a *copy*. A period consists of copies alone. Other messages take
+/// time in the uplink too, but the dashboard does not list them.
+///
+/// Two limits apply to a long period:
+///
+///     discarded │ listed: the first 128 kept copies │ further kept copies
+///               ╰──────────────── `BusyPeriod.copies` ──────────────────╯
+///
+/// * `discardThreshold` (32) saves memory, by discarding old copies that have left the uplink.
+/// * `Uplink.maxCopyCount` (128) matters if the queue itself is that long. Only the *listed* copies
+///   are shown and updated. A copy that arrives before it is listed keeps its initial status.
 struct UplinkLog: Sendable {
-    /// The time from the first message in an idle uplink until the last has left.
+    /// The time from the first copy in an idle uplink until the last copy has left.
     struct BusyPeriod: Sendable {
         var start = Instant.zero
         var end = Instant.zero
-        /// Its messages with values, in sending order, without those that have been discarded.
+        /// The kept copies, in sending order.
         var copies: ArraySlice<Uplink.Copy> = []
         /// The number of copies that have been discarded from the front of `copies`.
         var discardedCount = 0
@@ -45,7 +55,7 @@ struct UplinkLog: Sendable {
 
     // MARK: Sending
 
-    /// Adds a message that is sent now. Only a message with values starts or extends a period.
+    /// Adds a message that is sent now. If it is a copy, it starts or extends a period.
     mutating func add(_ message: Message, _ transmission: Transmission) {
         var transmission = transmission
         if message.content.valueCount > 0 {
@@ -91,6 +101,7 @@ struct UplinkLog: Sendable {
     mutating func finish(message number: Int, as status: Uplink.Status, at now: Instant)
         -> Transmission?
     {
+        // `isEmpty` is only a shortcut, for the usual run without a bandwidth limit.
         guard !isEmpty, let (source, transmission) = pending.removeValue(forKey: number) else {
             return nil
         }
@@ -98,8 +109,7 @@ struct UplinkLog: Sendable {
         return transmission
     }
 
-    /// Sets the status of a copy that has arrived or is lost. It does nothing unless the message is
-    /// among the first `Uplink.maxCopyCount` copies of its period, the ones that an `Uplink` lists.
+    /// Sets the status of a copy that has arrived or is lost, if it is one of the listed copies.
     mutating func set(
         _ status: Uplink.Status, ofMessage number: Int, from source: NodeID, at now: Instant
     ) {
@@ -112,7 +122,7 @@ struct UplinkLog: Sendable {
     }
 
     /// Records a control message that a peer has sent to a node, such as GossipSub's IDONTWANT, as
-    /// the `notice` of the node's copies to that peer. A copy gets the notice if
+    /// the `notice` of the node's copies to that peer. A listed copy gets the notice if
     ///
     /// * it has no notice yet;
     /// * it had not arrived when the peer sent the control message; and
@@ -126,6 +136,7 @@ struct UplinkLog: Sendable {
         for index in periods[node.index].copies.indices.prefix(Uplink.maxCopyCount) {
             guard periods[node.index].copies[index].message.destination == peer else { continue }
             let copy = periods[node.index].copies[index]
+            // `finishedAt` is `distantFuture` until the copy arrives or is lost.
             let wasUnderWay = message.sentAt <= copy.finishedAt
             guard copy.notice == nil, wasUnderWay else { continue }
             guard copy.message.content.values.allSatisfy(control.named.contains) else { continue }

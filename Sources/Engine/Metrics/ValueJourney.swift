@@ -74,11 +74,8 @@ public struct ValueJourney: Sendable {
     private var newestValue = ValueID(0)
     /// The scenario with its changes so far; nil if it is not known.
     private var scenario: Scenario?
-    /// The queues of messages at their senders; nil without a scenario or a bandwidth limit.
-    private var uplinks: UplinkReplay?
-    /// The circumstances under which the carriers in flight were sent, by message number. A carrier
-    /// with nothing to note has no entry.
-    private var departures: [Int: Carrier.Departure] = [:]
+    /// The circumstances under which the carriers in flight were sent.
+    private var departures = Departures()
 
     /// The state of one node.
     struct NodeRecord: Sendable {
@@ -106,7 +103,7 @@ public struct ValueJourney: Sendable {
     package init(of value: ValueID, in scenario: Scenario) {
         self.init(of: value, nodeCount: scenario.nodeCount)
         self.scenario = scenario
-        uplinks = UplinkReplay(scenario)
+        departures.startUplinks(of: scenario)
     }
 
     /// True once a client has asked for the broadcast of the value.
@@ -115,7 +112,9 @@ public struct ValueJourney: Sendable {
     /// Records the next event of the run.
     package mutating func fold(_ event: RunEvent, at instant: Instant) {
         now = instant
-        // The fault log lists drops by value, so it first needs room for this value.
+
+        // The fault log records a drop only for the values that `cover` has admitted. The journey
+        // needs just the drops of its own value, and none can matter before its broadcast.
         if case .dropped = event, isBroadcast { faults.cover(valueCount: value.index + 1) }
         faults.record(event, at: instant)
 
@@ -152,7 +151,7 @@ public struct ValueJourney: Sendable {
 
         // Under new bandwidth limits, the network starts with idle uplinks, so the replay does too.
         if (old.nodeBandwidth, old.linkBandwidth) != (new.nodeBandwidth, new.linkBandwidth) {
-            uplinks = UplinkReplay(changed)
+            departures.startUplinks(of: changed)
         }
         scenario = changed
     }
@@ -168,57 +167,24 @@ public struct ValueJourney: Sendable {
 
         guard message.content.carries(value) else {
             // Other messages take up the uplink too, and may delay a carrier.
-            _ = uplinks?.send(message, isCopy: false)
+            departures.sendOther(message)
             return
         }
 
         var carrier = Carrier(message)
-        carrier.departure = depart(message)
-        let hasSomethingToNote = carrier.departure != Carrier.Departure()
-        if hasSomethingToNote { departures[message.number] = carrier.departure }
+        if let scenario {
+            carrier.departure = departures.sendCarrier(message, under: scenario.broadcastProtocol)
+        }
         carriers.countSent(carrier)
         nodes[carrier.destination.index].underWayCount += 1
         if let index = nodes[carrier.source.index].learning { learnings[index].sentCount += 1 }
     }
 
-    /// Puts a message with the value into its uplink, and returns the circumstances of its sending.
-    private mutating func depart(_ message: Message) -> Carrier.Departure {
-        var departure = Carrier.Departure()
-        guard let spreading = scenario?.broadcastProtocol else { return departure }
-        departure.ahead = uplinks?.queue(aheadOf: message) ?? QueueAhead()
-        departure.transmission = uplinks?.send(message, isCopy: true) ?? Transmission()
-        departure.validationTime = spreading.validationTime
-        departure.ownExchange = Self.ownExchange(of: message.content, under: spreading)
-        return departure
-    }
-
-    /// Returns the name of the protocol's own exchange to which a message belongs; nil for
-    /// dissemination and anti-entropy. The explanation uses it to say how the value came.
-    private static func ownExchange(
-        of content: Message.Content, under spreading: BroadcastProtocol
-    ) -> String? {
-        guard content.kind != .dissemination, let verb = content.controlMessage?.verb else {
-            return nil
-        }
-        let isWrittenByUser = spreading.traits.file != nil
-        if isWrittenByUser { return "'\(verb)' messages" }
-
-        let isVerbOfProtocol = spreading.traits.messages.verbs.contains { $0.name == verb }
-        return isVerbOfProtocol ? spreading.partialRepair?.name : nil
-    }
-
-    /// Returns a message with the value that has arrived or is lost, and forgets its departure.
+    /// Returns the record of a carrier that has arrived or is lost.
     private mutating func takeCarrier(_ message: Message) -> Carrier {
         var carrier = Carrier(message)
-        guard let departure = departures.removeValue(forKey: message.number) else { return carrier }
-        carrier.departure = departure
-
-        // The network's duplicate of a message does not pass the uplink, so it may arrive before
-        // the original has left. The original's times in the uplink then do not apply to it.
-        let isBeforeUploadEnds = now - message.sentAt < departure.transmission.total
-        if isBeforeUploadEnds, duplicates.contains(message.number) {
-            carrier.departure.transmission = Transmission()
-            carrier.departure.ahead = QueueAhead()
+        if let departure = departures.take(of: message, at: now, duplicates: duplicates) {
+            carrier.departure = departure
         }
         return carrier
     }
@@ -288,8 +254,9 @@ public struct ValueJourney: Sendable {
         return Forerunner(source: receipt.firstSource, delay: delay)
     }
 
-    /// Records the start or end of an outage. Outages that are over are kept only once the value
-    /// has been broadcast.
+    /// Records the start or end of an outage. Both may end an outage: `begin` does so when a paused
+    /// node crashes. An outage that ends before the broadcast cannot have delayed the value, so
+    /// `keepsPast` is then false, and the log forgets that outage.
     private mutating func recordChange(_ change: NodeChange, of changed: NodeSet) {
         switch change {
         case .killed: crash(changed)

@@ -39,7 +39,11 @@ package struct ValueStates: Hashable, Sendable {
     /// The number of accepted values.
     package let acceptedCount: Int
     /// The groups of live nodes into which no message can pass from outside; empty while no fault
-    /// is active.
+    /// is active. The groups are disjoint, and a paused node is a group of its own.
+    ///
+    /// They normally cover all live nodes. The exception is a one-way cut: a group that may still
+    /// receive messages is then left out. The queries below draw no conclusion about a node in no
+    /// part, so they count it neither as blocked nor as reachable.
     var parts: [NodeSet] = []
     /// Entry i is the kind of fault that keeps values from `parts[i]`.
     var obstacles: [ValueState.Obstacle] = []
@@ -66,8 +70,8 @@ package struct ValueStates: Hashable, Sendable {
         guard let part = parts.firstIndex(where: { $0.contains(node) }) else { return nil }
 
         // No message enters a part, so the value can reach `node` only from within the part.
-        let isInPart = !parts[part].intersection(entry.reachedNodes).isEmpty
-        return isInPart ? nil : obstacles[part]
+        let hasReachedPart = !parts[part].intersection(entry.reachedNodes).isEmpty
+        return hasReachedPart ? nil : obstacles[part]
     }
 
     /// Returns the number of live nodes that faults keep from a value: the nodes in the parts that
@@ -79,8 +83,8 @@ package struct ValueStates: Hashable, Sendable {
         return count
     }
 
-    /// Returns the live nodes that a value can still reach while the faults last: the nodes in the
-    /// parts that it has reached. Empty if the value is not under way, or if there are no `parts`.
+    /// Returns the nodes of the `parts` that a value has reached. It can get to those nodes even
+    /// while the faults last. Empty if the value is not under way.
     func reachableNodes(of entry: Entry) -> NodeSet {
         guard entry.state.isUnderWay else { return NodeSet() }
         let reached = entry.reachedNodes

@@ -25,7 +25,8 @@ struct WatchLog: Sendable {
     /// The scenario in force, which tells whether a change begins a period.
     @Indirect var scenario = Scenario()
     /// The links that the nodes have used. The simulation sets it only for a protocol file that
-    /// ignores the topology, and only in a small cluster.
+    /// ignores the topology, and only in a small cluster. `fold` need not update it, because the
+    /// simulation reports every sent message through `recordSending`.
     var usedLinks: UsedLinks?
     /// The latest suspicions.
     private(set) var suspicions: SuspicionLog
@@ -155,7 +156,9 @@ struct WatchLog: Sendable {
         // Without a bandwidth limit, there are no uplinks, and the transmission is nil.
         let transmission = uplinks.finish(message: message.number, as: .duplicate, at: instant)
         if transmission != nil {
-            // It may be a control message that names values which its receiver is still uploading.
+            // A *notice* is a control message by which a peer names values that are on their way to
+            // it, such as GossipSub's IDONTWANT ("I have these already"). The dashboard shows it
+            // beside those messages in the uplink. `recordNotice` ignores any other message.
             uplinks.recordNotice(message, at: instant)
         }
 
@@ -193,10 +196,13 @@ struct WatchLog: Sendable {
 
     /// Counts a new value that `carrier` has brought.
     ///
-    /// A useful message is credited to the first new value that it brings, and its further new
-    /// values are counted there too. But a batch may bring values from before and after a change of
-    /// settings. Such a batch belongs to the later period, so it is credited a second time, to its
-    /// first new value since the change.
+    /// `costs` has two counters for each value: useful messages (`countUseful`), and the new values
+    /// in those messages (`countNewValue`). A whole message is *credited* to its first new value.
+    /// So a batch with the new values 7, 8 and 9 adds 1 message and 3 values to the counters of 7.
+    ///
+    /// If the settings changed between the values 8 and 9, that batch belongs to the later period,
+    /// but the counters of 7 do not. So the batch is counted on both sides of the change: 7 gets
+    /// 1 message and 2 values, and 9 gets 1 message and 1 value.
     @inline(__always)
     private mutating func countCost(ofNewValue value: ValueID) {
         if let credited = creditedValue {
