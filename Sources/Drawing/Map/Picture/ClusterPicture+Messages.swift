@@ -1,44 +1,17 @@
 import Engine
 
 /// The messages in flight. Each has a head, a tail and, if there is room, the number of its value.
-/// Only the value in focus, which the picture is about, is in colour. Batches have a form of their
-/// own. Functions name a message by its `index` in `messages`.
+/// Only the value in focus, which the picture is about, is in colour. A *batch*, which forwards
+/// several values at once, is drawn as its size instead. Functions name a message by its `index` in
+/// `messages`. Its `Rank` is its importance, and decides on its head.
 ///
 /// ```
 /// ──·7▶───   the value in focus       ──·8•───   another value
 /// ──·◆────   anti-entropy             ━•━◦━━━━   a link under load
 /// ```
+///
+/// In a picture with many messages (`isBusy`), the unimportant ones take less room.
 extension ClusterPicture {
-    /// The importance of a message, highest first. If several share a cell, the most important one
-    /// is shown.
-    enum Rank: Int, CaseIterable {
-        case selected
-        /// It has the value in focus, and something that its receiver lacks. Without a focus, this
-        /// is any useful message, unless the picture is busy.
-        case bringingFocus
-        case repair
-        /// It has the value in focus, but nothing that its receiver lacks.
-        case carryingFocus
-        /// It is useful, but not about the value in focus.
-        case useful
-        case redundant
-        /// Its receiver is down.
-        case lost
-
-        /// True for the ranks from `selected` to `carryingFocus`, which keep their full form in a
-        /// busy picture.
-        var isProminent: Bool { rawValue <= Rank.carryingFocus.rawValue }
-    }
-
-    /// The largest number of messages in a picture that is not `isBusy`.
-    static let maxProminentMessages = 24
-
-    /// True if there are so many messages that those without the value in focus must take little
-    /// room.
-    var isBusy: Bool { nonemptyMessageCount > Self.maxProminentMessages }
-
-    var focusValue: ValueID? { pane.focus?.value }
-
     /// Returns the messages to draw, including calls to services such as a key-value store.
     static func visibleMessages(in pane: ClusterPane) -> [InFlightMessage] {
         let snapshot = pane.snapshot
@@ -47,7 +20,8 @@ extension ClusterPicture {
             // A message that still waits for its sender's bandwidth is not on its link yet.
             messages.removeAll { $0.departure > snapshot.now && $0.number != pane.selectedMessage }
         }
-        // A map that shows the peers of only one node also shows only some of the messages.
+        // If the links are too dense, the map draws only those of the selected node (its "mesh").
+        // It then keeps the messages from and to that node, and few others.
         if snapshot.showsOneMesh { return pane.messagesBesideMesh(messages) }
 
         let calls = snapshot.serviceMessages.filter { $0.arrivesAt >= snapshot.now }
@@ -60,15 +34,19 @@ extension ClusterPicture {
         let duplicated = duplicatedNumbers
         let ranks = messages.map(classify)
         let nonempty = ranks.indices.filter { !isUnselectedEmptyBatch(messages[$0]) }
-        let order = Rank.allCases.flatMap { rank in nonempty.filter { ranks[$0] == rank } }
+        let mostImportantFirst = Rank.allCases.flatMap { rank in
+            nonempty.filter { ranks[$0] == rank }
+        }
 
         // 1. The batches, and the heads of the other messages.
-        let singles = drawBatches(among: order, ranks: ranks)
+        let remaining = drawBatches(among: mostImportantFirst, ranks: ranks)
         var tails: [(index: Int, place: MessagePlace, style: Style, rank: Rank)] = []
-        for index in singles {
+        for index in remaining {
             let message = messages[index]
             let rank = ranks[index]
-            // A quiet message gets no tail, and is left out where it would obscure a line.
+            // A quiet message gets no tail, and is left out where it would obscure a line. A
+            // remaining message can have several values too: it may be one of anti-entropy, or a
+            // batch whose size found no room.
             let hasManyRedundantValues = rank == .redundant && message.content.valueCount > 1
             let isQuiet = (isBusy && !rank.isProminent) || hasManyRedundantValues
 
@@ -115,6 +93,8 @@ extension ClusterPicture {
         guard !hasMessage(at: cell), !isCovered(cell), canvas.bounds.contains(cell) else {
             return false
         }
+        // `drawRepairs` draws all heavy lines in this style. It is named after their chief use: the
+        // message that crossed a partition after it had healed.
         let isOnRepairLine = canvas[cell].style == .crossing
         return !isOnRepairLine
     }
@@ -123,6 +103,8 @@ extension ClusterPicture {
     /// message.
     func leavesLineVisible(_ cell: Point) -> Bool {
         guard isVacant(cell), message(near: cell) == nil else { return false }
+
+        // A box-drawing character is a bend or a fork unless it joins just two opposite sides.
         let horizontal = Direction.left.bit | Direction.right.bit
         let vertical = Direction.up.bit | Direction.down.bit
         if case .box(let sides)? = plan.router.strokes[cell], sides != horizontal, sides != vertical
@@ -138,50 +120,7 @@ extension ClusterPicture {
         messageAt[cell] = Int32(index)
     }
 
-    // MARK: Ranks and heads
-
-    private func classify(_ message: InFlightMessage) -> Rank {
-        if message.number == pane.selectedMessage { return .selected }
-        if message.fate == .lost { return .lost }
-        if message.role == .repair { return .repair }
-        // `.dissemination` is the ordinary forwarding of values. Anti-entropy carries all values,
-        // so having the value in focus does not make it notable.
-        if message.role == .redundant, message.content.kind != .dissemination { return .redundant }
-
-        guard let focus = focusValue else {
-            if message.role == .redundant { return .redundant }
-            return isBusy ? .useful : .bringingFocus
-        }
-        guard message.content.carries(focus) else {
-            return message.role == .useful ? .useful : .redundant
-        }
-        return message.role == .useful ? .bringingFocus : .carryingFocus
-    }
-
-    /// Returns the head of a message.
-    private func headCell(of message: InFlightMessage, _ rank: Rank, heading: Direction) -> Cell {
-        switch rank {
-        case .selected: Cell(glyph: glyphs.head(heading), style: .selected)
-        case .bringingFocus:
-            Cell(glyph: glyphs.head(heading), style: focusValue == nil ? .useful : .focus)
-        case .repair: Cell(glyph: glyphs.repair, style: .repair)
-        case .carryingFocus: Cell(glyph: glyphs.hollowHead(heading), style: .focus)
-        case .useful: Cell(glyph: glyphs.useful, style: isBusy ? .faint : .label)
-        case .redundant where message.content.isControl: Cell(glyph: glyphs.control, style: .label)
-        case .redundant where isAntiEntropy(message.content.kind):
-            Cell(glyph: glyphs.repair, style: .redundant)
-        case .redundant: Cell(glyph: glyphs.hollow, style: .redundant)
-        case .lost: Cell(glyph: glyphs.hollow, style: .faint)
-        }
-    }
-
-    /// Returns true for a message of anti-entropy: the periodic gossip that repairs losses. In a
-    /// protocol that spreads values by that gossip alone, it counts as ordinary traffic.
-    func isAntiEntropy(_ kind: Message.Kind) -> Bool {
-        guard kind != .dissemination else { return false }
-        let spreading = snapshot.scenario.broadcastProtocol
-        return spreading.antiEntropy != nil && !spreading.rule.sendsNothing
-    }
+    // MARK: Duplicates
 
     /// The numbers of messages with two copies in flight.
     private var duplicatedNumbers: Set<Int> {

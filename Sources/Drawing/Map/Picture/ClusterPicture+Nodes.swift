@@ -15,7 +15,8 @@ import Text
 /// if the observed messages suggest so, but none of its replies to clients has shown it yet.
 extension ClusterPicture {
     mutating func drawNodes() {
-        // In a territory, the nodes are too many for tiles with names.
+        // A "territory" is the layout of last resort, for nodes that do not fit as tiles or dots.
+        // Each node is then a patch of colour without a name.
         guard !layout.isTerritory else { return drawPatches() }
 
         let values = pane.tileValues(in: layout)
@@ -25,12 +26,7 @@ extension ClusterPicture {
                 drawDot(of: index, appearance)
             } else {
                 drawTile(of: index, values: values?.texts[index], appearance)
-                // A tile gets one note at most, and its queue matters more than its arrival time.
-                let hasQueueNote = drawQueueLength(at: index)
-                let showsArrivalAsText = appearance.digit != nil  // on terminals short of colours
-                if !hasQueueNote, appearance.isFilled, showsArrivalAsText {
-                    drawArrival(at: index)
-                }
+                drawNote(at: index, appearance)
             }
         }
     }
@@ -50,11 +46,7 @@ extension ClusterPicture {
     private mutating func drawTile(of index: Int, values: String?, _ appearance: NodeAppearance) {
         let margin = layout.hasTileMargins ? 1 : 0
         let area = layout.area(of: index).droppingRows(margin).inset(columns: margin)
-        // A node that is only presumed to have the value has no fill behind its text, unless its
-        // time of arrival (`colorIndex`) is known.
-        let isPresumedWithoutTime = appearance.isPresumed && appearance.colorIndex == nil
-        let isTextOnFill = appearance.isFilled && !isPresumedWithoutTime
-        let style = isTextOnFill ? appearance.fillStyle : appearance.textStyle
+        let style = styleOfText(appearance)
         canvas.fill(area, with: background(appearance))
 
         let name = tileName(of: NodeID(index), within: area.columns)
@@ -88,18 +80,31 @@ extension ClusterPicture {
         }
     }
 
-    /// Returns the cell with which a tile is filled. The stipple `░` marks a node that is only
-    /// presumed to have the value, and stands in for grey, as on terminals with few colours.
-    private func background(_ appearance: NodeAppearance) -> Cell {
-        if appearance.isPresumed {
-            return Cell(
-                glyph: "░",
-                style: appearance.colorIndex == nil ? appearance.lineStyle : appearance.fillStyle)
-        }
-        if appearance.isFilled { return Cell(glyph: " ", style: appearance.fillStyle) }
-        let hasGreyTile = appearance.textStyle == .tile
-        if hasGreyTile { return Cell(glyph: " ", style: .tile) }
+    /// Returns the style of the text in a tile, which matches the tile's `background`.
+    private func styleOfText(_ appearance: NodeAppearance) -> Style {
+        guard appearance.isFilled else { return appearance.textStyle }
+        // A presumed node counts as filled. But its tile gets the colour of a fill only if it has
+        // an arrival time to show.
+        let showsArrivalTime = appearance.colorIndex != nil
+        if appearance.isPresumed && !showsArrivalTime { return appearance.textStyle }
+        return appearance.fillStyle
+    }
 
+    /// Returns the cell that covers a tile behind its text. The first rule that applies decides.
+    private func background(_ appearance: NodeAppearance) -> Cell {
+        // 1. A presumed node is stippled, in the colour of its arrival time if it has one.
+        if appearance.isPresumed {
+            let showsArrivalTime = appearance.colorIndex != nil
+            return Cell(
+                glyph: "░", style: showsArrivalTime ? appearance.fillStyle : appearance.lineStyle)
+        }
+
+        // 2. A node that certainly has the value is solid colour.
+        if appearance.isFilled { return Cell(glyph: " ", style: appearance.fillStyle) }
+
+        // 3. Any other node is grey. Where a solid grey cannot be used, as on a terminal with few
+        // colours, a dim stipple stands in for it, or else the tile stays blank.
+        if appearance.hasGreyGround { return Cell(glyph: " ", style: .tile) }
         let isWiderThanName = layout.size.columns > 3  // such as `n12`
         let hasStipple = pane.glyphs != .ascii && isWiderThanName
         return hasStipple ? Cell(glyph: "░", style: .frame) : .blank
@@ -124,8 +129,8 @@ extension ClusterPicture {
     /// Returns the text of a node: its label in a graph that has labels, or else its name.
     private func tileName(of node: NodeID, within columns: Int) -> String {
         guard layout.labels.isEmpty else { return layout.labels[node.index] }
-        // Two columns hold only the number, such as `12` for n12. A node keeps its edit number when
-        // other nodes are removed.
+        // Two columns hold only the number, such as `12` for n12. It is the node's "edit number":
+        // the index that the node would have if no nodes had been removed from the cluster.
         let hasRoomOnlyForNumber = columns == 2
         if hasRoomOnlyForNumber { return "\(snapshot.overlay.editNumber(of: node))" }
         return snapshot.names[node].shortened(to: columns)
@@ -139,68 +144,6 @@ extension ClusterPicture {
         guard let hop = pane.followed?.hops[index] else { return nil }
         // After the ten digits comes `⁺`, for any higher hop.
         return GlyphSet.raisedDigits[min(hop, 10)]
-    }
-
-    // MARK: Notes beside a tile
-
-    /// Draws the number of values that are queued for the node's next batch, such as `(3)`. Returns
-    /// false if it draws nothing, as in a picture with many messages or very small nodes.
-    private mutating func drawQueueLength(at index: Int) -> Bool {
-        guard !isBusy, !layout.showsNumbers, index < snapshot.waitingCounts.count,
-            snapshot.waitingCounts[index] > 0
-        else { return false }
-        return annotate(index, with: "(\(snapshot.waitingCounts[index]))", style: .label)
-    }
-
-    /// Draws the arrival time, such as `+3`, outside the tile, where it cannot be taken for a name
-    /// or a value.
-    private mutating func drawArrival(at index: Int) {
-        // The two ends of a repair without a line already have a note: "from" or "to".
-        let hasFromOrToNote = crossingEnds.contains(NodeID(index))
-        guard !layout.showsNumbers, !hasFromOrToNote,
-            let mark = pane.arrivalMap?.mark(at: index)
-        else { return }
-        // With few colours, a node whose value was held up by a fault (a late node) has a colour of
-        // its own, and needs no mark.
-        if scale == .digitsOnColors, pane.arrivalMap?.isLate(at: index) == true { return }
-        annotate(index, with: mark, style: .faint)
-    }
-
-    /// Writes `text` above, beside or below a tile. Returns false if it has no room there.
-    @discardableResult
-    mutating func annotate(_ index: Int, with text: String, style: Style) -> Bool {
-        let tile = layout.area(of: index)
-        if layout.hasTileMargins {
-            // The top row of the node's area is an empty margin, which takes the text.
-            canvas.write(
-                text, column: tile.column + 1, row: tile.row, style: style, width: tile.columns - 1)
-            return true
-        }
-
-        let aboveRight = Point(
-            column: max(tile.middle.column + 1, tile.endColumn - text.columns), row: tile.row - 1)
-        let right = Point(column: tile.endColumn + 1, row: tile.row)
-        let belowRight = Point(column: tile.middle.column + 1, row: tile.endRow)
-        let aboveLeft = Point(column: tile.middle.column - text.columns, row: tile.row - 1)
-        return write(text, atFirstFreeOf: [aboveRight, right, belowRight, aboveLeft], style: style)
-    }
-
-    /// Writes `text` at the first of `starts` where it hides nothing, and touches no tile or
-    /// message at its ends. Returns false if there is none.
-    @discardableResult
-    mutating func write(_ text: String, atFirstFreeOf starts: [Point], style: Style) -> Bool {
-        let width = text.columns
-        let start = starts.first { start in
-            (-1...width).allSatisfy { offset in
-                let cell = Point(column: start.column + offset, row: start.row)
-                let isMargin = offset == -1 || offset == width
-                if isMargin { return !isCovered(cell) && !hasMessage(at: cell) }
-                return isVacant(cell) && canvas[cell] == .blank && !isOnWall(cell)
-            }
-        }
-        guard let start else { return false }
-        canvas.write(text, column: start.column, row: start.row, style: style)
-        return true
     }
 
 }

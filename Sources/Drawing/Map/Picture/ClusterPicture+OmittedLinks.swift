@@ -18,10 +18,11 @@ extension ClusterPicture {
         // A bulge says how far a curve bends. With none to try, the router finds no curve.
         let bulges = seeksCurves ? LinkPlan.bulges : []
         for (source, destination) in arcs where source != destination {
-            // Skip the arcs that already have a line, or are shown only at their two nodes.
-            guard plan.link(from: source, to: destination) == nil,
-                !plan.isShownAtEnds(from: source, to: destination)
-            else { continue }
+            let hasLine = plan.link(from: source, to: destination) != nil
+            if hasLine { continue }
+            // Some arcs are deliberately kept from crossing the picture. In place of a line, they
+            // can have a label such as `→n6` at the sender, and an arrowhead at the receiver.
+            if plan.isShownAtEnds(from: source, to: destination) { continue }
 
             let route =
                 plan.router.curve(from: source.index, to: destination.index, bulges: bulges)
@@ -32,26 +33,37 @@ extension ClusterPicture {
         }
     }
 
-    /// The arcs from the selected node and, if the picture leaves links out or shows only one
-    /// node's peers, the links that the followed value took. Some of them may already have a line.
+    /// The arcs from the selected node, and those that the followed value took. Some of them may
+    /// already have a line.
     private var arcsOfInterest: [(source: NodeID, destination: NodeID)] {
         var arcs: [(source: NodeID, destination: NodeID)] = []
         if let node = pane.selectedNode, node.index < snapshot.neighbors.count {
-            arcs = (pane.chosenLinks ?? snapshot.drawnLinks[node.index]).map { (node, $0) }
-        }
-        guard plan.omitsLinks || snapshot.showsOneMesh, let followed = pane.followed else {
-            return arcs
+            // In some protocols, a node chooses its own peers. `chosenLinks` has those of the
+            // selected node, and is nil in other protocols.
+            let peers = pane.chosenLinks ?? linkTargets(of: node)
+            arcs = peers.map { (node, $0) }
         }
 
+        // The followed value needs extra lines only if the plan lacks some. Either the plan gave up
+        // on them, or it was given only the links of the selected node (`showsOneMesh`).
+        let lacksLines = plan.omitsLinks || snapshot.showsOneMesh
+        guard lacksLines, let followed = pane.followed else { return arcs }
+
+        // Entry i of `sources` is the node from which node i got the value, perhaps over no link.
         for (index, source) in followed.sources.enumerated() {
-            if let source, snapshot.drawnLinks[source.index].contains(NodeID(index)) {
+            if let source, linkTargets(of: source).contains(NodeID(index)) {
                 arcs.append((source, NodeID(index)))
             }
         }
         return arcs
     }
 
-    /// Draws a one-way link that has no line in the plan, below the other lines.
+    /// Returns the nodes to which `node` has a link. Despite its name, `drawnLinks` has all links
+    /// that the map would draw if it had the room.
+    private func linkTargets(of node: NodeID) -> [NodeID] { snapshot.drawnLinks[node.index] }
+
+    /// Draws a one-way link that has no line in the plan. It passes behind the plan's lines, and
+    /// behind whatever covers a cell (`isCovered`), such as a node or a label.
     private mutating func drawOmitted(_ link: LinkPlan.Link) {
         let style = highlight(
             of: link, isTravelled: isTravelled(from: link.source, to: link.destination))

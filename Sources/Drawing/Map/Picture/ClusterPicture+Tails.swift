@@ -2,12 +2,17 @@ import Engine
 
 /// The tails of messages in flight, and the numbers of their values: the `·7` of `──·7▶───`.
 ///
-/// `drawMessages` draws them after all heads, into the cells that are still vacant. An `index` is
-/// that of a message in `messages`, and a `Rank` is its importance. The value in focus is the value
-/// whose spread the picture shows in colour.
+/// `drawMessages` draws them after all heads, into the cells that are still vacant. A message's
+/// `MessagePlace` has the cell of its head and the two cells behind it, if the way has them: first
+/// the `nearTail`, and then the `farTail`. In `·7▶`, the 7 is in the near cell.
+///
+/// An `index` is that of a message in `messages`, and a `Rank` is its importance. The value in
+/// focus is the value whose spread the picture shows in colour. A picture with many messages
+/// `isBusy`.
 extension ClusterPicture {
-    /// True if the nodes are single cells, and the protocol sends over a mesh, as GossipSub does.
-    /// A tail that is on no line would look like one more node there.
+    /// True if the nodes are dots, and each forwards to a chosen subset of its peers (a mesh), as
+    /// in GossipSub. Such a cluster often has too many links to draw. Its messages then fly freely
+    /// among the dots, where the dot of a tail would look like one more node.
     private var omitsTails: Bool { layout.size == .dot && snapshot.hasMesh }
 
     /// Draws the tail of a message and, unless it is redundant or one of many, its value's number.
@@ -15,7 +20,7 @@ extension ClusterPicture {
         of index: Int, _ rank: Rank, at place: MessagePlace, style: Style
     ) {
         // The two highest ranks get a number and a tail of two cells, where there is room.
-        let hasFullTail = rank == .selected || rank == .bringingFocus
+        let hasFullTail = rank == .selected || rank == .featured
         let deservesNumber = hasFullTail || (rank == .useful && !isBusy)
         // Where nodes show only their numbers (`12` for n12), a value would look like a node.
         let layoutAllowsNumber = !layout.showsNumbers && layout.size != .dot
@@ -54,16 +59,11 @@ extension ClusterPicture {
         let before = Point(column: firstColumn - 1, row: near.row)
         let after = Point(column: firstColumn + digits.count, row: near.row)
 
-        // Right beside a digit or a node's name, the number would read as a part of it. It may
-        // touch a node only if the node's tile sets the name apart. The tile must be wider than a
-        // name such as `n12`, and have several rows. One row is enough for the value in focus on
-        // a horizontal line, because the nodes that have that value are filled with colour.
-        let isTileWide = layout.size.columns > 3
-        let isTileTall = layout.size.rows > 1
-        let isFocusAlongLine = isAlong && value == focusValue
-        let mayTouchNode = isTileWide && (isTileTall || isFocusAlongLine)
+        // Right beside a digit or a node's name, the number would read as a part of it.
+        let mayTouchNode = mayNumberTouchNode(value, isAlongLine: isAlong)
         func wouldMerge(with cell: Point) -> Bool {
-            if isCovered(cell) { return !mayTouchNode }
+            let isNodeOrLabel = isCovered(cell)
+            if isNodeOrLabel { return !mayTouchNode }
             return ("0"..."9").contains(canvas[cell].glyph)
         }
         guard !wouldMerge(with: before), !wouldMerge(with: after), cells.allSatisfy(isVacant) else {
@@ -71,13 +71,28 @@ extension ClusterPicture {
         }
         for (digit, cell) in zip(digits, cells) { put(digit, at: cell, for: index) }
 
-        // Several digits along the line take the usual cell of the tail.
+        // The tail follows the number. That is in the far cell, unless a second digit has taken it.
         var tail = place.farTail
         if isAlong && digits.count > 1 { tail = isLeftOfHead ? before : after }
         if let tail, isVacant(tail) {
             put(Cell(glyph: glyphs.tail, style: style), at: tail, for: index)
         }
         return true
+    }
+
+    /// Returns true if the number of `value` can stand right beside a node's box, and still be told
+    /// from the name in it.
+    private func mayNumberTouchNode(_ value: ValueID, isAlongLine: Bool) -> Bool {
+        // A name such as `n12` fills a narrow box up to its edge.
+        let isBoxNarrow = layout.size.columns <= 3
+        if isBoxNarrow { return false }
+
+        // A wide box of several rows is clearly a thing of its own.
+        if layout.size.rows > 1 { return true }
+
+        // A box of one row needs colour to set it apart, and the nodes that have the value in focus
+        // are filled with colour.
+        return isAlongLine && value == focusValue
     }
 
     /// Returns the only value of a message; nil if it has several, or none that was broadcast.

@@ -9,8 +9,11 @@ import Text
 /// ⠒⠒⠒⠒▸   outside the links, as gossip is    ━━━━▶    a repair after a fault
 /// ```
 ///
-/// Gossip means anti-entropy here. A cut is a set of blocked links, and the wall is the line that
-/// is drawn between its sides. `ClusterPicture+Repairs.swift` draws the heavy lines of repairs.
+/// *Gossip* is any message of anti-entropy, whether or not it brings something new. A *repair* is a
+/// message, of gossip or not, that did bring values which its receiver had missed. The largest
+/// repairs get heavy lines from `drawRepairs`, and are left out here.
+///
+/// A *cut* is a set of blocked links, and the *wall* is the line that is drawn between its sides.
 extension ClusterPicture {
     /// The amounts, in columns and best first, by which a curve of gossip between neighbours may
     /// bulge to keep apart from their link.
@@ -18,9 +21,10 @@ extension ClusterPicture {
 
     /// The largest number of lines outside the links. Further trails mark only their receivers.
     private var maxExtraLines: Int {
-        // Extra lines would hide the heavy line of a repair.
-        let showsRepair = pane.crossing != nil || !pane.repairs.isEmpty
-        if showsRepair { return 0 }
+        // Extra lines would distract from a heavy line. The largest repairs get one, and so does
+        // the `crossing`: the message that brought a value across a cut after it had healed.
+        let showsHeavyLine = pane.crossing != nil || !pane.repairs.isEmpty
+        if showsHeavyLine { return 0 }
 
         // Among the links, more than a few would be a tangle. A picture without links has room for
         // one in every fourth row.
@@ -31,13 +35,14 @@ extension ClusterPicture {
     /// Draws the trails. Returns the cells at which a cut has stopped one, which must be marked
     /// after the wall is drawn.
     ///
-    /// A trail takes the first of these forms that applies. Gossip (anti-entropy) skips the first
-    /// two, so that it is not taken for a message on a link.
+    /// The form of a trail depends on how its link is drawn. Gossip is treated as having no link,
+    /// so that it is not taken for a message on one.
     ///
-    /// 1. The label of its link lights up.
-    /// 2. The line of its link becomes dashed, unless a message or an earlier trail is on it.
-    /// 3. It gets an extra line, up to `maxExtraLines`.
-    /// 4. Only its receiver is marked.
+    /// 1. The link is a label at the sender, such as `→6`: the label lights up.
+    /// 2. The link is a line: it becomes dashed. If a message or an earlier trail is already on
+    ///    that line, the trail is not drawn at all.
+    /// 3. There is neither: the trail gets an extra line, up to `maxExtraLines`.
+    /// 4. It gets no extra line either: at most its receiver is marked.
     mutating func drawTrails() -> [Point] {
         // There are no trails while the nodes glide to a new layout.
         guard !pane.trails.isEmpty, !plan.input.isMoving else { return [] }
@@ -100,11 +105,12 @@ extension ClusterPicture {
 
     /// The trails that get a thin line, most important first.
     private var shownTrails: [MessageTrail] {
-        // If the map shows the peers of only the selected node, it shows only that node's trails.
-        let meshNode = snapshot.showsOneMesh ? pane.selectedNode : nil
+        // If the links are too dense, the map draws only those of the selected node (its "mesh").
+        // It then shows only the trails from and to that node.
+        let onlyNode = snapshot.showsOneMesh ? pane.selectedNode : nil
         let heavyTrails = pane.repairs
         return pane.trails.filter { trail in
-            if let meshNode, trail.source != meshNode, trail.destination != meshNode {
+            if let onlyNode, trail.source != onlyNode, trail.destination != onlyNode {
                 return false
             }
             let hasLine = trail.result != .lost && trail.source != trail.destination
@@ -188,8 +194,9 @@ extension ClusterPicture {
         canvas[end.cell] = Cell(glyph: glyphs.arrows[end.forward.rawValue], style: style)
     }
 
-    /// Draws an arrowhead at the receiver of a trail without a line, if the trail was useful.
-    /// Gossip in the heap topology gets one even if it was not, because it gets no line there.
+    /// Draws an arrowhead for a useful trail without a line. It goes into the receiver's `port`, a
+    /// free cell next to the node. Gossip in the heap topology gets an arrowhead even if it was not
+    /// useful, because it gets no line there.
     private mutating func markReceiver(of trail: MessageTrail) {
         let isNotable = trail.result == .useful || (plan.input.isHeap && isAntiEntropy(trail.kind))
         guard isNotable, trail.result != .stopped, trail.destination.index < layout.positions.count,

@@ -10,7 +10,8 @@ import Text
 ///
 /// A cut is a set of blocked links, such as a partition. The value in focus is the value whose
 /// spread the picture shows in colour. A node's mesh is the set of peers to which it sends whole
-/// values, in a protocol such as GossipSub.
+/// values, in a protocol such as GossipSub. A repair is a message, for example of anti-entropy,
+/// that brings a node values which it has missed.
 struct ClusterPicture {
     /// The entry in `messageAt` for a cell without a message.
     static var noMessage: Int32 { -1 }
@@ -38,14 +39,22 @@ struct ClusterPicture {
     let sendsBatches: Bool
     /// The number of `messages` that are not empty batches.
     let nonemptyMessageCount: Int
-    /// Entry i is the number of messages on `plan.links[i]`, without those that a cut will stop;
-    /// all zeros if the nodes send batches.
+    /// Entry i is the number of messages on `plan.links[i]`, without those that a cut will stop.
+    /// A link with more traffic is drawn brighter or heavier. If the nodes send batches, the
+    /// entries stay 0: the batches' sizes, which are written on the links, show the load instead.
     private(set) var traffic: [Int]
     /// The index in `messages` of the message that is drawn in a cell, or else `noMessage`.
     var messageAt: CellMap<Int32>
-    /// The sender and the receiver of a repair, such as the message that crossed a healed cut, for
-    /// whose line there was no room. `drawRepairs` sets them, and writes "from" and "to" there.
+    /// The two nodes of a repair whose heavy line found no room; usually empty. `drawRepairs` sets
+    /// them, and writes "from" and "to" beside them. `drawNodes` later gives them a colour of their
+    /// own. The name comes from the typical case, the repair that crossed a healed cut.
     var crossingEnds = NodeSet()
+
+    /// The largest number of messages for which a picture is not `isBusy`.
+    static let maxProminentMessages = 24
+
+    /// True if there are so many messages that the unimportant ones must take little room.
+    var isBusy: Bool { nonemptyMessageCount > Self.maxProminentMessages }
 
     init(_ pane: ClusterPane, layout: ClusterLayout, columns: Int, rows: Int) {
         self.pane = pane
@@ -93,15 +102,15 @@ struct ClusterPicture {
         if let groups = layout.groups { drawGroups(of: groups) }
         drawLinks()
         drawStubs()  // short lines from the peers outside the mesh of the selected node
-        // Dotted paths of anti-entropy give way to the heavy line that `drawRepairs` draws for the
-        // message which brought the value in focus across a healed cut.
+        // Anti-entropy that brings the value in focus to a node gets a dotted path. But if the
+        // picture is about how that value crossed a healed cut, the dots would only distract.
         let showsCrossingOfCut = pane.crossing != nil
         if !layout.isGrouped, !showsCrossingOfCut { drawDottedRepairPaths() }
         drawLabels()
 
         // 2. Messages: those that have just arrived, those in flight, and those that were lost.
         let stoppedTrailEnds = drawTrails()
-        drawRepairs()
+        drawRepairs()  // heavy lines for the message that crossed a cut, and the largest repairs
         drawMessages()
         drawLosses()
 

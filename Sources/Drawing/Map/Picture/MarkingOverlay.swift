@@ -25,11 +25,11 @@ struct MarkingOverlay {
         .heard5, .heard4, .heard2, .heard0, .holder, .heard6, .heard7, .heard8, .heard9,
     ]
 
-    /// Creates the overlay for a picture that shows arrival times in the way `arrivalScale`: by
-    /// colours alone, or with digits if the terminal has too few colours.
-    init(_ marking: Marking, scale arrivalScale: ArrivalScale) {
+    /// Creates the overlay. `colorSupport` tells what the terminal can show: `.colors` if it has
+    /// all colours, and another case if it has few or none.
+    init(_ marking: Marking, scale colorSupport: ArrivalScale) {
         self.marking = marking
-        hasAllColors = arrivalScale == .colors
+        hasAllColors = colorSupport == .colors
     }
 
     /// True if the marks are the steps of a scale.
@@ -92,9 +92,9 @@ struct MarkingOverlay {
             }
 
             let nameRow = area.rows == 2 ? area.row : area.middle.row
-            let fullName = layout.labels.isEmpty ? pane.snapshot.names[node] : layout.labels[index]
-            let name = shortName(for: fullName, of: node, beside: mark, in: area, of: pane)
-            drawName(name, style: textStyle, row: nameRow, in: area, on: &canvas)
+            let name = MarkedNodeName(of: node, in: layout, of: pane)
+            let symbol = showsSymbols ? mark.symbol : nil
+            name.draw(on: &canvas, in: area, row: nameRow, style: textStyle, symbol: symbol)
             if showsSymbols { canvas[area.endColumn - 1, area.row] = cell(of: mark) }
 
             // The node's values, or else its number, go below the name if they fit.
@@ -106,47 +106,6 @@ struct MarkingOverlay {
                     row: nameRow + 1, style: style)
             }
         }
-    }
-
-    /// Writes `name` centred in `row`. The symbol takes the top right cell of a node. In a node of
-    /// one or two rows, the name is in the top row too, and is cut to leave that cell free.
-    private func drawName(
-        _ name: String, style: Style, row: Int, in area: Rect, on canvas: inout Canvas
-    ) {
-        let sharesRowWithSymbol = showsSymbols && area.rows <= 2
-        let room = area.columns - (sharesRowWithSymbol ? 1 : 0)
-        let text = name.shortened(to: room)
-        canvas.write(text, column: area.column + (room - text.columns) / 2, row: row, style: style)
-    }
-
-    /// The least room for a name that is cut short. In less room, a node shows its ID instead.
-    private static let minColumnsForCutName = 3
-
-    /// Returns what fits of a node's name into its `area`. In a node of one row, the name stands
-    /// directly before the symbol of `mark`, and leaves room for it.
-    private func shortName(
-        for fullName: String, of node: NodeID, beside mark: NodeMark, in area: Rect,
-        of pane: ClusterPane
-    ) -> String {
-        let isSymbolBeside = showsSymbols && area.rows == 1
-        // A symbol that is a digit would look like a part of the name, so a colon comes between
-        // them: `n1:5`, and not `n15`.
-        let needsColon = isSymbolBeside && GlyphSet.digits.contains(mark.symbol)
-        let room = area.columns - (isSymbolBeside ? 1 : 0) - (needsColon ? 1 : 0)
-
-        var name = fullName
-        if name.columns > room {
-            // `n12` becomes its ID, `12`. If not even that fits, the node shows no name. Unlike the
-            // node's index, its `editNumber` stays the same when other nodes are removed.
-            let id = "\(pane.snapshot.overlay.editNumber(of: node))"
-            let hasDefaultName = name == "n\(id)"
-            if hasDefaultName || room < Self.minColumnsForCutName {
-                name = id.columns <= room ? id : ""
-            }
-            name = name.shortened(to: room)
-        }
-        guard needsColon, !name.isEmpty else { return name }
-        return (name + ":").rightAligned(to: area.columns - 1)
     }
 
     /// Draws over a territory, in which a node may have several cells or share a cell with other

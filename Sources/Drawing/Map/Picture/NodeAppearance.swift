@@ -2,9 +2,12 @@ import Engine
 
 /// The colours and symbols with which `ClusterPicture` draws one node.
 ///
-/// A node is either a *tile*, which is a box with its name, or a *dot* of one cell. It is *filled*
-/// if it holds the value in focus, which is the value that the picture follows. Four facts affect
-/// its look, and each takes priority over those before it:
+/// A node is a *tile*, which is a box with its name, or a *dot* of one cell, or a nameless patch of
+/// colour in a very large cluster. Some layouts put the nodes into *groups*, such as data centres,
+/// with a frame around each group.
+///
+/// A node is *filled* if it holds the value in focus, which is the value that the picture follows.
+/// Four facts affect its look, and each takes priority over those before it:
 ///
 /// 1. the time at which the value arrived, which gives the colour;
 /// 2. a mistake that the node has made, if it is a real program and not a simulated node;
@@ -32,6 +35,13 @@ struct NodeAppearance {
     /// anti-entropy; nil for none.
     var sign: Unicode.Scalar?
 
+    /// True if the arrival time is known, but the terminal has too few colours to show it.
+    var needsArrivalAsText: Bool { digit != nil }
+
+    /// True if the tile is plain grey while it is not filled. That takes a terminal with all
+    /// colours, and a node without a mistake, isolation or an outage.
+    var hasGreyGround: Bool { textStyle == .tile }
+
     /// The least width of a node in a group for which the node shows the sign of a repair.
     private static let minColumnsForRepairSign = 4
 
@@ -50,7 +60,8 @@ struct NodeAppearance {
         // 1. The arrival time.
         if isHolder { showArrival(at: node, in: picture) }
 
-        // 2. A mistake, whose colour replaces that of the arrival time.
+        // 2. A mistake, whose colour replaces that of the arrival time. Despite its name,
+        // `.outdated` is simply the fill of a bad node: one that erred, or was declared dead.
         if picture.pane.misbehaving.contains(node) {
             fillStyle = .outdated
             colorIndex = nil
@@ -81,13 +92,20 @@ struct NodeAppearance {
         if !picture.hasAllColors {
             digit = picture.pane.arrivalMap?.digit(at: node.index, colorIndex: colorIndex)
         }
+        showRepair(at: node, in: picture)
+    }
 
-        // A repair, such as the message that crossed a healed partition, is drawn as a line. If
-        // there was no room for the line, its sender and its receiver get a colour of their own.
-        if picture.crossingEnds.contains(node) { fillStyle = .crossingEnd }
+    /// Shows the node's part in a repair, where `ClusterPicture.drawRepairs` cannot.
+    ///
+    /// That method puts a symbol beside each repaired tile. It also draws a heavy line for a few
+    /// notable repairs, such as the message that crossed a healed partition.
+    private mutating func showRepair(at node: NodeID, in picture: ClusterPicture) {
+        // If a heavy line found no room, the colour of its two ends stands in for it.
+        let isEndOfMissingLine = picture.crossingEnds.contains(node)
+        if isEndOfMissingLine { fillStyle = .crossingEnd }
 
-        // Dots and wide nodes in groups show a repair with their own `sign`. For a tile outside
-        // groups, `ClusterPicture.drawRepairs` puts the symbol beside the tile instead.
+        // There is no room for a symbol beside a dot, or beside a node in a group. So the symbol
+        // becomes the node's own `sign`, unless the node in the group is too narrow for it.
         let layout = picture.layout
         let showsRepairAsSign =
             layout.size == .dot

@@ -71,8 +71,8 @@ struct TerritoryPicture {
 
     /// Returns true if the areas of nodes without the value are drawn, instead of staying blank.
     ///
-    /// A tree needs these areas to show its shape. A picture that shows which nodes are up to date,
-    /// instead of one value, would be empty without them when every node has missed some value.
+    /// A tree needs these areas to show its shape. A picture that shows which nodes are up to date
+    /// needs them too. Sometimes no node is up to date, and that picture would then be empty.
     private static func fillsLackingNodes(_ pane: ClusterPane, in layout: ClusterLayout) -> Bool {
         let isTree = layout.levels != nil
         return isTree || pane.isAboutAllValues
@@ -119,9 +119,7 @@ struct TerritoryPicture {
         let isPartitioned = sides.contains { $0 > 0 }
         guard isPartitioned else { return }
 
-        // Where two adjacent cells are on different sides, one of them becomes a piece of wall. If
-        // only one of the two has nodes, the wall takes the other, so that it hides no node.
-        // Otherwise it takes the left cell; or the upper cell, unless both are empty.
+        // Where two adjacent cells are on different sides, one of them becomes a piece of wall.
         var walls: [(point: Point, glyph: Unicode.Scalar)] = []
         for row in 0..<canvas.rows {
             for column in 0..<canvas.columns {
@@ -131,9 +129,9 @@ struct TerritoryPicture {
                 let right = Point(column: column + 1, row: row)
                 let below = Point(column: column, row: row + 1)
                 if let other = self.side(of: right), other != side {
-                    walls.append((hasNodes(cell) && !hasNodes(right) ? right : cell, "┃"))
+                    walls.append((wallCell(left: cell, right: right), "┃"))
                 } else if let other = self.side(of: below), other != side {
-                    walls.append((hasNodes(below) ? cell : below, "━"))
+                    walls.append((wallCell(upper: cell, lower: below), "━"))
                 }
             }
         }
@@ -143,6 +141,18 @@ struct TerritoryPicture {
         for (point, glyph) in walls {
             canvas[point] = Cell(glyph: glyph, style: .cut)
         }
+    }
+
+    /// Returns the cell that takes a vertical wall. It is the left one, unless the wall would hide
+    /// nodes there and none in the right one.
+    private func wallCell(left: Point, right: Point) -> Point {
+        hasNodes(left) && !hasNodes(right) ? right : left
+    }
+
+    /// Returns the cell that takes a horizontal wall. It is the lower one if that has no nodes,
+    /// such as the free row below a level of a tree, and otherwise the upper one.
+    private func wallCell(upper: Point, lower: Point) -> Point {
+        hasNodes(lower) ? upper : lower
     }
 
     /// Returns the side of the partition that a cell belongs to; nil if there is none. A cell

@@ -6,13 +6,13 @@ import Engine
 /// A holder has the value in focus (the value that the picture follows) or, if no value is in
 /// focus, is up to date. A cell may have one node or many.
 ///
-/// | Holders in the cell                            | The cell shows                            |
-/// |------------------------------------------------|-------------------------------------------|
-/// | at least half, and all nodes that are not down | their latest arrival time, or else `█`    |
-/// | at least half                                  | a half block, `▀` or `▄`                  |
-/// | fewer but some, in a tree                      | a dot                                     |
-/// | fewer, and a message is bringing the value     | `░`                                       |
-/// | otherwise                                      | `lackingFill`                             |
+/// The first rule that applies decides what a cell shows:
+///
+/// 1. Fewer than half of its nodes are holders: a dot if the cell is in a tree and has any holder,
+///    `░` if a message is bringing the value, and otherwise `lackingFill`.
+/// 2. Some node lacks the value: a half block, `▀` or `▄`. Nodes that are down are ignored here, so
+///    that a crashed node does not keep its cell from being completed.
+/// 3. The cell is complete: the latest arrival time of its nodes, or else `█`.
 struct TerritoryShading {
     private let glyphs: ClusterGlyphs
     /// True if the picture shows the levels of a tree (`TreeLevels`), and false for a `TileGrid`.
@@ -92,6 +92,8 @@ struct TerritoryShading {
 
         // Fewer than half of the nodes are holders.
         if 2 * holderCount < nodeCount {
+            // A tree's cells have a ground of their own, which a sign must keep. In a grid, the
+            // sign is grey on blank.
             let emptyStyle = isTree ? lackingFill.style : .frame
             // The first hops in a tree reach single nodes, far apart, and would fill no cell. So a
             // dot shows that the cell has a holder, even if it is in a level that was not counted.
@@ -102,16 +104,27 @@ struct TerritoryShading {
             return isValueArriving ? Cell(glyph: "░", style: emptyStyle) : lackingFill
         }
 
-        // At least half are holders, but some node still lacks the value. The upper half of the
-        // cell stays empty if such a node is in the top row, and otherwise the lower half.
+        // At least half are holders, but some node still lacks the value.
         if let firstLackingRow {
-            let style = isAboutAllValues ? TerritoryPicture.filledCell.style : .bar
-            return Cell(glyph: firstLackingRow == nodeRows.first ? "▄" : "▀", style: style)
+            return halfBlock(lacksInTopRow: firstLackingRow == nodeRows.first)
         }
 
         // All nodes are holders, or down.
         return arrivalMap?.cell(forLatestOf: countedRows, among: holders, scale)
             ?? TerritoryPicture.filledCell
+    }
+
+    /// Returns the cell for nodes of which some, but not all, are holders.
+    ///
+    /// The empty half hints at where the value is lacking. If that is in the cell's top row of
+    /// nodes, which may be its only row, the cell is `▄`. If it is further down, as in the lowest
+    /// of several levels of a tree, the cell is `▀`.
+    private func halfBlock(lacksInTopRow: Bool) -> Cell {
+        // A picture of the nodes that are up to date has a single colour, for half and full blocks.
+        // In a picture of one value, a complete cell can show its arrival time. An incomplete cell
+        // has no such time yet, and borrows the fixed colour of a chart's bars.
+        let style = isAboutAllValues ? TerritoryPicture.filledCell.style : .bar
+        return Cell(glyph: lacksInTopRow ? "▄" : "▀", style: style)
     }
 
     private func hasHolder(_ nodes: Range<Int>) -> Bool {

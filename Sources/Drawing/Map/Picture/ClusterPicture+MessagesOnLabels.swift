@@ -1,0 +1,79 @@
+import Engine
+
+/// The messages on links that have a *label* at the sender in place of a line: `→8` stands for a
+/// link to n8.
+///
+/// Such a message does not cross the picture. The label takes the message's colour, and the
+/// message's head replaces the label's arrow. The head appears again at the receiver's *port*, a
+/// free cell beside it. Here, n15 sends to n6:
+///
+/// ```
+///  n15 n16        ▶ n6
+///  ▶6  →8
+/// ```
+///
+/// A message's `heads` are the cells that show it for each direction of travel, indexed by
+/// `Direction.rawValue`. Important messages have arrows such as `▶`, and others a sign such as `•`.
+extension ClusterPicture {
+    /// Shows `messages[index]` on its label, if it has one, and at its receiver. A *quiet* message
+    /// is an unimportant one, which at most colours its label.
+    mutating func lightLabel(for index: Int, heads: [Cell], isQuiet: Bool) {
+        let message = messages[index]
+        guard message.fate != .cut else { return }
+
+        if let label = plan.label(from: message.source, to: message.destination) {
+            light(label, for: index, heads: heads, isQuiet: isQuiet)
+        }
+        if !isQuiet { markPort(for: index, heads: heads) }
+    }
+
+    /// Shows `messages[index]` on `label`, unless an earlier message is already shown there.
+    private mutating func light(_ label: LinkLabel, for index: Int, heads: [Cell], isQuiet: Bool) {
+        // The `markCell` is the label's arrow or, in a label without one (`6`), its first cell.
+        guard !hasMessage(at: label.markCell) else { return }
+        let head = legibleHead(among: heads, heading: .right)
+
+        if isQuiet {
+            // The style `.tree` shows the path of a value that the user follows. That path matters
+            // more than a quiet message.
+            let isOnFollowedPath = canvas[label.markCell].style == .tree
+            if !isOnFollowedPath { write(label, style: head.style) }
+        } else {
+            write(label, style: head.style)
+            // The label must still read as "to n6": `→6` may become `▶6`, but not `•6`.
+            if label.hasArrow && isArrow(head.glyph) { canvas[label.markCell] = head }
+        }
+
+        // Record that the label's cells now show this message, so that later ones leave them alone.
+        messageAt.fill(label.area, with: Int32(index))
+    }
+
+    /// Draws the head of `messages[index]` at its receiver's port, if the message brings something
+    /// new or is selected.
+    private mutating func markPort(for index: Int, heads: [Cell]) {
+        let message = messages[index]
+        guard message.role != .redundant || message.number == pane.selectedMessage,
+            let port = port(of: message.destination), isVacant(port.cell)
+        else { return }
+        put(legibleHead(among: heads, heading: port.heading), at: port.cell, for: index)
+    }
+
+    /// Returns the head for `heading`, adjusted so that it can be seen next to a label or a name.
+    private func legibleHead(among heads: [Cell], heading: Direction) -> Cell {
+        var head = heads[heading.rawValue]
+        // A link's label at rest is dim, so a dim message takes the brighter grey of ordinary text.
+        let isDim = head.style == .redundant || head.style == .faint
+        if isDim { head.style = .label }
+        // In ASCII, the head may be a letter, which would look like a part of a name.
+        if head.glyph.properties.isAlphabetic { head.glyph = glyphs.arrows[heading.rawValue] }
+        return head
+    }
+
+    /// Returns true if `glyph` is a solid, hollow or small arrowhead.
+    private func isArrow(_ glyph: Unicode.Scalar) -> Bool {
+        let arrows = glyphs.arrows
+        return Direction.all.contains {
+            [glyphs.head($0), glyphs.hollowHead($0), arrows[$0.rawValue]].contains(glyph)
+        }
+    }
+}

@@ -1,0 +1,84 @@
+import Engine
+import Text
+
+/// The short notes that are written next to a node's tile, the box with its name. An `index` is
+/// that of a node.
+///
+/// ```
+///     (3)        +3
+/// █ n10 █   █ n11 █
+/// ```
+///
+/// Here, n10 has queued three values for its next batch. The note of n11 tells when it got the
+/// value in focus, the value whose spread the picture shows. Nodes that are too small for more than
+/// their number (`layout.showsNumbers`) get neither note.
+extension ClusterPicture {
+    /// Draws the length of the node's queue or, failing that, its arrival time. The time needs a
+    /// note only if the terminal has too few colours to show it by the colour of the tile.
+    mutating func drawNote(at index: Int, _ appearance: NodeAppearance) {
+        if drawQueueLength(at: index) { return }
+        if appearance.isFilled, appearance.needsArrivalAsText { drawArrival(at: index) }
+    }
+
+    /// Draws the number of values that are queued for the node's next batch, such as `(3)`. Returns
+    /// false if it draws nothing, as in a picture with many messages or very small nodes.
+    private mutating func drawQueueLength(at index: Int) -> Bool {
+        guard !isBusy, !layout.showsNumbers, index < snapshot.waitingCounts.count,
+            snapshot.waitingCounts[index] > 0
+        else { return false }
+        return annotate(index, with: "(\(snapshot.waitingCounts[index]))", style: .label)
+    }
+
+    /// Draws the arrival time, such as `+3`, outside the tile, where it cannot be taken for a name
+    /// or a value.
+    private mutating func drawArrival(at index: Int) {
+        // If `drawRepairs` had no room for the line of a message, it has written "from" and "to" at
+        // the message's two nodes, the `crossingEnds`. They get no second note.
+        let hasFromOrToNote = crossingEnds.contains(NodeID(index))
+        guard !layout.showsNumbers, !hasFromOrToNote,
+            let mark = pane.arrivalMap?.mark(at: index)
+        else { return }
+        // With few colours, a node whose value was held up by a fault (a late node) has a colour of
+        // its own, and needs no mark.
+        if scale == .digitsOnColors, pane.arrivalMap?.isLate(at: index) == true { return }
+        annotate(index, with: mark, style: .faint)
+    }
+
+    /// Writes `text` above, beside or below a tile. Returns false if it has no room there.
+    @discardableResult
+    mutating func annotate(_ index: Int, with text: String, style: Style) -> Bool {
+        let tile = layout.area(of: index)
+        if layout.hasTileMargins {
+            // The top row of the node's area is an empty margin, which takes the text.
+            canvas.write(
+                text, column: tile.column + 1, row: tile.row, style: style, width: tile.columns - 1)
+            return true
+        }
+
+        let aboveRight = Point(
+            column: max(tile.middle.column + 1, tile.endColumn - text.columns), row: tile.row - 1)
+        let right = Point(column: tile.endColumn + 1, row: tile.row)
+        let belowRight = Point(column: tile.middle.column + 1, row: tile.endRow)
+        let aboveLeft = Point(column: tile.middle.column - text.columns, row: tile.row - 1)
+        return write(text, atFirstFreeOf: [aboveRight, right, belowRight, aboveLeft], style: style)
+    }
+
+    /// Writes `text` at the first of `starts` where it hides nothing, and touches no tile or
+    /// message at its ends. Returns false if there is none.
+    @discardableResult
+    mutating func write(_ text: String, atFirstFreeOf starts: [Point], style: Style) -> Bool {
+        let width = text.columns
+        let start = starts.first { start in
+            (-1...width).allSatisfy { offset in
+                let cell = Point(column: start.column + offset, row: start.row)
+                let isMargin = offset == -1 || offset == width
+                if isMargin { return !isCovered(cell) && !hasMessage(at: cell) }
+                return isVacant(cell) && canvas[cell] == .blank && !isOnWall(cell)
+            }
+        }
+        guard let start else { return false }
+        canvas.write(text, column: start.column, row: start.row, style: style)
+        return true
+    }
+
+}
