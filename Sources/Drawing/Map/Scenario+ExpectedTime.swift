@@ -10,10 +10,9 @@ extension Scenario {
 
     /// Returns the time within which a value should reach every node.
     ///
-    /// - Parameter stepCount: The number of hops to the farthest node, if the caller knows it. It
-    ///   counts only if it exceeds the usual estimate, as on a line or from a large grid's corner.
-    package func expectedTime(stepCount: Int = 0) -> TimeSpan {
-        let hopCount = Int64(max(Self.leastHopCount, expectedHopCount(knownCount: stepCount)))
+    /// - Parameter knownHops: The number of hops to the farthest node; 0 if it is not known.
+    package func expectedTime(stepCount knownHops: Int = 0) -> TimeSpan {
+        let hopCount = Int64(expectedHops(knownHops: knownHops))
         let latencies = network.meanLatencies
         let shortHopTime = hopTime(latency: latencies.lowerBound)
 
@@ -39,34 +38,38 @@ extension Scenario {
 
     // MARK: The number of hops
 
-    /// Returns the hops to the farthest node. `knownCount` is the caller's own count, or 0.
-    private func expectedHopCount(knownCount: Int) -> Int {
+    /// Returns the number of hops to allow for, which is at least `leastHopCount`.
+    private func expectedHops(knownHops: Int) -> Int {
+        // Gossip in rounds picks its peers at random, so only the number of nodes matters. The
+        // nodes with the value about double in each round, and the last few are harder to hit.
         let gossipsInRounds =
             broadcastProtocol.routing == .random && broadcastProtocol.roundInterval != nil
         if gossipsInRounds {
-            // With random peers, the holders about double in each round, whatever the links are.
-            // The last nodes are harder to hit, so the estimate has a margin.
             let doublings = Int.bitWidth - nodeCount.leadingZeroBitCount  // About log2(nodeCount).
-            let margin = 2
-            return doublings + margin
+            let roundsForLastNodes = 2
+            return max(Self.leastHopCount, doublings + roundsForLastNodes)
         }
 
-        // With a bandwidth limit or a validation time, each hop is long, so too many hops would
-        // make the estimate far too high. Make no guess then for a graph without a fixed shape,
-        // such as a random one.
-        if hasSlowSenders && overlay.outline == .free { return knownCount }
+        // With a bandwidth limit or a validation time, each hop is long, so a guess of too many
+        // hops would make the estimate far too high. Do without the guess then for a graph that
+        // has no regular shape, such as a random one.
+        let isGuessRisky = hasSlowSenders && overlay.outline == .free
+        if isGuessRisky { return max(Self.leastHopCount, knownHops) }
 
-        return max(guessedHopCount, knownCount)
+        return max(Self.leastHopCount, knownHops, guessedHops)
     }
 
-    /// The hops from the middle of a grid of this many nodes to its corners, or fewer if the
-    /// topology has no path that long.
-    private var guessedHopCount: Int {
+    /// A guess of the hops from the topology: about its diameter, but no more than a grid of the
+    /// same size needs from its middle.
+    ///
+    /// That limit is a choice of scale, not a prediction. A line of 100 nodes gets the grid's 10
+    /// hops instead of 99, so the two are drawn on the same scale unless `knownHops` is larger.
+    private var guessedHops: Int {
         // A protocol may bring a topology of its own.
         var topology = overlay
         if case .own(let own) = broadcastProtocol.routing { topology = own }
 
-        // From the middle of a grid to a corner, half of a side across and half of a side down.
+        // The way from the middle of a grid to a corner is about as long as one side.
         let gridHops = Overlay.gridSide(nodeCount: nodeCount)
         // Any number up to `leastHopCount` has the same effect, so the diameter is not needed.
         if gridHops <= Self.leastHopCount || topology == .grid { return gridHops }
@@ -77,11 +80,13 @@ extension Scenario {
         return min(gridHops, diameter + 1)
     }
 
-    /// Returns the diameter from the smallest possible sample of searches, so it can be too low.
+    /// Returns the diameter as a search from a single node estimates it, so it can be too low.
     /// Nil if the graph is not connected.
     private func roughDiameter(of topology: Overlay) -> Int? {
         Self.diameters.value(for: DiameterKey(overlay: topology, nodeCount: nodeCount)) {
             let graph = topology.graph(nodeCount: nodeCount)
+            // `stepLimit` is the budget for an exact result, which searches from every node.
+            // Without a budget, the searches start from only `sampleLimit` nodes.
             return graph.hopStatistics(stepLimit: 0, sampleLimit: 1)?.diameter
         }
     }

@@ -17,30 +17,31 @@ extension LatencyChart {
             self.samplesPerValue = max(1, samplesPerValue)
         }
 
-        /// Returns the end of an axis that covers `maximum`. So that the axis seldom changes, it
-        /// grows in steps: the expected latency times 1, 1.5, 2, 3 or 4.
+        /// Returns the end of an axis that covers `maximum`.
+        ///
+        /// So that the axis seldom changes, it starts at the expected latency and grows in four
+        /// steps, by a half and by a third in turn: from 800 ms to 1,200, 1,600, 2,400 and 3,200.
+        /// For a still longer `maximum`, as after a partition, it ends exactly there.
         func end(covering maximum: TimeSpan) -> TimeSpan {
-            // Beyond the last step, as after a partition, the axis simply ends at the maximum.
             guard maximum <= expectedLatency * 4 else { return maximum }
 
-            // Each step is computed from the one before, in whole microseconds.
-            let once = expectedLatency.microseconds
-            let oneAndAHalfTimes = once * 3 / 2
-            let twice = oneAndAHalfTimes * 4 / 3
-            let threeTimes = twice * 3 / 2
-            let fourTimes = threeTimes * 4 / 3
+            var end = expectedLatency.microseconds
+            for step in 1...4 {
+                // A near miss, such as 803 ms on an axis of 800, is no reason to grow: the last bar
+                // also counts the latencies beyond the axis. The exact margin is a matter of taste.
+                let margin = end / 60
+                if maximum.microseconds <= end + margin { break }
 
-            for end in [once, oneAndAHalfTimes, twice, threeTimes] {
-                // A latency up to a sixtieth past the end is no reason to grow, because the last
-                // bar also counts the latencies beyond the axis.
-                let tolerance = end / 60
-                if maximum.microseconds <= end + tolerance { return .microseconds(end) }
+                let growsByHalf = step == 1 || step == 3
+                end += growsByHalf ? end / 2 : end / 3
             }
-            return .microseconds(fourTimes)
+            return .microseconds(end)
         }
 
-        /// Returns the number of samples once the values that are spreading have arrived: `count`
-        /// rounded up to a multiple of `samplesPerValue`.
+        /// Returns the number of samples that a histogram with `count` samples will have once the
+        /// present value has arrived. With 25 samples per value, 60 samples will become 75.
+        ///
+        /// This assumes that values spread one at a time. If several do, the result can be too low.
         func total(after count: Int) -> Int {
             max(1, (count + samplesPerValue - 1) / samplesPerValue) * samplesPerValue
         }

@@ -27,26 +27,26 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
 
     /// Creates an axis for latencies up to `maximum` in `columns` cells, 1 or more.
     ///
-    /// `hop` is the time of a hop if that is constant, and otherwise zero. A bar gets at least
-    /// `narrowestBar` columns if the axis is that wide, unless narrower bars keep hops apart.
+    /// - Parameters:
+    ///   - hop: The time of a hop if that is constant, and otherwise zero.
+    ///   - narrowestBar: The least number of columns that a bar should get. With a constant hop,
+    ///     `spanForHops` may overrule it.
     init(upTo maximum: TimeSpan, columns: Int, hop: TimeSpan = .zero, narrowestBar: Int = 2) {
         self.hop = hop
         let hasConstantHop = hop > .zero
 
-        // 1. The span is the least round number, from the finest span on, with which all bars fit.
-        let finestSpan = Self.finestSpan(for: hop)
+        // 1. Start with about one hop per bar, and go up the round numbers until the bars fit.
+        let hopSpan = Self.roundedDown(hop)
         let maxBarCount = max(1, columns / narrowestBar)
-        var roundSpan = finestSpan
+        var roundSpan = hopSpan
         while Self.barCount(upTo: maximum, span: roundSpan) > maxBarCount {
             roundSpan = Self.roundNumber(after: roundSpan)
         }
 
-        // 2. Round numbers are far apart, so a span that had to grow may merge more hops than
-        // necessary, and leave much of the axis empty. Another span may then do better.
+        // 2. If that has merged hops into one bar, look for a better span, round or not.
         var span = roundSpan
-        if hasConstantHop, roundSpan > finestSpan {
-            let choices = Self.multiples(of: finestSpan, around: roundSpan)
-            span = choices.first { Self.fills(columns, upTo: maximum, span: $0) } ?? roundSpan
+        if hasConstantHop, roundSpan > hopSpan {
+            span = Self.spanForHops(of: hopSpan, near: roundSpan, upTo: maximum, columns: columns)
         }
         barMilliseconds = span
 
@@ -59,15 +59,24 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         if hasConstantHop { count = min(count, max(Self.shortAxisBars, neededCount * 5 / 4)) }
         barCount = max(1, count)
 
-        // 4. The ticks must be at round numbers even if `span` is not one, so their distance is a
-        // round multiple of `roundSpan`: the least with room for any label and two blank columns.
+        // 4. Choose the ticks: the closest that leave room for any label and two blank columns.
         let longestLabel = (span * (barCount - 1)).grouped
         let labelColumns = longestLabel.columns + 2
+        let minTickMilliseconds = (labelColumns * span + barColumns - 1) / barColumns
+        tickMilliseconds = Self.tickDistance(atLeast: minTickMilliseconds, roundSpan: roundSpan)
+    }
+
+    /// Returns the least round number from `minimum` on that is a multiple of `roundSpan`.
+    ///
+    /// Bars of that span then have the ticks in their middles: bars of 20 ms get ticks every 100 ms
+    /// rather than every 50. Bars with a span from `spanForHops` may not, since round labels matter
+    /// more.
+    private static func tickDistance(atLeast minimum: Int, roundSpan: Int) -> Int {
         var tick = roundSpan
-        while !tick.isMultiple(of: roundSpan) || tick * barColumns / span < labelColumns {
-            tick = Self.roundNumber(after: tick)
+        while tick < minimum || !tick.isMultiple(of: roundSpan) {
+            tick = roundNumber(after: tick)
         }
-        tickMilliseconds = tick
+        return tick
     }
 
     var ticks: [Int] {
@@ -91,7 +100,7 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
     // MARK: Choosing the span
 
     /// Returns the largest round number of milliseconds that does not exceed `hop`, or else 1.
-    private static func finestSpan(for hop: TimeSpan) -> Int {
+    private static func roundedDown(_ hop: TimeSpan) -> Int {
         var span = 1
         while Double(roundNumber(after: span)) <= hop.inMilliseconds {
             span = roundNumber(after: span)
@@ -99,11 +108,19 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         return span
     }
 
-    /// Returns multiples of `finestSpan` up to twice `roundSpan`, about a tenth of `roundSpan`
-    /// apart where possible. For 10 and 200, they are 20, 40, 60 and so on up to 400.
-    private static func multiples(of finestSpan: Int, around roundSpan: Int) -> StrideThrough<Int> {
-        let step = finestSpan * max(1, roundSpan / finestSpan / 10)
-        return stride(from: step, through: 2 * roundSpan, by: step)
+    /// Returns the finest multiple of `hopSpan` whose bars fill the axis well, even if they are
+    /// only one column wide; `roundSpan` if it finds none.
+    ///
+    /// For example, 50 bars of one 100 ms hop each fill 60 columns well, and keep the hops apart.
+    /// The result can also be coarser than `roundSpan`, because a bar takes whole columns: of 80
+    /// columns, 27 bars use only 54, whereas 26 bars use 78.
+    private static func spanForHops(
+        of hopSpan: Int, near roundSpan: Int, upTo maximum: TimeSpan, columns: Int
+    ) -> Int {
+        // Try a limited number of spans: for 10 and 200, they are 20, 40, 60 and so on up to 400.
+        let step = hopSpan * max(1, roundSpan / hopSpan / 10)
+        let spans = stride(from: step, through: 2 * roundSpan, by: step)
+        return spans.first { fills(columns, upTo: maximum, span: $0) } ?? roundSpan
     }
 
     /// Returns true if bars of `span` milliseconds fit into `columns`, and take at least three

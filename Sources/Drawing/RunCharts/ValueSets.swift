@@ -13,9 +13,9 @@ import Text
 /// 2 entries    0-30  31-33
 /// ```
 ///
-/// During a partition, the entries may instead gather the values by the side that holds them.
+/// During a partition, values may instead be grouped by side; see `ValueSets+Sides.swift`.
 package struct ValueSets {
-    /// All values, ascending.
+    /// All values, ascending. The `values` of each range are a closed range, such as `0...30`.
     let ranges: [HeldRange]
     /// The number of nodes that are not down. A value that so many nodes hold is *complete*.
     let liveCount: Int
@@ -27,17 +27,7 @@ package struct ValueSets {
     /// `selected`; nil for none.
     package var focus: ValueID?
     /// The partition by whose sides values may be gathered; nil if there is none.
-    private var partition: Partition?
-
-    /// A division of the cluster into two sides.
-    private struct Partition {
-        /// The nodes of the first side. All other nodes are on the second side.
-        let firstSide: NodeSet
-        /// The names of the first and the second side.
-        let names: [String]
-        /// True if the names are places, such as `left`; false if they are lists of nodes.
-        let areNamesPlaces: Bool
-    }
+    var partition: Partition?
 
     /// The largest number of newest values that are split off to fill spare room.
     private static let maxSplitOff = 12
@@ -50,11 +40,12 @@ package struct ValueSets {
     package var isEmpty: Bool { ranges.isEmpty }
 
     /// The number of the followed value, which is drawn in colour; nil for none.
-    private var highlighted: Int? { (selected ?? focus)?.index }
+    var highlighted: Int? { (selected ?? focus)?.index }
 
     /// Returns the ranges before `end`. The highlighted value and the newest value are split off
     /// into ranges of their own, and so are the next newest values until there are `count` ranges.
     private func shownRanges(filling count: Int) -> [HeldRange] {
+        // The range is closed, so its upper bound is the newest value itself.
         var newest = ranges.last?.values.upperBound ?? 0
         if let end { newest = min(end - 1, newest) }
 
@@ -83,43 +74,53 @@ package struct ValueSets {
         return merging(shown, into: count)
     }
 
-    /// Merges adjacent ranges so that at most `count` entries remain; `count` is at least 2. The
-    /// ranges fall into four parts, any of which may be empty:
+    /// Merges adjacent ranges, of which there are more than `count`, into at most `count` entries.
+    /// `count` is at least 2.
     ///
-    ///     │ leading │ older     │ separate        │ newer     │
-    ///     │ 1 entry │ 1 entry   │ 1 entry a range │ 1 entry   │
+    /// The newest ranges stay separate, and the older ones share an entry. A complete first range
+    /// also keeps its own entry. If this would hide the highlighted value, and `count` is at
+    /// least 3, the separate ranges start at that value instead.
     ///
-    /// The leading part is the first range, if that is complete. The separate part is normally the
-    /// newest ranges, and no newer part follows. If the highlighted value would then be among the
-    /// older ranges, and `count` is at least 3, the separate part starts at that value instead.
+    /// For example, with ten ranges a to j, of which a is complete:
     ///
-    /// For example, ten ranges a to j, of which a is complete, are merged into 5 entries:
-    ///
-    ///     nothing highlighted    a   b-g   h   i   j
-    ///     d highlighted          a   b-c   d   e   f-j
+    ///     5 entries, nothing highlighted    a   b-g   h   i   j
+    ///     5 entries, d highlighted          a   b-c   d   e   f-j
+    ///     3 entries, d highlighted          a-c       d       e-j
     private func merging(_ shown: [HeldRange], into count: Int) -> [Entry] {
-        var leadingCount = isComplete(shown[0]) ? 1 : 0
-        // The older part takes one entry, and the separate part all that remain.
-        let separateCount = count - leadingCount - 1
-        var separate = (shown.count - separateCount)..<shown.count
+        let leadingCount = isComplete(shown[0]) ? 1 : 0
 
+        // The first row of the example: one entry is for the older ranges.
+        let newestCount = count - leadingCount - 1
+        let newest = (shown.count - newestCount)..<shown.count
+        let older = leadingCount..<newest.lowerBound
         let highlightedIndex = shown.firstIndex { $0.values.lowerBound == highlighted }
-        if count >= 3, let highlightedIndex,
-            (leadingCount..<separate.lowerBound).contains(highlightedIndex)
-        {
-            // The newer part now needs an entry. The separate part gives up one or, if it has only
-            // one, the leading part does: the highlighted value matters more.
-            if separateCount == 1 { leadingCount = 0 }
-            separate = highlightedIndex..<(highlightedIndex + max(1, separateCount - 1))
+        guard count >= 3, let start = highlightedIndex, older.contains(start) else {
+            return entries(of: shown, leadingCount: leadingCount, separate: newest)
         }
 
+        // The second row: one entry is for the ranges before the separate ones, and one for those
+        // after them.
+        let separateCount = count - leadingCount - 2
+        if separateCount > 0 {
+            let separate = start..<(start + separateCount)
+            return entries(of: shown, leadingCount: leadingCount, separate: separate)
+        }
+
+        // The third row: the first range gives up its entry to the highlighted value.
+        return entries(of: shown, leadingCount: 0, separate: start..<(start + 1))
+    }
+
+    /// Returns an entry for the first `leadingCount` ranges, one for the rest before `separate`,
+    /// one for each range in `separate`, and one for all after it. Empty entries are left out.
+    private func entries(of shown: [HeldRange], leadingCount: Int, separate: Range<Int>) -> [Entry]
+    {
         var parts: [Range<Int>] = [0..<leadingCount, leadingCount..<separate.lowerBound]
         parts += separate.map { $0..<($0 + 1) }
         parts.append(separate.upperBound..<shown.count)
         return parts.filter { !$0.isEmpty }.map { Entry(shown[$0]) }
     }
 
-    private func isComplete(_ range: HeldRange) -> Bool { range.holders.count >= liveCount }
+    func isComplete(_ range: HeldRange) -> Bool { range.holders.count >= liveCount }
 
     // MARK: Styles
 
@@ -142,88 +143,6 @@ package struct ValueSets {
     func labelStyle(of entry: Entry) -> Style {
         guard isHighlighted(entry) else { return .label }
         return selected == nil ? .focus : .selected
-    }
-}
-
-// MARK: Partitions
-
-extension ValueSets {
-    /// Gathers values by the side of a partition that holds them. `names` are those of `side` and
-    /// of the other side: places such as `left` if `arePlaces`, or else lists of nodes.
-    package mutating func gather(by side: NodeSet, names: [String], arePlaces: Bool) {
-        partition = Partition(firstSide: side, names: names, areNamesPlaces: arePlaces)
-    }
-
-    /// The entries that gathering may need: one for each side, and one for the shared values.
-    private static let minEntriesBySide = 3
-
-    /// Returns entries for the values on both sides, an entry for the values of each side and, if
-    /// there is room, one that repeats the highlighted value. Returns nil if there is no partition,
-    /// the user is browsing the values, `count` is too low, or no side has values of its own.
-    private func entriesBySide(of shown: [HeldRange], atMost count: Int) -> [Entry]? {
-        let isUserBrowsing = end != nil || selected != nil
-        guard let partition, !isUserBrowsing, count >= Self.minEntriesBySide else { return nil }
-
-        // 1. Sort the ranges by the side that holds them.
-        var onlyOnFirstSide: [HeldRange] = []
-        var onlyOnSecondSide: [HeldRange] = []
-        var shared: [HeldRange] = []
-        for range in shown {
-            let holdersOnFirstSide = range.holders.intersection(partition.firstSide).count
-            if holdersOnFirstSide == range.holders.count {
-                onlyOnFirstSide.append(range)
-            } else if holdersOnFirstSide == 0 {
-                onlyOnSecondSide.append(range)
-            } else {
-                shared.append(range)
-            }
-        }
-
-        // 2. Make the entries. The shared values get up to two if there is room.
-        let sides = zip([onlyOnFirstSide, onlyOnSecondSide], partition.names)
-        let sideEntries = sides.compactMap { ranges, name in
-            Entry(gathering: ranges, as: labels(ofSide: name, in: partition))
-        }
-        guard !sideEntries.isEmpty else { return nil }
-        let hasRoomForTwoShared = sideEntries.count + 2 <= count
-        let entries =
-            sharedEntries(of: shared, separatesComplete: hasRoomForTwoShared) + sideEntries
-
-        // 3. Repeat the highlighted value, unless it already has an entry of its own.
-        guard entries.count < count,
-            let highlightedRange = shown.first(where: { $0.values.lowerBound == highlighted }),
-            !entries.contains(where: { $0.values == highlightedRange.values })
-        else { return entries }
-        return entries + [Entry([highlightedRange])]
-    }
-
-    /// Returns the labels for the values that only the side called `name` holds, longest first.
-    private func labels(ofSide name: String, in partition: Partition) -> [String] {
-        // The chart also names nodes, so a bare list of nodes would not read as a label for values.
-        // Its long label therefore begins with "from".
-        let longLabel = partition.areNamesPlaces ? "\(name) only" : "from \(name)"
-
-        // A narrow chart has room for "left" and "right". Longer names need a last resort.
-        let areNamesShort = partition.names.allSatisfy {
-            $0.columns <= ValueSetChart.minLabelColumns
-        }
-        return areNamesShort ? [longLabel, name] : [longLabel, name, "side"]
-    }
-
-    /// Returns the entries for the values that nodes on both sides hold: one for all of them or,
-    /// with `separatesComplete`, one for the complete values and one for the rest.
-    private func sharedEntries(of ranges: [HeldRange], separatesComplete: Bool) -> [Entry] {
-        let bothSidesLabels = ["both sides", "both"]
-        guard separatesComplete else {
-            return [Entry(gathering: ranges, as: bothSidesLabels)].compactMap(\.self)
-        }
-
-        let complete = ranges.filter(isComplete)
-        let partial = ranges.filter { !isComplete($0) }
-        return [
-            Entry(gathering: complete, as: ["all nodes", "all"]),
-            Entry(gathering: partial, as: bothSidesLabels),
-        ].compactMap(\.self)
     }
 }
 

@@ -54,28 +54,33 @@ package struct HopScale {
         longestTime = trees.flatMap(\.hops).map(\.latency).max() ?? .zero
 
         // 1. Choose the pitch. The *reserved* depth is the depth for which there should be room,
-        // even if the trees do not reach it. A tree too large for single nodes may be drawn as
-        // bars, which get at most one free line.
+        // even if the trees do not reach it.
         let deepestPossible = nodeCount - 1
         let reservedDepth = max(1, depth, otherDepth, min(Self.usualDepth, deepestPossible))
-        let hasBars = trees.contains { $0.isLarge && !$0.showsTimes }
+        let hasBars = trees.contains(where: Self.isDrawnAsBars)
         pitch = Self.pitch(
             depth: depth, reservedDepth: reservedDepth, lines: linesBelowOrigin,
             atMost: hasBars ? Self.spacedPitch : Self.maxPitch)
 
-        // 2. Let hops share rows if there are too few lines. The heading then takes one of them.
+        // 2. Let hops share rows if there are too few lines.
         let sharesRows = depth > linesBelowOrigin
-        let linesForSharedRows = max(1, linesBelowOrigin - 1)
-        let hopsPerRow =
-            sharesRows ? max(2, Self.roundStep(toFit: depth, into: linesForSharedRows)) : 1
+        let hopsPerRow = sharesRows ? Self.hopsPerSharedRow(depth: depth, lines: lines) : 1
         self.hopsPerRow = hopsPerRow
         extraLines = pitch == 1 && !sharesRows ? linesBelowOrigin - depth : 0
 
-        // 3. Above spaced rows, the heading gets a line if one is spare, unless a tree of the
-        // reserved depth would need exactly all lines.
-        let hasSpareLine = pitch * depth < linesBelowOrigin
-        let reservedDepthFillsLines = pitch * reservedDepth == linesBelowOrigin
-        hasHeadingLine = sharesRows || (pitch > 1 && hasSpareLine && !reservedDepthFillsLines)
+        // 3. Decide whether the heading gets a line.
+        if sharesRows {
+            hasHeadingLine = true
+        } else if pitch == 1 {
+            // The spare lines have become `extraLines`.
+            hasHeadingLine = false
+        } else {
+            // The heading needs a line that the deepest tree to expect leaves free. That tree has
+            // the reserved depth, unless step 1 had to give up the reserve.
+            let isReserveKept = pitch * reservedDepth <= linesBelowOrigin
+            let depthToFit = isReserveKept ? reservedDepth : depth
+            hasHeadingLine = pitch * depthToFit < linesBelowOrigin
+        }
 
         // 4. Measure the rows and their labels.
         let rows = trees.flatMap { Self.rows(of: $0, hopsPerRow: hopsPerRow) }
@@ -83,6 +88,22 @@ package struct HopScale {
         labelWidths = Label.allCases.map { label in
             rows.map { $0.text(of: label).count }.reduce(Label.minWidth, max)
         }
+    }
+
+    /// Returns true if each row of `tree` is a plain bar, which needs at most one free line below
+    /// it. A tree that is too large for single nodes has either bars or histograms of times.
+    private static func isDrawnAsBars(_ tree: SpreadTree) -> Bool {
+        let hasHistograms = tree.showsTimes
+        return tree.isLarge && !hasHistograms
+    }
+
+    /// Returns the number of hops per row for a tree that is too deep for `lines`.
+    private static func hopsPerSharedRow(depth: Int, lines: Int) -> Int {
+        // The heading and the origin take a line each.
+        let rowCount = max(1, lines - 2)
+        // In a picture of a single line, even one hop is too deep, and the step would be 1. That
+        // would wrongly tell the picture that each hop has a row.
+        return max(2, roundStep(toFit: depth, into: rowCount))
     }
 
     /// Returns the widest pitch at which `reservedDepth` rows fit into `lines`. If that leaves no

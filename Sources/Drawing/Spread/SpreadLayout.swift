@@ -19,22 +19,34 @@ struct SpreadLayout: Sendable {
     /// The largest cluster that is drawn node by node.
     static let maxNodeCount = 256
 
-    /// The place of a node.
-    struct Place: Sendable {
-        /// The middle column, at which the branches to its parent and its children meet it.
-        var column: Int
+    /// The look of a node, wherever it stands.
+    struct Shape: Sendable {
         /// The text; nil for a dot.
         let label: String?
-        /// The least number of free cells after the node.
+        /// The least number of free cells between the node and the next one in its row.
         let gap: Int
 
         var width: Int { label?.columns ?? 1 }
-        /// The column of the node's first cell.
-        var start: Int { column - (width - 1) / 2 }
+        /// The number of cells to the left of the node's middle column.
+        var leftColumns: Int { (width - 1) / 2 }
 
-        /// The cells after the node that count toward the tree's width, as room for up to two marks
-        /// such as `◦`: none for a gap of 0 or 1, one for a gap of 2, and two for a wider gap.
+        /// The cells to reserve for *marks*: up to two symbols that the picture writes into the
+        /// gap, as in `n1◦` for a redundant copy. The last cell of the gap is not reserved, because
+        /// it separates the marks from the next node.
         fileprivate var markColumns: Int { min(2, max(0, gap - 1)) }
+    }
+
+    /// A node at its position.
+    struct Place: Sendable {
+        let shape: Shape
+        /// The middle column, at which the branches to its parent and its children meet it.
+        let column: Int
+
+        var label: String? { shape.label }
+        var gap: Int { shape.gap }
+        var width: Int { shape.width }
+        /// The column of the node's first cell.
+        var start: Int { column - shape.leftColumns }
     }
 
     /// Entry i is the place of node i; nil if it is not in the tree.
@@ -145,30 +157,26 @@ struct SpreadLayout: Sendable {
     private init?(_ input: Input, forms: [Form]) {
         let tree = input.tree
 
-        // 1. Label the nodes, all at column 0 for now. A row that is too wide by itself ends the
-        // attempt early.
+        // 1. Give each node its shape. A row that is too wide by itself ends the attempt early.
         var nodes: [NodeID] = []
-        places = Array(repeating: nil, count: tree.nodeCount)
+        var shapes: [Shape] = []
         for (hop, form) in zip(tree.hops, forms) {
             // The last node of a row needs no gap.
             var rowWidth = -form.gap
             for node in hop.nodes.sorted() {
-                let label = form.labels?[node.index]
-                let place = Place(column: 0, label: label, gap: form.gap)
-                places[node.index] = place
+                let shape = Shape(label: form.labels?[node.index], gap: form.gap)
                 nodes.append(node)
-                rowWidth += place.width + form.gap
+                shapes.append(shape)
+                rowWidth += shape.width + form.gap
             }
             if rowWidth > input.columns { return nil }
         }
 
-        // 2. Arrange them as a tree. A node's shape is its place while its column is still 0, so
-        // the `start` of a shape is an offset from the node's column.
-        let shapes = nodes.compactMap { [places] in places[$0.index] }
+        // 2. Arrange them as a tree.
         let columns = Self.tidyColumns(of: nodes, shapes: shapes, for: input)
 
         // 3. Measure the tree, including the room for marks.
-        let starts = zip(shapes, columns).map { shape, column in column + shape.start }
+        let starts = zip(shapes, columns).map { shape, column in column - shape.leftColumns }
         let ends = zip(shapes, starts).map { shape, start -> Int in
             start + shape.width + shape.markColumns
         }
@@ -178,14 +186,16 @@ struct SpreadLayout: Sendable {
         guard spareColumns >= 0 else { return nil }
 
         // 4. Centre it.
-        for (node, column) in zip(nodes, columns) {
-            places[node.index]?.column = column - left + spareColumns / 2
+        let shift = spareColumns / 2 - left
+        places = Array(repeating: nil, count: tree.nodeCount)
+        for (index, node) in nodes.enumerated() {
+            places[node.index] = Place(shape: shapes[index], column: columns[index] + shift)
         }
     }
 
     /// Returns a column for each of the `nodes`, which are listed hop by hop, so that parents stand
-    /// above their children. `shapes[i]` is the place of `nodes[i]` at column 0.
-    private static func tidyColumns(of nodes: [NodeID], shapes: [Place], for input: Input) -> [Int]
+    /// above their children. `shapes[i]` is the shape of `nodes[i]`.
+    private static func tidyColumns(of nodes: [NodeID], shapes: [Shape], for input: Input) -> [Int]
     {
         let tree = input.tree
 
@@ -194,18 +204,21 @@ struct SpreadLayout: Sendable {
         for (rank, node) in nodes.enumerated() { ranks[node.index] = rank }
         let parents = nodes.map { node in tree.parent(of: node).map { ranks[$0.index] } }
 
-        // Each node claims its own cells and the gap after them.
+        // Each node claims its own cells and the gap after them, counted from its middle column.
         let cells = shapes.map { shape -> ClosedRange<Int> in
-            let lastCell = shape.start + shape.width - 1
-            return shape.start...(lastCell + shape.gap)
+            let firstCell = -shape.leftColumns
+            let lastCell = firstCell + shape.width - 1
+            return firstCell...(lastCell + shape.gap)
         }
 
-        // From the first compact hop on, a node also claims the cells above its children, through
-        // which its branches run. `TidyTree` does this for the ranks from `firstCovering` on.
-        let firstCompactNode = tree.hops.prefix(input.firstCompactHop).reduce(0) {
-            $0 + $1.nodes.count
-        }
-        let tidy = TidyTree(parents: parents, cells: cells, firstCovering: firstCompactNode)
+        // In a compact hop, which has no free line below it, the branches run in the parent's own
+        // row. So the parent must also claim, or *cover*, the cells above its children:
+        //
+        //     ╭──n1──╮   n2
+        //     n3     n4
+        let spacedHops = tree.hops.prefix(input.firstCompactHop)
+        let firstCompactRank = spacedHops.reduce(0) { count, hop in count + hop.nodes.count }
+        let tidy = TidyTree(parents: parents, cells: cells, firstCovering: firstCompactRank)
         return tidy.positions.map { Int($0) }
     }
 }

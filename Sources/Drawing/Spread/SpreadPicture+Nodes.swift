@@ -11,13 +11,16 @@ extension SpreadPicture {
     /// Returns true if `node` has the value at this moment.
     func holds(_ node: NodeID) -> Bool {
         guard map.snapshot.nodeStates[node.index] != .down else { return false }
-        // For an old value, assume that a node that once got it still has it.
+
+        // `holding` is the run's record of the value's present holders. A snapshot has it only for
+        // recent values. Without it, assume that a node that once got the value still has it.
         guard let holding else { return tree.hasReached(node) }
         return holding.holders.contains(node)
     }
 
-    /// Returns true if `node` is a real program that has the value to judge by the observed
-    /// messages, although none of its replies to clients has shown the value yet.
+    /// Returns true if `node` is only *presumed* to have the value. This happens with real
+    /// programs, whose memory cannot be inspected: the observed messages suggest that the node has
+    /// the value, but none of its replies to clients has confirmed that yet.
     func isPresumed(_ node: NodeID) -> Bool { holding?.presumedHolders.contains(node) ?? false }
 
     /// Returns the style whose colour stands for the time at which `node` got the value, as on the
@@ -42,12 +45,14 @@ extension SpreadPicture {
         return Cell(glyph: glyphs.fullNode, style: arrivalStyle(of: node))
     }
 
+    /// Draws a node at its place: its name, or a dot if the place has no label.
     func draw(_ place: Place, on canvas: inout Canvas) {
         let node = place.node
         let dot = dot(of: node)
         let style = node == map.selectedNode ? .selected : dot.style
 
-        // A presumed holder has shading in place of the blanks around its name.
+        // Where there is room, `SpreadLayout` pads a name with a blank on each side. A presumed
+        // holder has shading there instead: ` n1 ` becomes `░n1░`.
         var text = place.label ?? String(dot.glyph)
         let isPadded = text.hasPrefix(" ")
         if isPadded, isPresumed(node) { text = "░\(text.dropFirst().dropLast())░" }
@@ -82,7 +87,10 @@ extension SpreadPicture {
         return [glyphs.redundant, GlyphSet.digits[min(count, indexOfPlus)]]
     }
 
-    /// Draws the first marks of a node after it or, if nodes have no gaps, below it.
+    /// Draws the first one or two marks of a node.
+    ///
+    /// They go into `place.gap`, the free cells between the node and the next one in its row. In a
+    /// crowded row of dots that touch (`●●●●`), there is no gap, so a mark goes below its dot.
     func drawMarks(of place: Place, on canvas: inout Canvas) {
         var cell = Point(column: place.area.endColumn, row: place.area.row)
         if place.gap == 0 {
@@ -93,8 +101,8 @@ extension SpreadPicture {
             cell.column += 1
         }
 
-        // A second mark is drawn only if the gap has a further cell to set it off the next node.
-        let maxMarkCount = place.gap > 2 ? 2 : 1
+        // Two marks need a gap of three cells, so that a blank remains before the next node.
+        let maxMarkCount = place.gap >= 3 ? 2 : 1
 
         // A mark may cover a horizontal piece of a branch, but nothing else.
         for mark in marks(of: place).prefix(maxMarkCount) {

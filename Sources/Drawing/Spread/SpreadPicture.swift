@@ -15,7 +15,11 @@ import Text
 ///
 /// From left to right, the picture has the labels of the rows (`HopScale`), the tree
 /// (`SpreadLayout`), and the nodes that the value has not reached (`WaitingArea`). If the tree is
-/// too wide or too deep, each row is drawn as a list of names, or else as a bar or a histogram.
+/// too wide or too deep, the rows take the first of these forms that applies:
+///
+/// 1. *Chains* of names, such as `n1──n2`, if the names fit.
+/// 2. Histograms of the arrival *times*, if hops take unequal times.
+/// 3. *Bars*, whose lengths show the numbers of nodes.
 ///
 /// *Marks* stand after a node, such as `◦` for a redundant copy. The arrowheads (`▼`) are messages
 /// in flight. Extensions in files of their own draw the nodes, the branches and the other parts.
@@ -26,8 +30,8 @@ package struct SpreadPicture {
     let arrivals: ValueArrivals
     /// The tree so far.
     package let tree: SpreadTree
-    /// The tree as it will be, or `tree` if that is not known. It decides the layout, so that
-    /// nodes keep their places while the tree grows.
+    /// The final tree, which also has the arrivals that a simulation predicts; the same as `tree`
+    /// without a prediction. It decides the layout, so that nodes stay put while `tree` grows.
     package let plan: SpreadTree
     /// The nodes that hold the value now, which may be fewer than the tree has, since a crash can
     /// lose a value. Nil if the value is so old that the snapshot no longer tracks it.
@@ -41,8 +45,8 @@ package struct SpreadPicture {
     package var rival: (name: String, depth: Int)?
     /// The node whose path from the origin is highlighted; nil for none.
     package var highlightedNode: NodeID?
-    /// The plans of all pictures that stand side by side; empty for a single picture. If a plan of
-    /// as many nodes as this one is too wide for a tree, this picture is not a tree either.
+    /// The final trees of all pictures that stand side by side for comparison; empty for a single
+    /// picture. `geometry` uses them to give the pictures the same form.
     package var otherPlans: [SpreadTree] = []
 
     /// Creates the picture of `arrivals`. If known, `expected` has these and the future arrivals.
@@ -67,17 +71,21 @@ package struct SpreadPicture {
         let waiting: WaitingArea
         /// The area between the labels of the rows and the waiting nodes.
         let body: Rect
-        /// The layout of the tree; nil if the rows are drawn as names, bars or histograms.
+        /// The layout of the tree; nil if the rows are drawn as chains, histograms or bars.
         let layout: SpreadLayout?
     }
 
+    /// Divides a picture of the size of `area` into its parts, and lays out the tree if it fits.
     func geometry(in area: Rect, scale: HopScale) -> Geometry {
         let bounds = Rect(columns: area.columns, rows: area.rows)
+        // The nodes' names in ever shorter versions, such as `n12` and then `12`.
         let names = map.snapshot.nameVersions
         let waiting = WaitingArea(in: bounds, names: names, nodeCount: tree.nodeCount)
         let body = bounds.leftmost(waiting.area.column)
             .droppingColumns(scale.labelColumns(in: area.columns))
 
+        // Returns nil if the tree is too wide. `firstCompactHop` is the first row without a free
+        // line below it; from there on, the branches take up room within the rows.
         func layout(of tree: SpreadTree) -> SpreadLayout? {
             SpreadLayout.layout(
                 for: SpreadLayout.Input(
@@ -85,8 +93,8 @@ package struct SpreadPicture {
                     firstCompactHop: scale.firstCompactHop))
         }
 
-        // A tree needs a row for each hop. Pictures of equally large clusters are either all trees,
-        // or none is.
+        // A tree needs a row for each hop. And if two clusters of 100 nodes stand side by side, and
+        // only one fits as a tree, neither is drawn as a tree, so that they can be compared.
         let comparable = otherPlans.filter { $0.nodeCount == plan.nodeCount }
         let hasRowPerHop = scale.hopsPerRow == 1
         let mayBeTree = hasRowPerHop && comparable.allSatisfy { layout(of: $0) != nil }
@@ -102,12 +110,13 @@ package struct SpreadPicture {
         scale.drawLabels(of: tree, on: &picture)
 
         let places = places(in: geometry)
-        let showsSingleNodes = !places.isEmpty
         if let layout = geometry.layout {
             drawBranches(of: layout, in: geometry, on: &picture)
-        } else if showsSingleNodes {
+        } else if !places.isEmpty {
+            // The tree does not fit, but the names do.
             drawChains(places, on: &picture)
         } else if tree.showsTimes {
+            // Hops take unequal times, which a histogram in each row shows.
             drawTimes(in: geometry, on: &picture)
         } else {
             drawBars(in: geometry, on: &picture)

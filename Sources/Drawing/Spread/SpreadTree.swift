@@ -14,7 +14,7 @@ package struct SpreadTree: Equatable, Sendable {
         /// The nodes, in the order of arrival.
         package var nodes: [NodeID] = []
         /// The time until the first of them had the value. Like `latency`, it is a nominal time;
-        /// see `nominalTime(_:atHop:)` below.
+        /// see `withoutJitter(_:atHop:)` below.
         var earliest: TimeSpan
         /// The time until the last of them had the value.
         package var latency = TimeSpan.zero
@@ -68,8 +68,8 @@ package struct SpreadTree: Equatable, Sendable {
         }
 
         for hop in hops.indices {
-            hops[hop].earliest = snapshot.nominalTime(hops[hop].earliest, atHop: hop)
-            hops[hop].latency = snapshot.nominalTime(hops[hop].latency, atHop: hop)
+            hops[hop].earliest = snapshot.withoutJitter(hops[hop].earliest, atHop: hop)
+            hops[hop].latency = snapshot.withoutJitter(hops[hop].latency, atHop: hop)
         }
     }
 
@@ -117,13 +117,18 @@ package struct SpreadTree: Equatable, Sendable {
 extension ClusterSnapshot {
     /// Returns the *nominal* time of an arrival after `hop` hops: the `measured` time without the
     /// jitter of delivery. Six hops of 100 ms may take 603 ms, which the screen shows as 600.
-    fileprivate func nominalTime(_ measured: TimeSpan, atHop hop: Int) -> TimeSpan {
-        // The screen's general rule decides whether the time is rounded at all, but it guesses the
-        // number of hops from the time. On a long path, the jitter can add up to another hop, so
-        // rounding by the known number is better. A call that does not round returns `measured`.
-        let byGuessedHops = nominalTime(measured)
-        let byKnownHops = scenario.nominalTime(measured, hops: hop)
-        let areBothRounded = byGuessedHops != measured && byKnownHops != measured
-        return areBothRounded ? byKnownHops : byGuessedHops
+    fileprivate func withoutJitter(_ measured: TimeSpan, atHop hop: Int) -> TimeSpan {
+        // Ask the snapshot how the other panes show this time. Where they keep the jitter, as in a
+        // test with limits on the latency, the tree keeps it too.
+        let inOtherPanes = self.nominalTime(measured)
+        if inOtherPanes == measured { return measured }
+
+        // The other panes round to the nearest multiple of a hop's time. On a long path, the jitter
+        // can add up to a whole hop, so prefer the time of exactly `hop` hops. The scenario returns
+        // `measured` instead if the difference is too large to be jitter. The number of hops then
+        // does not explain the time, and is of no help.
+        let timeOfHops = scenario.nominalTime(measured, hops: hop)
+        let doHopsExplainTime = timeOfHops != measured
+        return doHopsExplainTime ? timeOfHops : inOtherPanes
     }
 }
