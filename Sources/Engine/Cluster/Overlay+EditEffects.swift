@@ -1,15 +1,17 @@
 /// Finding out what the `edits` of a topology amount to.
 ///
-/// An edit adds or removes a link or a node of the `base`, the unedited topology. It refers to
-/// nodes by *edit numbers*: their numbers in the base, with added nodes numbered after those.
-/// Removing a node changes no edit number.
+/// An edit adds or removes a link or a node of the `base`, the unedited topology, whose links come
+/// from the `source`: a built-in topology, a generator or a given graph.
+///
+/// An edit refers to nodes by *edit numbers*: their numbers in the base, with added nodes numbered
+/// after those. Removing a node changes no edit number.
 extension Overlay {
     /// The edits that remain in effect, for a summary such as `grid + 2 links`. A node that was
     /// added and then removed does not appear.
     var netEdits: [TopologyEdit] {
         let removed = removedNumbers
-        // Added nodes are numbered after those of the base. Without a fixed size, and so without a
-        // `baseNodeCount`, no node has been added or removed.
+        // `baseNodeCount` is set as soon as an edit adds or removes a node. If it is nil, `removed`
+        // is therefore empty, and any number will do.
         let firstAddedNumber = baseNodeCount ?? 0
         let removedFromBase = removed.filter { $0 < firstAddedNumber }
         let addedAndRemovedCount = removed.count - removedFromBase.count
@@ -24,6 +26,7 @@ extension Overlay {
     /// undo each other.
     private func netLinkEdits(withoutNodes removed: [Int]) -> [TopologyEdit] {
         var net: [TopologyEdit] = []
+        // Normalizing puts the lower node of a two-way link first, so that 3-1 equals 1-3.
         for edit in edits.map(\.normalized) where !edit.changesNodes {
             if edit.numbers.contains(where: removed.contains) { continue }
 
@@ -41,7 +44,8 @@ extension Overlay {
         // In a directed graph, a removed link may have led only one way. Adding it again in both
         // directions then does not restore the graph.
         let addsBothDirections = edit.addsLink && !edit.isOneWay
-        if addsBothDirections && !source.isUndirected { return nil }
+        let isBaseDirected = !source.isUndirected
+        if addsBothDirections && isBaseDirected { return nil }
         return edit.inverse
     }
 

@@ -6,8 +6,10 @@
 /// empty batch, an acknowledgement or one of anti-entropy, is charged to the newest value.
 ///
 /// A message is *useful* if it brings its receiver a new value. It is *credited* to the first new
-/// value that it brings. A *change* is a change of topology, protocol, network or rate; a message
-/// that goes on to bring a value from after the change is credited to that value as well.
+/// value that it brings. `WatchLog` picks that value, and calls `countUseful`.
+///
+/// A *change* is a change of topology, protocol, network or rate. The cost can be computed for the
+/// whole run, or for the time since the last change.
 struct CostLog: Sendable {
     /// The counts of one value.
     private struct Entry: Sendable {
@@ -137,26 +139,32 @@ struct CostLog: Sendable {
     ) -> ValueCost? {
         let (sample, spreading) = sumNewestValues(isOver: isOver, hasSpread: hasSpread)
 
-        // Take the values that are still spreading out of the totals.
+        // A run that has ended counts every broadcast that clients have requested. Until then, a
+        // request may still be on its way to a node, so only the accepted values count.
         let earlierValueCount = isSinceChange ? acceptedCountBeforeChange : 0
         let totalValueCount = isOver ? traffic.broadcastCount : acceptedCount - earlierValueCount
+
+        // Take the values that are still spreading out of the totals.
         let valueCount = totalValueCount - spreading.valueCount
         let messageCount = traffic.serverSendCount - spreading.sentCount
         let usefulCount = traffic.outcomes[.useful] - spreading.usefulCount
         guard sample.valueCount > 0, valueCount > 0 else { return nil }
 
-        // The totals cover more values than the sample, but after a change they also include
-        // messages that were useful for earlier values. That error is large while there are few
-        // values, so the useful messages come from the sample until it is full.
-        let isSampleFull = sample.valueCount >= Self.sampleSize
-        let usefulPerValue =
-            isSampleFull
-            ? Double(max(0, usefulCount)) / Double(valueCount)
-            : Double(sample.usefulCount) / Double(sample.valueCount)
+        // All traffic counts as cost, whichever value it serves.
+        let messagesPerValue = Double(max(0, messageCount)) / Double(valueCount)
 
-        var cost = ValueCost(
-            messageCount: Double(max(0, messageCount)) / Double(valueCount),
-            usefulCount: usefulPerValue)
+        // The useful messages, however, should be those of the counted values. After a change, the
+        // total also has some that delivered earlier values.
+        let usefulPerValue: Double
+        if sample.valueCount < Self.sampleSize {
+            // Among few values, those extra messages would be a large error. The sample lacks them.
+            usefulPerValue = Double(sample.usefulCount) / Double(sample.valueCount)
+        } else {
+            // Among many values they hardly matter, and the total covers more than the sample.
+            usefulPerValue = Double(max(0, usefulCount)) / Double(valueCount)
+        }
+
+        var cost = ValueCost(messageCount: messagesPerValue, usefulCount: usefulPerValue)
         if sample.usefulCount > 0 {
             cost.newValuesPerUsefulMessage =
                 Double(sample.newValueCount) / Double(sample.usefulCount)

@@ -1,33 +1,34 @@
 extension DeliveryLog {
     /// The effects of faults on one value. The log uses them to decide which *deliveries*, the
-    /// arrivals of the value at single nodes, are late because of a fault.
+    /// arrivals of the value at single nodes, are late because of a fault. There are two means.
     ///
-    /// A node is `blocked` while a fault leaves the value no route to it. When that fault ends, the
-    /// node goes one of two ways:
+    /// **Sets of nodes.** Suppose that the value travels along n0 → n1 → n2 → n3, and the link from
+    /// n2 to n3 is cut. Now n3 is `blocked`. If the cut heals while the value is at n1, it has
+    /// cost no time, and n3 is `spared`. If the value has had to wait at n2, n3 is `expectedLate`:
     ///
-    ///                            ┌─ the value has waited at the fault ─▶ delayed ─ arrives ─▶ late
+    ///                            ┌─▶ expectedLate ── the value arrives ──▶ arrivedLate
     ///     blocked ─ fault ends ──┤
-    ///                            └─ the value had not come near ───────▶ spared
+    ///                            └─▶ spared
     ///
-    /// For an *untraced* fault, such as a lost message, the routes do not show which nodes it
-    /// delays. Such a fault sets time limits for all nodes instead. A time of `distantFuture` means
-    /// "not set".
+    /// **Time limits.** A dropped message sets a limit for its receiver. Some faults are also
+    /// *untraced*: it is unknown which further nodes they delay, as after a random loss. Such a
+    /// fault sets the two limits that apply to all nodes. Missing any limit makes a delivery late.
     struct Entry: Sendable {
-        // MARK: Nodes
+        // MARK: Sets of nodes
 
         /// The nodes to which the active faults leave no route.
         var blocked = NodeSet()
-        /// The nodes that an earlier fault has kept waiting.
-        var delayed = NodeSet()
-        /// The nodes to which the routes were open again before the value came near.
+        /// The nodes that were blocked, and have lost time by it.
+        var expectedLate = NodeSet()
+        /// The nodes that were blocked, but have lost no time by it.
         var spared = NodeSet()
-        /// The nodes at which a delivery was late.
-        var late = NodeSet()
+        /// The nodes that have got the value, and got it late.
+        var arrivedLate = NodeSet()
         /// The log's `routeVersion`, which counts changes of the routes, when `blocked` was set.
         var routeVersion = 0
 
         /// The nodes that a present or an earlier fault keeps waiting.
-        var waiting: NodeSet { blocked.union(delayed) }
+        var waiting: NodeSet { blocked.union(expectedLate) }
 
         // MARK: Progress
 
@@ -42,20 +43,25 @@ extension DeliveryLog {
         // MARK: Time limits
 
         /// For each receiver of a dropped copy, the time by which that copy would have arrived.
-        var dueTimes: [NodeID: Instant] = [:]
-        /// The time after which a delivery by a repair, such as anti-entropy, is late; set by an
-        /// untraced fault.
+        var droppedCopyDueTimes: [NodeID: Instant] = [:]
+        /// The limit for all deliveries by a repair, such as anti-entropy: the time from which the
+        /// fault may have made a repair necessary. `distantFuture` for no limit.
         var repairsAreLateAfter = Instant.distantFuture
-        /// The time after which all deliveries are late; set by an untraced fault.
+        /// The limit for all deliveries: the time by which a value that met no fault would have
+        /// reached every node. `distantFuture` for no limit.
         var deadline = Instant.distantFuture
 
         // MARK: Queries
 
         /// Returns true if `node` is one of the `waiting` nodes.
-        func isWaiting(_ node: NodeID) -> Bool { blocked.contains(node) || delayed.contains(node) }
+        func isWaiting(_ node: NodeID) -> Bool {
+            blocked.contains(node) || expectedLate.contains(node)
+        }
 
         /// Returns the time after which a delivery to `node` is late, however it comes.
-        func dueTime(at node: NodeID) -> Instant { min(dueTimes[node] ?? .distantFuture, deadline) }
+        func dueTime(at node: NodeID) -> Instant {
+            min(droppedCopyDueTimes[node] ?? .distantFuture, deadline)
+        }
 
         /// Returns true if the value has reached no node for longer than a hop takes, and for more
         /// than twice its longest gap so far.
@@ -77,24 +83,26 @@ extension DeliveryLog {
             progressAt = max(progressAt, blockedSince)
         }
 
-        /// Ends the block: `sparedNodes` become `spared`, and the other blocked nodes `delayed`.
+        /// Ends the block: `sparedNodes` become `spared`, and the others `expectedLate`.
         mutating func releaseBlocked(sparing sparedNodes: NodeSet) {
-            delayed = delayed.union(blocked.subtracting(sparedNodes))
+            expectedLate = expectedLate.union(blocked.subtracting(sparedNodes))
             spared = spared.union(sparedNodes)
             blocked = NodeSet()
         }
 
-        /// Records that the value has arrived at `node`.
+        /// Records that the value has arrived at `node`. The node is not taken out of `waiting`;
+        /// `heldUpNodes` itself leaves out the nodes that hold the value.
         mutating func recordDelivery(to node: NodeID, isLate: Bool, at instant: Instant) {
             if isLate {
-                late.insert(node)
+                arrivedLate.insert(node)
             } else if !blocked.isEmpty {
                 longestGap = max(longestGap, instant - progressAt)
             }
             progressAt = instant
 
-            // Both records apply to this delivery only, not to another one after a crash.
-            dueTimes.removeValue(forKey: node)
+            // The node may lose the value in a crash and get it again. Forget its due time and that
+            // it was spared, since neither says anything about that second delivery.
+            droppedCopyDueTimes.removeValue(forKey: node)
             spared.remove(node)
         }
     }

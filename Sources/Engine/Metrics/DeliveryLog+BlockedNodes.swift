@@ -1,0 +1,94 @@
+/// Finding the nodes that faults keep waiting for a value.
+///
+/// Suppose that a value travels along n0 → n1 → n2 → n3, and the link from n2 to n3 is cut. The
+/// value's `Entry` then moves n3 through these sets:
+///
+///     blocked        The cut is active, and leaves no route to n3.
+///     spared         It has healed before the value reached n2, so it does not make n3 late.
+///     expectedLate   It has healed, but the value has had to wait at n2.
+///     arrivedLate    n3 has got the value late, and so will any node that gets it from n3.
+///
+/// The `routes` are *exact* if they are the very paths that values take; with random peers, for
+/// example, they are not. A `ValueSpread` has a value's origin and its *holders*, the nodes that
+/// have it. A *repair* is an exchange that makes up for missed values, such as anti-entropy.
+extension DeliveryLog {
+    /// Marks the nodes that the active faults keep from a value as `blocked`.
+    mutating func markBlockedNodes(of spread: ValueSpread, at instant: Instant) {
+        guard !obstacles.isEmpty else { return }
+
+        // Leave out the holders, and the nodes that will be late anyway: because of an earlier
+        // fault, or because they have restarted from a crash since the value began.
+        let entry = self[spread.value] ?? Entry()
+        let restarted = crashedNodes(for: spread).subtracting(downNodes)
+        let candidates = spread.holders.union(entry.expectedLate).union(restarted)
+            .complement(nodeCount: nodeCount)
+        guard !candidates.isEmpty else { return }
+
+        // Only routes from holders that got the value on time can bring it on time.
+        let onTimeHolders = spread.holders.subtracting(entry.arrivedLate)
+        let blocked = routeMap(from: spread.origin)
+            .nodesCutOff(from: onTimeHolders, by: obstacles)
+            .intersection(candidates)
+
+        // Inexact routes may miss nodes that the fault delays, so add time limits for all nodes.
+        if !routes.areExact {
+            setDeadline(of: spread)
+
+            // Repairs also deliver values when nothing is wrong. So for a value that begins during
+            // the fault, a repair counts as late only once `recordDrop` has seen a dropped copy.
+            let wasSpreading = spread.acceptedAt < instant
+            if wasSpreading { countRepairsAsLate(of: spread.value, after: instant) }
+        }
+
+        guard !blocked.isEmpty else { return }
+        update(spread.value) { [routeVersion] in
+            $0.block(blocked, at: instant, routeVersion: routeVersion)
+        }
+    }
+
+    /// Moves each node that the `previous` faults have blocked to `spared` if those faults have
+    /// cost it no time, and otherwise to `expectedLate`.
+    mutating func releaseBlockedNodes(
+        of spread: ValueSpread, after previous: Obstacles, at instant: Instant
+    ) {
+        guard let entry = self[spread.value], !entry.blocked.isEmpty else { return }
+
+        let spared: NodeSet
+        if routes.areExact {
+            spared = nodesReachedWithoutWaiting(by: spread, entry, despite: previous, at: instant)
+        } else {
+            // The routes cannot tell which nodes have waited. Spare all of them if the fault was
+            // shorter than a hop. A dropped copy or the deadline can still make them late.
+            let wasShorterThanHop = instant - entry.blockedSince < routes.hopTime
+            spared = wasShorterThanHop ? entry.blocked : NodeSet()
+        }
+        update(spread.value) { $0.releaseBlocked(sparing: spared) }
+    }
+
+    /// Returns the blocked nodes that have a route on which the value has not had to wait for the
+    /// `previous` faults. The routes must be exact.
+    private mutating func nodesReachedWithoutWaiting(
+        by spread: ValueSpread, _ entry: Entry, despite previous: Obstacles, at instant: Instant
+    ) -> NodeSet {
+        // A value that has come to a halt is waiting at the fault.
+        guard !entry.hasHalted(at: instant, hopTime: routes.hopTime) else { return NodeSet() }
+        // The search below needs the routes by which the nodes were found to be blocked.
+        guard entry.routeVersion == routeVersion else { return NodeSet() }
+
+        // Follow the routes onwards from the holders that got the value on time.
+        let onTimeHolders = spread.holders.subtracting(entry.arrivedLate)
+        let map = routeMap(from: spread.origin)
+        let reachedOnTime = map.reach(from: onTimeHolders) { source, destination in
+            let hasWaitedAtLink =
+                onTimeHolders.contains(source) && previous.hinder(from: source, to: destination)
+            if hasWaitedAtLink { return false }
+
+            // A late node would pass its delay on. The search does not return to the on-time
+            // holders, from which it starts, so any holder that it meets got the value late.
+            let isLateHolder = spread.holders.contains(destination)
+            return !isLateHolder && !entry.expectedLate.contains(destination)
+        }
+        return reachedOnTime.intersection(entry.blocked)
+    }
+
+}
