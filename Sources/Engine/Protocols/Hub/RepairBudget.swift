@@ -1,12 +1,20 @@
-/// The limit on the values that a node sends to one peer to repair losses.
+/// The limits on the bytes of values that a node sends to one peer to repair losses.
+/// `VectorExchange` keeps a budget for each peer.
 ///
-/// `VectorExchange` keeps a budget for each peer. A comparison is a message with the node's version
-/// vector, to which the peer should reply. Values go to the peer in an answer to its own vector, or
-/// unasked in a push. An entry is a value with its origin and sequence number.
+/// An *entry* is a value with its origin and sequence number, and a version vector summarizes the
+/// entries that a node has. The budget follows three kinds of traffic:
 ///
-/// Behind a one-way cut, a peer can ask for the same values for ever without receiving them, and a
-/// silent peer may be dead. Answers and pushes therefore each have a limit, which `nextAnswer` and
-/// `nextPush` describe. The `ReplyTimeout` decides when a comparison counts as missed.
+///     this node                                        peer
+///         ◀── request: the peer's vector ────────────────
+///         ─── answer: the entries that it lacks ────────▶    limited by `nextAnswer`
+///
+///         ─── comparison: this node's vector ───────────▶
+///         ◀── reply ─────────────────────────────────────    *missed* if not in time
+///
+///         ─── push: entries, unasked, after a miss ─────▶    limited by `nextPush`
+///
+/// Without limits, values could be sent in vain for ever: behind a one-way cut, a peer keeps
+/// requesting values that never reach it, and a silent peer may be dead.
 struct RepairBudget: Sendable {
     /// The bytes of values that a peer must confirm before it gets another answer.
     private static let unconfirmedBytesLimit = 16_000
@@ -18,9 +26,11 @@ struct RepairBudget: Sendable {
     /// fewer than two in a million series of that length fail by chance.
     private static let missesBeforeLargeValue = 8
 
+    /// The time that the peer has for a reply. It adapts itself: a late reply doubles it, and a
+    /// long series of prompt replies shortens it again.
     private(set) var timeout = ReplyTimeout()
-    /// The number of `arrivals`, the node's entries in the order in which it learned them, that
-    /// count as offered to the peer, by a push or in an exchange.
+    /// The number of this node's entries, oldest first, that count as *offered*: they were pushed
+    /// to the peer, or it has had the chance to request them. See the picture at `nextPush`.
     var offeredCount = 0
     /// The bytes of the values in answers that the peer has not confirmed.
     private var unconfirmedBytes = 0
@@ -28,10 +38,10 @@ struct RepairBudget: Sendable {
     private var exhaustingAnswer: VersionVector?
     /// The number of comparisons that the peer has missed since it last replied or asked.
     private var missedCount = 0
-    /// The index in `arrivals` of the entry to repeat next, modulo `offeredCount`; nil before the
-    /// first repetition.
+    /// The index of the offered entry that a push repeats next, modulo `offeredCount`; nil before
+    /// the first repetition.
     private var nextRepeatIndex: Int?
-    /// The bytes that pushes may still repeat; negative after a large value.
+    /// The bytes that pushes may still repeat; negative if the last value has overdrawn it.
     private var repeatCredit = 0
 
     // MARK: Answers
@@ -39,10 +49,10 @@ struct RepairBudget: Sendable {
     /// Returns the entries of `log` that the peer's `vector` lacks, and spends their bytes; nil if
     /// the budget is exhausted.
     ///
-    /// An answer has all missing values, however many. But a request is no proof that its answer
-    /// will arrive (QUIC's anti-amplification limit follows the same reasoning). After 16 kB of
-    /// values, the peer gets no further answer until it has confirmed them, with a reply or with a
-    /// vector that contains the last answer. Under loss, that can cost a round trip.
+    /// An answer has all missing values, however many. But a request shows only that the peer can
+    /// send, not that it can receive. So after 16 kB of values, it gets no further answer until it
+    /// has *confirmed* them: by replying to a comparison (`recordReply`), or by a request whose
+    /// vector contains the last answer.
     mutating func nextAnswer(
         to vector: VersionVector, from log: OriginLog, on host: inout some NodeHost
     ) -> [SequencedValue]? {
@@ -71,27 +81,34 @@ struct RepairBudget: Sendable {
 
     // MARK: Replies
 
-    /// Records a message to which the peer will reply if it can.
+    /// Records that this node has sent the peer a comparison.
     mutating func expectReply(in round: Int) { timeout.expectReply(in: round) }
 
-    /// Records a comparison that has timed out. `isLatest` is false if a later one is outstanding.
+    /// Records a comparison that has timed out. `isLatest` is false if a later comparison with the
+    /// peer is still within its time.
     mutating func recordMiss(isLatest: Bool) {
         missedCount += 1
+        // `timeout` follows only the latest comparison. Once that has expired, a reply counts as
+        // late, and doubles the time-out.
         if isLatest { timeout.expire() }
     }
 
-    /// Records a reply, and renews the budget if a comparison was unanswered. A peer that resumes
-    /// after a pause sends many replies at once, and only the first of them renews the budget.
+    /// Records the peer's reply to a comparison. It shows that this node's messages reach the peer,
+    /// so we assume that the answers have arrived too, and renew the budget.
     mutating func recordReply(in round: Int) {
-        if timeout.isUnanswered { renew() }
+        // A peer that resumes after a pause replies to many old comparisons at once. So only the
+        // first reply since the latest comparison renews the budget, whether it is late or not.
+        let isFirstReply = timeout.isUnanswered
+        if isFirstReply { renew() }
         timeout.recordReply(in: round)
         missedCount = 0
     }
 
     // MARK: Pushes
 
-    /// Returns the entries to push to a peer that has missed a comparison. Nothing confirms a push,
-    /// so pushes are kept small:
+    /// Returns the entries to push to a peer that has missed a comparison. `arrivals` are all of
+    /// this node's entries, in the order in which it learned them. Nothing confirms a push, so
+    /// pushes are kept small:
     ///
     ///     arrivals:  [ offered before                 | never offered            ]
     ///                  a push repeats about 1 kB      ▲ a push takes about 16 kB
@@ -114,8 +131,9 @@ struct RepairBudget: Sendable {
     private mutating func takeRepeats(
         of arrivals: [SequencedValue], firstIndex: Int, on host: inout some NodeHost
     ) -> [SequencedValue] {
-        // A healthy peer whose latency varies can miss a shortened time-out now and then. Such a
-        // single miss earns no credit, or an idle cluster would keep repeating values.
+        // A time-out that has shortened itself fits the peer's recent replies tightly, so a healthy
+        // peer whose latency varies misses it now and then. Such a single miss earns no credit, or
+        // an idle cluster would keep repeating values.
         let mayBeJitter = timeout.wasShortened && missedCount == 1
         let newCredit = mayBeJitter ? 0 : Self.repeatedBytesPerPush
         // A debt from earlier pushes carries over, but unused credit does not.
@@ -152,7 +170,9 @@ struct RepairBudget: Sendable {
 
     /// Returns true if the next value that was never offered is too large to be pushed until the
     /// peer has missed more comparisons.
-    func withholdsValue(of arrivals: [SequencedValue], on host: inout some NodeHost) -> Bool {
+    func isHoldingBackLargeValue(of arrivals: [SequencedValue], on host: inout some NodeHost)
+        -> Bool
+    {
         offeredCount < arrivals.count && !mayPush(host.size(of: arrivals[offeredCount].value))
     }
 

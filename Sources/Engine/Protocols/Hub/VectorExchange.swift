@@ -11,8 +11,12 @@
 /// None of them names a hub, so values get around a cut or a dead hub without an election.
 ///
 /// A peer that does not reply may still be listening, behind a one-way cut. It gets a push: values
-/// that are sent unasked, and need no reply. But it may also be dead for ever, so pushes and
-/// answers pass through the peer's `RepairBudget`.
+/// that are sent unasked, and need no reply. But it may also be dead for ever, so each peer has a
+/// `RepairBudget`, which limits the bytes of values in pushes and in answers to its requests.
+///
+/// The budget divides the node's entries at its `offeredCount`. The older ones are *offered*: they
+/// were pushed to the peer, or it has had the chance to request them. A push carries about 16 kB of
+/// the entries that were never offered, but repeats only about 1 kB of the offered ones.
 struct VectorExchange: Sendable {
     /// A vector that was sent to a peer, and awaits its reply.
     private struct Comparison {
@@ -60,13 +64,12 @@ struct VectorExchange: Sendable {
         for peer in timeOutComparisons() {
             push(to: peer, on: &host)
 
-            // A large value is pushed only after the peer has missed several comparisons in a row.
-            // Compare again now, because it may be long until this peer is a random partner again.
-            if self[budgetOf: peer].withholdsValue(of: arrivals, on: &host),
-                !partners.contains(peer)
-            {
-                partners.append(peer)
-            }
+            // A value above 16 kB is pushed only after the peer has missed several comparisons in a
+            // row. Compare again now, because it may be long until chance picks this peer again.
+            // (The budget needs the host to look up the size of the value.)
+            let needsMoreMisses = self[budgetOf: peer].isHoldingBackLargeValue(
+                of: arrivals, on: &host)
+            if needsMoreMisses, !partners.contains(peer) { partners.append(peer) }
         }
 
         for peer in partners {
@@ -83,6 +86,8 @@ struct VectorExchange: Sendable {
         outstanding.removeAll { [round] in $0.deadline <= round }
 
         for peer in silentPeers {
+            // Every miss is counted, but the peer's time-out adapts only to its latest comparison:
+            // if that is missed and a reply still comes, the time-out doubles.
             let isLatest = !outstanding.contains { $0.peer == peer }
             self[budgetOf: peer].recordMiss(isLatest: isLatest)
         }
@@ -95,17 +100,13 @@ struct VectorExchange: Sendable {
     ) {
         switch message {
         case .compare(let vector):
-            // All entries now count as offered, so pushes need not carry them as new. The peer is
-            // asking for what it lacks, and if answers cannot reach it, then pushes cannot either.
-            self[budgetOf: peer].offeredCount = arrivals.count
-            let missing = serveRequest(vector, of: peer, log: log, on: &host)
-            host.send(repair: .tell(missing, request: log.request(for: vector)), to: peer)
+            answerComparison(vector, from: peer, log: log, on: &host)
 
         case .tell(let received, let request):
             endComparisons(with: peer)
 
-            // The budget needs proof that the peer can receive, which a reply gives, but a push
-            // from the peer does not. A message with values and without a request could be either.
+            // A reply shows that the peer can receive, and so renews its budget. A push from the
+            // peer shows no such thing. A `tell` with values and no request could be either.
             let mayBePush = request == nil && !received.isEmpty
             if !mayBePush { self[budgetOf: peer].recordReply(in: round) }
 
@@ -115,10 +116,25 @@ struct VectorExchange: Sendable {
         }
     }
 
+    /// Sends the second message of an exchange that `peer` has begun with its `vector`.
+    private mutating func answerComparison(
+        _ vector: VersionVector, from peer: NodeID, log: OriginLog, on host: inout some NodeHost
+    ) {
+        // The peer is asking for all that it lacks, so all entries count as offered. That holds
+        // even if the budget refuses the answer: earlier answers then seem not to have arrived, and
+        // large pushes over the same link would fare no better.
+        self[budgetOf: peer].offeredCount = arrivals.count
+
+        let missing = serveRequest(vector, of: peer, log: log, on: &host)
+        host.send(repair: .tell(missing, request: log.request(for: vector)), to: peer)
+    }
+
     /// Ends all outstanding comparisons with `peer`, which has sent a `tell`.
     private mutating func endComparisons(with peer: NodeID) {
-        // A `tell` does not say which comparison it answers. Assume the oldest, whose vector had
-        // the fewest entries. The peer can request those, so exactly they now count as offered.
+        // A `tell` does not say which comparison it answers, so assume the oldest. If that vector
+        // had 40 entries and the node now has 45, the peer could request only those 40. The other 5
+        // count as never offered, even if `offeredCount` was already higher. At worst, a push then
+        // carries entries that the peer has.
         guard let oldest = outstanding.first(where: { $0.peer == peer }) else { return }
         self[budgetOf: peer].offeredCount = oldest.entryCount
         outstanding.removeAll { $0.peer == peer }
@@ -152,8 +168,9 @@ struct VectorExchange: Sendable {
     }
 
     private mutating func push(to peer: NodeID, on host: inout some NodeHost) {
-        // Pushes repeat earlier entries in rotation. Each node begins its rotation at a place that
-        // depends on its ID, so that several nodes together bring the peer all entries sooner.
+        // Pushes repeat the offered entries in rotation. The first repetition is at `firstIndex`,
+        // and later pushes go on where the last one stopped. With 100 offered entries and 4 nodes,
+        // the nodes begin at 0, 25, 50 and 75, and so together bring the peer all entries sooner.
         let firstIndex = self[budgetOf: peer].offeredCount * id.index / nodeCount
         let entries = self[budgetOf: peer].nextPush(of: arrivals, firstIndex: firstIndex, on: &host)
         if !entries.isEmpty { host.send(repair: .tell(entries), to: peer) }

@@ -1,30 +1,22 @@
-/// The uses of TCP by a SWIM node: push/pulls, and the fallback ping of a probe.
+/// The two uses of TCP by a SWIM node:
 ///
-/// In a push/pull, two nodes send each other their whole member lists. It is called an *exchange*
-/// if the peer is alive, and a *rejoin* if the peer was declared dead. A node that is stalled
-/// (paused while its timers keep running) begins neither.
+/// * In a *push/pull*, two nodes send each other their whole member lists. It is called an
+///   *exchange* if the peer is alive, and a *rejoin* if the peer was declared dead. A node that is
+///   stalled (paused while its timers keep running) begins neither.
+/// * A *probe* checks whether a member is alive. If the member does not acknowledge the UDP ping in
+///   time, the node also tries to connect to it over TCP.
 ///
-/// Loss affects only the handshake, and an open connection delivers everything. It is the other way
-/// round with `gossip.isLegacy`, which selects an older model for replaying old runs.
+/// Packet loss can make an attempt to connect fail, but an open connection delivers everything.
+/// `gossip.isLegacy` selects an older model, which is kept for replaying old runs.
 extension SWIMNode {
-    /// The incarnation that marks, in a push/pull, a dead node that the sender has forgotten. Real
-    /// incarnations start at 1.
+    /// The incarnation that marks, in a push/pull, a dead node that the sender has forgotten. (An
+    /// incarnation is a number that a node raises to refute a suspicion. Real ones start at 1.)
     private static let forgottenIncarnation = 0
 
     /// The time between two exchanges, which is longer in a large cluster.
     var exchangeInterval: TimeSpan {
         gossip.exchangeInterval * Int64(MemberlistNode.exchangeScale(nodeCount: list.count))
     }
-
-    /// Tells the general anti-entropy, which runs beside this node and repairs lost values, whether
-    /// to skip its exchange with `peers`. Sends nothing, and returns true if the node's own
-    /// push/pull carries the values anyway.
-    func exchange(with peers: [NodeID], on host: inout some NodeHost) -> Bool {
-        gossip.exchangesValues
-    }
-
-    /// Returns true if the general anti-entropy may choose `peer`.
-    func mayExchange(with peer: NodeID) -> Bool { gossip.isLegacy || list[peer].status == .alive }
 
     /// Begins a push/pull with a random live member.
     mutating func beginExchange(on host: inout some NodeHost) {
@@ -89,15 +81,20 @@ extension SWIMNode {
     /// Makes one attempt to open a connection, and returns true if it succeeds.
     private func connect(to peer: NodeID, on host: inout some NodeHost) -> Bool {
         guard host.canReach(peer) else { return false }
+        // The legacy model never loses a handshake.
         return gossip.isLegacy || !host.losesHandshake(with: peer)
     }
 
     /// Sends one half of a push/pull: the list of members and, with `exchangesValues`, all values.
+    /// `message` is `.pushPull` for the first half, and `.pushPullReply` for the second.
     func sendState(_ message: SWIMMessage, to peer: NodeID, on host: inout some NodeHost) {
+        // These are the two kinds of anti-entropy: a request asks for a reply, a repair needs none.
+        let kind: Message.Kind = message == .pushPull ? .request : .repair
         let content = Message.Content(
-            kind: message == .pushPull ? .request : .repair,
-            payload: gossip.exchangesValues ? .all(host.values) : .batch([]),
+            kind: kind, payload: gossip.exchangesValues ? .all(host.values) : .batch([]),
             controlMessages: [message.encoded(with: memberStates)])
+
+        // The legacy model sends an ordinary message, which can be lost.
         if gossip.isLegacy { host.send(content, to: peer) } else { host.stream(content, to: peer) }
     }
 

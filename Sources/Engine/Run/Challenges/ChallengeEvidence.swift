@@ -15,8 +15,10 @@ package struct ChallengeEvidence {
     /// The time that a value spends on links between the two most distant nodes; nil if it is
     /// unknown. Even on an idle machine, that value could not arrive sooner.
     package var longestPathTime: TimeSpan?
-    /// The failures and gaps that do not follow from the scenario or the metrics.
+    /// The failures that do not follow from the metrics, such as an invalid run.
     package var failures: [ChallengeVerdict.Failure] = []
+    /// The gaps that do not follow from the scenario: the run is unfinished, or a test of real
+    /// nodes has other options than the challenge.
     package var gaps: [ChallengeVerdict.Gap] = []
 
     /// Creates the evidence from the metrics of a whole run. `isValid` is nil if the run is
@@ -62,13 +64,15 @@ package struct ChallengeEvidence {
         disturbances = snapshot.disturbances
         if !isFinished { gaps = [.unfinished] }
 
-        // The snapshot's statistics begin at the last change, so they cannot judge a whole run that
-        // had changes.
         let statistics = snapshot.statistics
-        let hasStableLatencies = statistics.stable.count > 0
+        // Each value that reaches all nodes adds a stable latency. Before the first, there is no
+        // latency to judge, and the count of messages is still too low.
+        let hasCompleteValue = statistics.stable.count > 0
+        // The statistics begin at the last change, so they cannot judge a whole run with changes.
         let isFinishedWithChanges = isFinished && snapshot.disturbances.hasChanges
-        if hasStableLatencies, !isFinishedWithChanges {
-            // A metric without a value counts as 0, which exceeds no limit.
+        if hasCompleteValue, !isFinishedWithChanges {
+            // The statistics give nil for stable latencies that are all 0, which happens if no read
+            // has missed a value. Values have spread here, so 0 is a result, and keeps the limits.
             measure = { $0.value(in: statistics) ?? 0 }
         } else {
             measure = { _ in nil }
@@ -80,17 +84,18 @@ package struct ChallengeEvidence {
         }
     }
 
-    /// Returns true if `excess`, a missed limit, is the fault of the nodes. Returns false if a busy
-    /// machine may be the only reason for it.
-    func proves(_ excess: ChallengeLimits.Excess) -> Bool {
-        guard let lateness, let duration = scenario.workload.timeLimit else { return true }
+    /// Returns true if a busy machine may be the only reason for `excess`, a missed limit.
+    func busyMachineMayExplain(_ excess: ChallengeLimits.Excess) -> Bool {
+        // Lost time is weighed as a share of the clients' time limit. Unless both are known, its
+        // effect cannot be estimated, and the measurement stands as it is.
+        guard let lateness, let duration = scenario.workload.timeLimit else { return false }
 
         // If the links alone take longer than the limit, an idle machine would not have helped.
         if excess.metric == .maxStableLatency, let longestPathTime,
             longestPathTime.inMilliseconds > excess.limit
         {
-            return true
+            return false
         }
-        return !lateness.canExplain(excess, in: duration)
+        return lateness.canExplain(excess, in: duration)
     }
 }

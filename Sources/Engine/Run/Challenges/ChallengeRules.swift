@@ -1,4 +1,5 @@
-/// The conditions of a challenge. Every program takes its verdict from `verdict(on:)`.
+/// The conditions of one of the Gossip Glomers challenges, a series of exercises in distributed
+/// systems with names such as 3d. Every program takes its verdict from `verdict(on:)`.
 ///
 /// The rules compare a run with the run that the challenge requires. Each difference that keeps the
 /// run from being judged, such as too few nodes, is a *gap*. A missed condition is a *failure*.
@@ -33,10 +34,13 @@ package struct ChallengeRules: Sendable {
         var failures = run.failures
         var gaps = setupGaps + changeGaps + timeGaps
 
-        // The limits mean nothing under another load, with faults, or with other options. They are
-        // still checked if the run is unfinished, has changes, or has another duration or recovery
-        // period. Such a run can fail by missing a limit, but its gap keeps it from passing.
-        let doLimitsApply = setupGaps.isEmpty && run.gaps.allSatisfy { $0 == .unfinished }
+        // The evidence brings two kinds of gaps of its own: `.unfinished`, and an `.option` for
+        // each option of a test of real nodes that differs from the challenge's.
+        let hasOtherTestOptions = run.gaps.contains { $0 != .unfinished }
+
+        // The limits mean nothing for another setup. With any other gap they are still checked:
+        // such a run can fail by missing a limit, but its gap keeps it from passing.
+        let doLimitsApply = setupGaps.isEmpty && !hasOtherTestOptions
         if let limits, doLimitsApply {
             let findings = check(limits, in: run, hasRequiredTimes: timeGaps.isEmpty)
             failures += findings.failures
@@ -55,23 +59,25 @@ package struct ChallengeRules: Sendable {
     private func check(_ limits: ChallengeLimits, in run: ChallengeEvidence, hasRequiredTimes: Bool)
         -> (failures: [ChallengeVerdict.Failure], gaps: [Gap])
     {
-        // Periodic messages go on in the recovery period, when there are no operations. They raise
-        // the messages per operation of a short run more than those of a long run. So if a finished
-        // run has another duration or recovery period, only its latencies are compared.
+        // After the clients stop, periodic messages go on through the recovery period. They raise
+        // the final messages per operation of a short run more than those of a long run, so that
+        // figure is comparable only with the required times. An unfinished run, as in the
+        // dashboard, is judged by its cost so far, however long it is planned to go on.
         let isCostComparable = hasRequiredTimes || run.gaps.contains(.unfinished)
         func comparableValue(of metric: Metric) -> Double? {
             isCostComparable || metric.isTime ? run.measure(metric) : nil
         }
         let excesses = limits.excesses(measuring: comparableValue)
-        let proven = excesses.filter(run.proves)
+        let certainMisses = excesses.filter { !run.busyMachineMayExplain($0) }
 
         var gaps: [Gap] = []
+        // `lateness` is the time that real nodes have lost on a busy machine.
         if let lateness = run.lateness {
-            let unproven = excesses.filter { !proven.contains($0) }
+            let excusedMisses = excesses.filter { !certainMisses.contains($0) }
             let doubtful = doubtfulMetrics(
                 under: limits, lateness: lateness, measuring: comparableValue)
-            if !unproven.isEmpty {
-                gaps.append(.busyMachine(lateness, unproven))
+            if !excusedMisses.isEmpty {
+                gaps.append(.busyMachine(lateness, excusedMisses))
             } else if !doubtful.isEmpty {
                 gaps.append(.doubtfulPass(lateness, doubtful))
             }
@@ -79,7 +85,7 @@ package struct ChallengeRules: Sendable {
 
         let lacksMetric = limits.bounds.contains { run.measure($0.metric) == nil }
         if lacksMetric { gaps.append(.unmeasured) }
-        return (proven.map { .excess($0) }, gaps)
+        return (certainMisses.map { .excess($0) }, gaps)
     }
 
     /// Returns the metrics that have kept their limits, but perhaps only because a busy machine has
@@ -96,7 +102,8 @@ package struct ChallengeRules: Sendable {
 }
 
 extension ChallengeLimits {
-    /// The rules of the challenge. The default scenario is the run that 3d and 3e require.
+    /// The rules of a challenge with limits. There are two, 3d and 3e, and both require the run
+    /// that the default `Scenario` describes.
     var rules: ChallengeRules { ChallengeRules(Scenario(), limits: self) }
 
     /// True if the challenge also asks for a second, valid run with partitions.

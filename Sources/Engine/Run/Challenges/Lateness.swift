@@ -1,12 +1,18 @@
 /// The time that a run of real nodes has lost, because its machine was busy or suspended.
 ///
-/// Lost time distorts a challenge's metrics in both directions. It can make a good design miss a
-/// limit (`canExplain`), and it can hide a miss (`hidden`). In either case, `ChallengeRules` leaves
-/// the limit unjudged.
+/// The *tester*, the program that drives the nodes and plays their clients, records these delays.
+/// Lost time distorts a challenge's metrics in both directions. Take the messages per operation:
+///
+/// * While the tester is held up, clients make no operations, but the nodes' timers may keep
+///   sending. The figure rises, and a good design can miss the limit (`canExplain`).
+/// * While the nodes are held up, their timers miss ticks, so more values share a batch. The figure
+///   falls, and a bad design can keep the limit (`hidden`).
+///
+/// A run does not show which effect has prevailed. So if either could have decided a limit,
+/// `ChallengeRules` leaves that limit unjudged.
 package struct Lateness: Hashable, Sendable {
     /// The amounts by which the lost time may have lowered the median latency, the maximum latency
-    /// and the messages per operation. For example, timers miss ticks on a busy machine, so more
-    /// values share a batch and fewer messages are sent.
+    /// and the messages per operation.
     package struct HiddenAmounts: Hashable, Sendable {
         package var median = TimeSpan.zero
         package var maximum = TimeSpan.zero
@@ -42,23 +48,31 @@ package struct Lateness: Hashable, Sendable {
 
     /// Returns true if a run of this `duration` might have kept the limit on an idle machine.
     package func canExplain(_ excess: ChallengeLimits.Excess, in duration: TimeSpan) -> Bool {
-        // Only the delays of the tester, the program that drives the nodes, are measured. The nodes
-        // are assumed to lose as much time again.
-        let testerAndNodesFactor = 2.0
-        let lostShare = total.inSeconds / duration.inSeconds
+        excess.value - allowance(for: excess, in: duration) < excess.limit
+    }
 
-        // Estimate how much the lost time may have added to the metric.
-        let allowance: Double
+    /// Estimates how much the lost time may have added to a metric. These are rules of thumb.
+    private func allowance(for excess: ChallengeLimits.Excess, in duration: TimeSpan) -> Double {
+        let lostShare = total.inSeconds / duration.inSeconds
+        // A latency grows with the delays of both the tester and the nodes. The nodes are assumed
+        // to lose as much time as the tester.
+        let testerAndNodesFactor = 2.0
+
         switch excess.metric {
         case .maxStableLatency:
-            allowance = testerAndNodesFactor * peak.inMilliseconds
+            // The slowest value may have met the worst delays of the run.
+            return testerAndNodesFactor * peak.inMilliseconds
+
         case .messagesPerOperation:
-            // Timers and retries keep sending during the time that is lost.
-            allowance = min(lostShare * excess.limit, timedMessagesPerOperation ?? .infinity)
+            // Only the tester's lost time counts, because it is the time without operations. If it
+            // is 10 %, a design that just keeps a limit of 20 may send 10 % more: 2 messages.
+            let extraMessages = lostShare * excess.limit
+            return min(extraMessages, timedMessagesPerOperation ?? .infinity)
+
         default:
-            // The median latency, which is the only other metric with a limit.
-            allowance = testerAndNodesFactor * lostShare * excess.value
+            // The median latency, the only other metric with a limit. If tester and nodes each lose
+            // 10 % of the run, then 20 % of the measured latency is taken to be lost time.
+            return testerAndNodesFactor * lostShare * excess.value
         }
-        return excess.value - allowance < excess.limit
     }
 }

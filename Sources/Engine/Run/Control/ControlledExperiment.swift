@@ -14,27 +14,30 @@
 /// requests, which may share its batches. They assume that the user gives no further command. If
 /// the user does, both sides return to a checkpoint before that command.
 ///
-/// `PairedRun` simulates the two sides, and groups their finished values into *samples*. This type
-/// adds up the samples into a `ControlledResult`. The result depends only on the commands up to the
-/// moment shown, so the experiment remains usable after any seek or command.
+/// `PairedRun` simulates the two sides, and groups their finished values into *samples*: one or
+/// more values that began together. This type adds up the samples into a `ControlledResult`:
+///
+///     runs.samples    0   1   2   3   4   5   6   7
+///     latencies       ─────────▶|                       those that the live run has finished
+///     messages        ─────────────────────▶|           the *forecast*, which looks further
+///
+/// The result depends only on the commands up to the moment shown, so the experiment remains usable
+/// after any seek or command.
 package struct ControlledExperiment: Sendable {
     /// The sum of the first samples, which saves adding them again in each frame.
     private struct Tally {
         var result: ControlledResult
         var sampleCount = 0
-        /// The time by which the live run had finished these samples.
-        var end = Instant.zero
+        /// The time of the last delivery in these samples, in the live run.
+        var lastDelivery = Instant.zero
     }
 
     /// The largest cluster that gets a control. Merely copying a larger one would stall the screen.
     private static let maxNodeCount = 20_000
-    private static let maxCheckpointCount = 4
-    /// The least simulated time between two checkpoints.
-    private static let checkpointInterval = TimeSpan.seconds(1)
 
     private(set) var runs: PairedRun
-    /// Earlier states of `runs`, oldest first.
-    private var checkpoints: [PairedRun] = []
+    /// Earlier states of `runs`.
+    private var checkpoints = ExperimentCheckpoints()
     /// The user's commands up to the moment shown, which both sides replay.
     private var commands: [RunHistory.Entry]
     private var tally: Tally?
@@ -61,62 +64,70 @@ package struct ControlledExperiment: Sendable {
     /// moment that `history` shows. If the steps were too few, it has fewer values.
     ///
     /// If `countsMessages`, the result also has the costs in messages. They are counted over the
-    /// *forecast*: up to a few hundred values after the change, even if the clock has not reached
-    /// them yet. The values so far would be too few, above all in slow motion: the share of
-    /// anti-entropy, for example, settles only after a whole gossip interval.
+    /// forecast, up to a few hundred values, because the values that the user has seen would be too
+    /// few, above all in slow motion.
     package mutating func result(
         for history: RunHistory, countsMessages: Bool, while shouldContinue: () -> Bool
     ) -> ControlledResult {
         let now = history.run.now
         adoptCommands(of: history)
-        discardCheckpoints(supersededAt: now)
+        checkpoints.discard(supersededAt: now)
 
         while isBehind(now, countsMessages: countsMessages), shouldContinue() {
             runs.step(through: commands)
-            addCheckpointIfDue()
+            checkpoints.addIfDue(runs)
         }
 
         let finished = finishedSamples(in: history.run)
         var result = finished.result
 
         // Until a sample has finished, the screen shows the first one as it spreads.
-        if finished.sampleCount == 0, let first = runs.samples.first { result.add(first, at: now) }
+        var shownSampleCount = finished.sampleCount
+        if shownSampleCount == 0, let first = runs.samples.first {
+            result.add(first, at: now)
+            let hasBegun = !result.values.isEmpty
+            if hasBegun { shownSampleCount = 1 }
+        }
+
+        // The runs halt for good at their limit of values or work, or if the protocol fails. Once
+        // the result has their last sample, it is *full*: it will take no more values.
+        let hasLastSample = finished.sampleCount == runs.samples.count
+        result.isFull = runs.isHalted && hasLastSample
 
         result.isBehind = isBehind(now, countsMessages: countsMessages)
-        let hasAllSamples = finished.sampleCount == runs.samples.count
-        result.isFull = runs.isCutShort && hasAllSamples
         result.hasOmissions = runs.firstOmission.map { $0 <= now } ?? false
-        if countsMessages {
-            // The first sample may be shown before it has finished.
-            let shownCount = result.values.isEmpty ? 0 : max(1, finished.sampleCount)
-            result.costs = costs(ofAtLeast: shownCount)
-        }
+        if countsMessages { result.costs = costs(shownSampleCount: shownSampleCount) }
         return result
     }
 
-    /// Returns true if the runs need more steps: to apply a command, to finish the values up to
-    /// `now`, or to complete the forecast.
+    /// Returns true if the runs need more steps to give the whole result for `now`.
     private func isBehind(_ now: Instant, countsMessages: Bool) -> Bool {
-        guard !runs.isCutShort else { return false }
-        if runs.commandCount < commands.count { return true }
-        if runs.settledUntil <= now { return true }
-        return countsMessages && !runs.isForecastComplete
+        needsSteps(forValuesUpTo: now) || (countsMessages && needsStepsForForecast)
     }
+
+    /// Returns true if the runs have yet to apply a command, or to finish a value that begins by
+    /// `moment`.
+    private func needsSteps(forValuesUpTo moment: Instant) -> Bool {
+        guard !runs.isHalted else { return false }
+        return runs.commandCount < commands.count || runs.sampledUntil <= moment
+    }
+
+    private var needsStepsForForecast: Bool { !runs.isHalted && !runs.forecast.isComplete }
 
     // MARK: Adding up samples
 
     /// Returns the sum of the samples that the live `run` has finished.
     ///
-    /// After the first sample, a value enters the histograms only once the live run has finished it
-    /// and all earlier values. The baseline shows all deliveries of a value at once, but the
-    /// changed side only those up to now. A value that is still spreading would therefore lack its
-    /// slowest deliveries on the changed side, and make the new setting look faster.
+    /// Both sides know each sample's whole course. But the changed side stands for the live run, so
+    /// the result hides its deliveries after now, which the user has not seen yet. A sample that is
+    /// still spreading would thus lack its slowest deliveries on that side alone, and make the new
+    /// setting look faster. The sum therefore ends before the first such sample.
     private mutating func finishedSamples(in run: WatchedRun) -> Tally {
         let now = run.now
 
         if let old = tally {
             // After a rewind, the tally may contain values that have not finished yet.
-            let isFromFuture = old.end > now
+            let isFromFuture = old.lastDelivery > now
             // An empty tally may date from before the first value, whose number a result needs.
             let isEmpty = old.sampleCount == 0
             if isFromFuture || isEmpty { tally = nil }
@@ -127,7 +138,7 @@ package struct ControlledExperiment: Sendable {
             guard sample.end <= now else { break }
             sum.result.add(sample, at: now)
             sum.sampleCount += 1
-            sum.end = max(sum.end, sample.end)
+            sum.lastDelivery = max(sum.lastDelivery, sample.end)
         }
         tally = sum
         return sum
@@ -142,23 +153,23 @@ package struct ControlledExperiment: Sendable {
         return ControlledResult(of: change, in: run.currentScenario, firstValue: firstValue)
     }
 
-    /// Returns the messages of the forecast, or of the first `sampleCount` samples if those are
-    /// more; nil until the forecast is complete.
-    private func costs(ofAtLeast sampleCount: Int) -> Pair<SpreadingCost>? {
-        let count = max(sampleCount, runs.forecastCount)
+    /// Returns the messages of the forecast, or of the samples on the screen if those are more; nil
+    /// until the forecast is complete.
+    private func costs(shownSampleCount: Int) -> Pair<SpreadingCost>? {
+        let hasPassedChange = !needsSteps(forValuesUpTo: change.start)
+        guard hasPassedChange, !needsStepsForForecast else { return nil }
+
+        // Both numbers count from the start of `runs.samples`, and each sample has the totals of
+        // itself and all earlier samples.
+        let count = max(shownSampleCount, runs.forecast.sampleCount)
         guard count > 0 else { return nil }
-
-        // Wait for the forecast, but not for the values up to the moment shown. Hence the question
-        // is asked for the time of the change, and not for now.
-        guard !isBehind(change.start, countsMessages: true) else { return nil }
-
-        // Each sample has the totals up to itself. They leave out the first values of a steady
-        // stream, whose messages are not typical, and so may still be empty.
         let totals = runs.samples[count - 1].totals
+
+        // The totals may still be empty, because they skip a warm-up (`PairedRun.isInWarmUp`).
         return totals.changed.valueCount > 0 ? totals : nil
     }
 
-    // MARK: Checkpoints
+    // MARK: New commands
 
     /// Follows the commands of `history` from now on. If they differ from the commands so far,
     /// after a new command or a rewind, the runs return to a state before the first difference.
@@ -171,21 +182,8 @@ package struct ControlledExperiment: Sendable {
         commands = Array(present)
         tally = nil
 
-        // Nothing after a run's `horizon` has been simulated, so a later difference does no harm.
+        // The runs have simulated nothing after their `horizon`, so a later difference is harmless.
         guard runs.horizon >= divergence else { return }
-        checkpoints.removeAll { $0.horizon >= divergence }
-        runs = checkpoints.last ?? PairedRun(of: change, in: history)
-    }
-
-    /// Keeps only the newest of the checkpoints before `now`, and all later checkpoints. A command
-    /// at `now` would return to that newest checkpoint.
-    private mutating func discardCheckpoints(supersededAt now: Instant) {
-        while checkpoints.count > 1, checkpoints[1].horizon < now { checkpoints.removeFirst() }
-    }
-
-    private mutating func addCheckpointIfDue() {
-        guard checkpoints.count < Self.maxCheckpointCount else { return }
-        let previous = checkpoints.last?.horizon ?? change.start
-        if runs.horizon >= previous + Self.checkpointInterval { checkpoints.append(runs) }
+        runs = checkpoints.rewind(toBefore: divergence) ?? PairedRun(of: change, in: history)
     }
 }

@@ -9,8 +9,9 @@ package struct ControlledResult: Hashable, Sendable {
     package struct Figures: Hashable, Sendable {
         /// The settings and the latencies.
         package fileprivate(set) var period: RunPeriod
-        /// The deliveries that have not happened. If a value has stalled (it has not moved for a
-        /// long time, but still might), its deliveries count as `heldUp`.
+        /// The deliveries that have not happened: `pending` if their value is still spreading,
+        /// `heldUp` if it has stalled (it has long been still, but might move again), and `missing`
+        /// if it has stopped for good.
         package fileprivate(set) var backlog = Backlog()
         /// True if some value that has made its last delivery reached a node by way of
         /// anti-entropy, rather than by the protocol's own forwarding alone.
@@ -86,29 +87,52 @@ extension ControlledResult.Figures {
     /// Adds the deliveries of one value up to `now`. The others go to the backlog.
     fileprivate mutating func add(_ record: ValueRecord, until now: Instant) {
         let start = record.acceptedAt ?? record.requestedAt
-        // The record is final, so `progressAt` is the time of the last delivery that it has.
+        // The side has run ahead, so the record has the value's whole course, and `progressAt` is
+        // the time of its last delivery.
         let isOver = record.progressAt <= now
 
         let latencies = isOver ? record.latencies : record.latencies.filter { start + $0 <= now }
         for latency in latencies { period.recordDeliveries(1, after: latency) }
         if isOver, !record.reachedByGossip.isEmpty { hasShortcut = true }
 
-        if isOver, record.outcome == .complete {
-            // A list of `timelyLatencies`, even an empty one, marks a value that met no fault.
-            period.record(
-                RunPeriod.Completion(value: record.value, latency: latencies.last ?? .zero),
-                stableLatency: record.stableLatency, timelyLatencies: [])
-            let isSlowestSoFar = period.slowest?.value == record.value
-            if isSlowestSoFar { isSlowestByGossip = record.isLastByGossip }
+        let lackingCount = record.receiverCount - latencies.count
+        if !isOver {
+            backlog.addPending(lackingCount)
+        } else if record.outcome == .complete {
+            addCompletion(of: record)
+        } else if record.outcome == .stopped {
+            backlog.addMissing(lackingCount)
         } else {
-            // Until the value's last delivery, the lacking deliveries are merely pending. After it,
-            // they are delayed or, if the value has stopped, missing for good.
-            let lackingCount = record.receiverCount - latencies.count
-            let delayedCount = isOver ? lackingCount : 0
-            let hasStopped = isOver && record.outcome == .stopped
-            backlog.add(
-                lackingCount: lackingCount, delayedCount: delayedCount, detourCount: 0,
-                hasStopped: hasStopped)
+            backlog.addHeldUp(lackingCount)
         }
+    }
+
+    /// Records that a value, whose deliveries are in `period` already, has reached all live nodes.
+    private mutating func addCompletion(of record: ValueRecord) {
+        // A period keeps extra figures for *timely* values, which have met no fault. All compared
+        // values are timely, and any list other than nil says so. The list's elements would only
+        // fill a histogram that is read for the live run, not for an experiment.
+        period.record(
+            RunPeriod.Completion(value: record.value, latency: record.latencies.last ?? .zero),
+            stableLatency: record.stableLatency, timelyLatencies: [])
+
+        let isSlowestSoFar = period.slowest?.value == record.value
+        if isSlowestSoFar { isSlowestByGossip = record.isLastByGossip }
+    }
+}
+
+/// Each method adds one value that `count` nodes lack, with all these deliveries in the same group.
+/// A detour is a way around a fault, so the compared values have none.
+extension Backlog {
+    fileprivate mutating func addPending(_ count: Int) {
+        add(lackingCount: count, delayedCount: 0, detourCount: 0, hasStopped: false)
+    }
+
+    fileprivate mutating func addHeldUp(_ count: Int) {
+        add(lackingCount: count, delayedCount: count, detourCount: 0, hasStopped: false)
+    }
+
+    fileprivate mutating func addMissing(_ count: Int) {
+        add(lackingCount: count, delayedCount: count, detourCount: 0, hasStopped: true)
     }
 }

@@ -5,7 +5,11 @@
 /// records of values that no longer spread, and removes finished records with `takeRecords` once
 /// `hasSettled` is true.
 ///
-/// Some methods that only read are `mutating`, or an unoptimized build would copy the cluster.
+/// A value that meets a *fault* is left out of the comparison. Faults are cuts, crashes and the
+/// like, and also the user's *message commands*, such as "drop the next message from n1 to n2".
+///
+/// Some methods that only read are `mutating`, for speed. A mutating method works in place, whereas
+/// an unoptimized build makes a temporary copy of the large `cluster` struct to read from it.
 struct ExperimentArm: Sendable {
     /// The time without a delivery after which the arm checks whether a value can still spread.
     private static let idleTime = TimeSpan.milliseconds(500)
@@ -61,16 +65,17 @@ struct ExperimentArm: Sendable {
 
         readTrace()
         let haveFaultsChanged = cluster.simulation.effort.faultCount != faultCountBefore
-        // A pending command for a single message also sets `hasFault`, and may be gone by now.
-        if haveFaultsChanged || recorder.conditions.hasFault { updateConditions() }
+        // A message command ends when its message comes, and `faultCount` does not show that. So as
+        // long as the recorder knows of any fault, look again after every call.
+        let mayFaultHaveEnded = recorder.conditions.hasFault
+        if haveFaultsChanged || mayFaultHaveEnded { updateConditions() }
 
         if mustPause { return false }
         cluster.moveClock(to: instant)
         return true
     }
 
-    /// Carries out a command. A command for a single message, such as dropping it, counts as a
-    /// fault.
+    /// Carries out a command of the user.
     mutating func apply(_ command: LiveCommand) {
         cluster.apply(command)
         readTrace()
@@ -89,12 +94,15 @@ struct ExperimentArm: Sendable {
         let hasFaultOtherThanKill = cluster.simulation.faults.contains { $0.killed == nil }
         // A command such as "drop" may still be waiting for its message.
         let hasMessageCommand = !cluster.simulation.pendingCommands.isEmpty
-        let usesOnlyAntiEntropy = broadcastProtocol.rule.sendsNothing
+        // The recorder marks the values that anti-entropy has brought ahead of the protocol's own
+        // forwarding. If the protocol forwards nothing, there is no such shortcut to mark.
+        let forwardsValues = !broadcastProtocol.rule.sendsNothing
+        let antiEntropyBesideForwarding = forwardsValues ? broadcastProtocol.antiEntropy : nil
 
         recorder.conditions = ValueRecorder.Conditions(
             nodeStates: cluster.simulation.outages.states,
             hasFault: hasFaultOtherThanKill || hasMessageCommand,
-            gossip: usesOnlyAntiEntropy ? nil : broadcastProtocol.antiEntropy,
+            gossip: antiEntropyBesideForwarding,
             isStream: cluster.simulation.current.workload.isStream)
     }
 
@@ -126,14 +134,18 @@ struct ExperimentArm: Sendable {
 
     /// Asks the simulation for the state of each value of `records`, such as in flight or blocked.
     private mutating func surveyStates(of records: [ValueRecord]) -> ValueStates {
+        // The survey needs the time of acceptance only to search the log of past faults, and an arm
+        // keeps no such log. So `requestedAt` will do, which unlike `acceptedAt` is never nil.
         let spreads = records.map {
             ValueSpread(
                 value: $0.value, origin: $0.origin, acceptedAt: $0.requestedAt,
                 holders: cluster.simulation.holdings.holders(of: $0.value))
         }
-        // An arm measures nothing, and so has no log of faults to pass.
+        // The survey also takes the number of accepted values, which does not affect the states of
+        // the listed values.
+        let acceptedCount = spreads.count
         return ValueSurvey.states(
-            of: spreads, among: spreads.count, in: cluster, faults: FaultLog())
+            of: spreads, among: acceptedCount, in: cluster, faults: FaultLog())
     }
 
     /// Returns the time without a delivery after which a value in `state` counts as stalled. Values

@@ -8,94 +8,75 @@
 /// node. The result does not depend on how the steps are spread over frames.
 ///
 ///     ────────┬──────────────┬──────────────┬───────────┬────▶ simulated time
-///        settledUntil   baseline's now  changed's now  horizon
+///        sampledUntil   baseline's now  changed's now  horizon
 ///
-/// * The `samples` have all values that began before `settledUntil`, except those that were
+/// * The `samples` have all values that began before `sampledUntil`, except those that were
 ///   omitted. The screen can therefore show any earlier moment.
 /// * The baseline never passes the changed side, or it would miss a request.
 /// * Neither side passes `horizon`, so a command after `horizon` leaves the whole pair valid. That
 ///   is why a copy of the pair can serve as a checkpoint.
 ///
-/// The costs in messages are counted over the *forecast*: the first values after the change, which
-/// are simulated even if the user's clock is far from reaching them.
+/// This file advances the two sides. `PairedRun+Samples.swift` collects their finished values.
 struct PairedRun: Sendable {
-    /// Values that began together, with their final records on both sides. If nodes batch, clients
-    /// send values in bursts. A sample enters a comparison as a whole, so that no burst is split.
-    struct Sample: Sendable {
-        /// The records on each side; never empty, and oldest first.
-        let records: Pair<[ValueRecord]>
-        /// The cost of these and all earlier values, except those for which `isInWarmUp` was true.
-        let totals: Pair<SpreadingCost>
-
-        var start: Instant { records.changed[0].requestedAt }
-        /// The time of the last delivery in the live run.
-        var end: Instant { records.changed.map(\.progressAt).reduce(start, max) }
-    }
-
     /// The simulated time between two looks for finished values.
     private static let slice = TimeSpan.milliseconds(100)
-    /// The longest time for which a sample waits for the next value (see `takeSample`).
-    private static let longestGap = TimeSpan.seconds(60)
-    /// The number of values and the `work` (events and messages) at which the runs are cut short.
+    /// The number of values and the `work` (events and messages) at which the runs halt.
     /// They bound the memory, and the time that it takes to catch up after a seek.
-    private static let limit = (valueCount: 2_000, work: 4_000_000)
-    /// The same limits for the forecast. At 50 values per second, 250 values span 5 seconds.
-    private static let forecastLimit = (valueCount: 250, work: 40_000)
+    static let limit = (valueCount: 2_000, work: 4_000_000)
 
     let change: SettingChange
     // The sides are not in a `Pair`, or an unoptimized build would copy both clusters to read one.
-    @Indirect private(set) var baseline: ExperimentArm
-    @Indirect private(set) var changed: ExperimentArm
+    @Indirect var baseline: ExperimentArm
+    @Indirect var changed: ExperimentArm
     /// The number of the history's commands that have been applied.
     private(set) var commandCount: Int
     /// The end of the present slice. Nothing later has been simulated.
     private(set) var horizon: Instant
 
     /// The finished values that have met no fault, oldest first.
-    private(set) var samples: [Sample] = []
-    /// The number of `samples` within the `forecastLimit`.
-    private(set) var forecastCount = 0
-    /// The start of the first value that has met a fault; nil if none has.
-    private(set) var firstOmission: Instant?
-    /// True if the runs have stopped at the `limit`, or at a mistake in a protocol file.
-    private(set) var isCutShort = false
-
+    var samples: [Sample] = []
+    /// The number of values in `samples`.
+    var valueCount = 0
+    /// The start of the first value that was omitted from `samples`; nil if none was.
+    var firstOmission: Instant?
     /// The time before which every value is in a sample or omitted. It is the start of the oldest
     /// value that is still open or, without such a value, the end of the latest slice.
-    private(set) var settledUntil = Instant.zero
-    /// True if `forecastCount` stays as it is, unless there are further commands.
-    private(set) var isForecastComplete = false
-    /// The number of values in `samples`.
-    private var valueCount = 0
-    /// The `work` from which `limit` and `forecastLimit` count.
+    var sampledUntil = Instant.zero
+    /// The choice of the first samples over which messages are counted.
+    var forecast = CostForecast()
+
+    /// True if the runs will go no further: they have reached the `limit`, or a protocol file (a
+    /// protocol that the user has written in Python) has failed.
+    var isHalted = false
+    /// The `work` from which the `limit` counts.
     private var workAtChange = 0
-    private var workAtForecastStart = 0
 
     /// Prepares both runs at a moment of `history` before the `change`.
     init(of change: SettingChange, in history: RunHistory) {
         self.change = change
         let scenario = history.run.scenario
         let checkpoint = history.checkpoint(beforeCommand: change.commands.lowerBound)
-        // Some settings cannot change during a run. Changing one starts a new run, without a
-        // command, and the two sides then differ from their start.
         let isNewRun = change.commands.isEmpty
+        // Copies of a protocol file's node would all share one object in the Python process.
+        let canCopyNodes = scenario.broadcastProtocol.traits.file == nil
 
-        // Both sides continue from the checkpoint if they can, and otherwise run from the start. A
-        // protocol file (a protocol written in Python) cannot continue: the copies of a node would
-        // all share that node's single object in the Python process.
         var start = Instant.zero
-        if !isNewRun, scenario.broadcastProtocol.traits.file == nil,
-            let watched = checkpoint.run.cluster as? SimulatedCluster
-        {
+        if isNewRun {
+            // Some settings cannot change during a run. Changing one has started a new run, without
+            // a command, so `scenario` has the new setting and the baseline must undo it.
+            baseline = ExperimentArm(change.difference(in: scenario).scenarios.baseline)
+            changed = ExperimentArm(scenario)
+            commandCount = 0
+        } else if canCopyNodes, let watched = checkpoint.run.cluster as? SimulatedCluster {
+            // Both sides continue from the checkpoint. The change will come as a command.
             let arm = ExperimentArm(continuing: watched)
             baseline = arm
             changed = arm
             commandCount = checkpoint.commandCount
             start = watched.now
         } else {
-            // Unless the run is new, `scenario` predates the change, which comes as a command.
-            let withoutChange = change.difference(in: scenario).scenarios.baseline
-            baseline = ExperimentArm(isNewRun ? withoutChange : scenario)
+            // Both sides repeat the run from its start. The change will come as a command.
+            baseline = ExperimentArm(scenario)
             changed = ExperimentArm(scenario)
             commandCount = 0
         }
@@ -111,7 +92,7 @@ struct PairedRun: Sendable {
     /// Does a bounded amount of work. `commands` are those of the history, from its start.
     mutating func step(through commands: [RunHistory.Entry]) {
         advance(through: commands)
-        if changed.recorder.isRecording, work - workAtChange > Self.limit.work { isCutShort = true }
+        if changed.recorder.isRecording, work - workAtChange > Self.limit.work { isHalted = true }
     }
 
     /// Does the first of four things that is due. A side's `run` returns false if it needs more
@@ -145,8 +126,9 @@ struct PairedRun: Sendable {
 
     /// The events and messages so far. Slices count too, so that an idle run reaches the limits.
     ///
-    /// The getters here are mutating, or an unoptimized build would copy the clusters.
-    private var work: Int {
+    /// The getter is mutating so that it reads in place. An unoptimized build would otherwise make
+    /// temporary copies of the clusters.
+    var work: Int {
         mutating get {
             changed.work + baseline.work + Int(horizon.microseconds / Self.slice.microseconds)
         }
@@ -165,17 +147,18 @@ struct PairedRun: Sendable {
             return
         }
 
-        // The command may lead to values that the samples lack.
-        isForecastComplete = false
-        settledUntil = min(settledUntil, changed.cluster.now)
+        // The command may lead to values that the samples lack, so even a complete forecast is open
+        // again until the end of the slice.
+        forecast.isComplete = false
+        sampledUntil = min(sampledUntil, changed.cluster.now)
 
         // A broadcast reaches the baseline as a request, like those of the clients.
         if case .broadcast = command { return }
         if let counterpart = counterpart(of: command) { baseline.apply(counterpart) }
 
-        // Count the forecast's work afresh. Otherwise the work during a long partition, whose
-        // values are all omitted, would use up the forecast's limit.
-        workAtForecastStart = work
+        // The command may end a long partition, whose values were all omitted. The work spent on
+        // them must not keep later values out of the forecast.
+        forecast.renewWorkAllowance(at: work)
 
         let isLastOfChange = commandCount == change.commands.upperBound
         if isLastOfChange {
@@ -196,12 +179,14 @@ struct PairedRun: Sendable {
         case .broadcast, .change(.rate), .change(.pace), .message: return nil
         // The baseline keeps the old topology and network.
         case .change(.overlay), .change(.network): return nil
-        // It also keeps the old protocol, apart from anti-entropy that both sides get.
+        // It also keeps the old protocol, with one exception. The dashboard switches anti-entropy
+        // on by itself at the first fault. That is not the change to be measured, so if the old
+        // protocol has none and the new one spreads by the same rule, `difference` adds it to both.
         case .change(.broadcastProtocol):
             let difference = change.difference(in: changed.cluster.current)
-            let spreading = difference.scenarios.baseline.broadcastProtocol
-            let isNew = spreading != baseline.cluster.current.broadcastProtocol
-            return isNew ? .change(.broadcastProtocol(spreading)) : nil
+            let baselineProtocol = difference.scenarios.baseline.broadcastProtocol
+            let isNew = baselineProtocol != baseline.cluster.current.broadcastProtocol
+            return isNew ? .change(.broadcastProtocol(baselineProtocol)) : nil
         case .change(.nemesis), .partition, .strike, .heal, .healLinks, .restart, .resume:
             return command
         }
@@ -215,7 +200,7 @@ struct PairedRun: Sendable {
         workAtChange = work
     }
 
-    // MARK: Samples
+    // MARK: Slices
 
     /// Takes the samples that have finished in this slice, and moves the horizon to the next slice.
     private mutating func endSlice() {
@@ -223,97 +208,13 @@ struct PairedRun: Sendable {
         horizon = now + Self.slice
         guard changed.cluster.simulation.failure == nil, baseline.cluster.simulation.failure == nil
         else {
-            isCutShort = true
+            isHalted = true
             return
         }
         guard changed.recorder.isRecording else { return }
 
         // The baseline's requests only repeat those of the changed side, so nobody takes them.
         baseline.recorder.requests = []
-        changed.giveUpIdleValues(at: now)
-        baseline.giveUpIdleValues(at: now)
-        while !isCutShort, takeSample(at: now) {}
-
-        // The forecast is complete if it is full, or if no value is open and none is to come.
-        if let oldestOpenRecord = changed.recorder.records.first {
-            settledUntil = oldestOpenRecord.requestedAt
-            isForecastComplete = !hasRoomInForecast
-        } else {
-            settledUntil = now
-            isForecastComplete = !hasRoomInForecast || !expectsRequests
-        }
-    }
-
-    /// Turns the oldest records into a sample, or omits them. Returns false if they may yet change.
-    private mutating func takeSample(at now: Instant) -> Bool {
-        guard let start = changed.recorder.records.first?.requestedAt else { return false }
-        let end = start + changed.sampleSpan(isFirstSample: samples.isEmpty)
-        let count = changed.recorder.records.prefix { $0.requestedAt < end }.count
-
-        // Periodic messages, such as those of anti-entropy, are charged to the newest value. So the
-        // cost of a sample keeps growing until a later value begins.
-        let hasLaterValue = count < changed.recorder.records.count
-        let hasWholeCost = hasLaterValue || !expectsRequests || now > start + Self.longestGap
-        guard hasWholeCost, changed.hasSettled(count, at: now), baseline.hasSettled(count, at: now)
-        else { return false }
-
-        // Omit the sample if it has met a fault on either side, or if the baseline lacks a value.
-        let records = Pair(
-            baseline: baseline.takeRecords(count), changed: changed.takeRecords(count))
-        let isDisturbed = records.both.joined().contains { $0.outcome == .disturbed }
-        guard !isDisturbed, records.baseline.count == count else {
-            firstOmission = firstOmission ?? start
-            return true
-        }
-        addSample(of: records, beginningAt: start)
-        return true
-    }
-
-    /// Appends a sample, and counts it towards the costs, the forecast and the `limit`.
-    private mutating func addSample(of records: Pair<[ValueRecord]>, beginningAt start: Instant) {
-        // The messages of the warm-up do not count, and do not use up the forecast.
-        var totals = samples.last?.totals ?? Pair { _ in SpreadingCost() }
-        if isInWarmUp(start) {
-            workAtForecastStart = work
-        } else {
-            for record in records.baseline { totals.baseline.add(record.cost) }
-            for record in records.changed { totals.changed.add(record.cost) }
-        }
-
-        if hasRoomInForecast { forecastCount = samples.count + 1 }
-        samples.append(Sample(records: records, totals: totals))
-        valueCount += records.changed.count
-        isCutShort = valueCount >= Self.limit.valueCount
-    }
-
-    /// Returns true if the messages of a sample that begins at `start` are not typical yet. A
-    /// *stream*, in which values follow each other at a short fixed interval, reaches its steady
-    /// rate of messages only once its first values have finished.
-    private mutating func isInWarmUp(_ start: Instant) -> Bool {
-        guard changed.recorder.conditions.isStream else { return false }
-        guard let first = samples.first else { return true }
-        let firstRecords = first.records.both.joined()
-        return firstRecords.contains { record in record.progressAt > start }
-    }
-
-    /// True if the forecast has room for more values and more work.
-    private var hasRoomInForecast: Bool {
-        mutating get {
-            let countedValues = samples.last?.totals.changed.valueCount ?? 0
-            return countedValues < Self.forecastLimit.valueCount
-                && work - workAtForecastStart < Self.forecastLimit.work
-        }
-    }
-
-    /// True if clients will send more. If they send requests at a rate (`isConcurrent`), that
-    /// includes their final reads.
-    private var expectsRequests: Bool {
-        mutating get {
-            let phase = changed.cluster.simulation.phase
-            if changed.cluster.simulation.current.workload.isConcurrent {
-                return phase != .finished || baseline.cluster.simulation.phase != .finished
-            }
-            return phase == .operating && changed.cluster.simulation.nextOperation != nil
-        }
+        collectSamples(at: now)
     }
 }

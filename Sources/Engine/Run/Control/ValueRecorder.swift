@@ -4,6 +4,9 @@
 /// Its owner, an `ExperimentArm`, passes every event to `fold` and keeps `conditions` up to date.
 /// `PairedRun` removes finished `records` from the front, and repeats the `requests` on the other
 /// side. In this type, "gossip" means anti-entropy, as opposed to the dissemination of new values.
+///
+/// `index(of:)` and `isGossip` only read. They are `mutating` for speed: a mutating method works in
+/// place, whereas an unoptimized build may copy the whole recorder to call any other method.
 struct ValueRecorder: Sendable {
     /// The state of the cluster that a new value meets.
     struct Conditions: Sendable {
@@ -22,10 +25,12 @@ struct ValueRecorder: Sendable {
     var isRecording = false
     /// The records that the owner has not taken yet. Their values are consecutive.
     var records: [ValueRecord] = []
-    /// The requests that the owner has not taken yet, without the final reads.
+    /// The requests that the owner has not taken yet. The *final reads*, with which a run ends
+    /// after the clients have stopped, are left out.
     var requests: [(instant: Instant, operation: ClientOperation)] = []
 
-    /// Maelstrom's checker, which estimates a value's stable latency from the clients' reads.
+    /// Maelstrom's checker, which estimates a value's *stable latency*, the time until all nodes
+    /// have it, from the clients' reads.
     private var checker: SetFullChecker
     private var haveClientsStopped: Bool
     /// True if the latest delivered message was anti-entropy. In the trace, a delivery is followed
@@ -136,11 +141,13 @@ struct ValueRecorder: Sendable {
     private mutating func isGossip(_ content: Message.Content) -> Bool {
         if case .dissemination = content.kind { return false }
         guard let gossip = conditions.gossip else { return false }
-        let isProtocolSpecific = content.controlMessage != nil
-        guard isProtocolSpecific else { return true }
 
-        // A protocol's own messages, such as acknowledgements, are not anti-entropy. The exception
-        // is their repairs, if anti-entropy compares version vectors.
+        // A control message is a verb of the protocol with its arguments. The standard anti-entropy
+        // sends plain values and digests, without one.
+        if content.controlMessage == nil { return true }
+
+        // Anti-entropy with version vectors is carried out by the protocol itself, so it does use
+        // verbs (`compare` and `tell`). Then every repair counts, but no mere acknowledgement.
         return gossip.usesVectors && content.purpose() == .repair
     }
 }

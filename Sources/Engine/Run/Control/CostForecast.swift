@@ -1,0 +1,28 @@
+/// The choice of the values over which a `ControlledExperiment` counts messages, when it compares
+/// the costs of two settings.
+///
+/// The few values that the user has seen since the change would give an erratic count. So
+/// `PairedRun` simulates ahead of the user's clock, and groups the finished values into samples.
+/// The *forecast* is the first `sampleCount` of them. It grows until it has enough values, or until
+/// it has used up its allowance of *work*, the events and messages that were simulated.
+struct CostForecast: Sendable {
+    /// At 50 values per second, these span 5 seconds.
+    private static let maxValueCount = 250
+    private static let workAllowance = 40_000
+
+    /// The number of samples in the forecast, counted from the first.
+    var sampleCount = 0
+    /// True if `sampleCount` stays as it is, unless the user gives further commands.
+    var isComplete = false
+    /// The total work at which the allowance was last renewed.
+    private var workAtRenewal = 0
+
+    /// Grants the whole allowance again, because the work so far may have gone into values that do
+    /// not count. The forecast keeps its samples. `work` is the total so far.
+    mutating func renewWorkAllowance(at work: Int) { workAtRenewal = work }
+
+    /// Returns true if another sample fits, after `valueCount` values and a total of `work`.
+    func hasRoom(afterValues valueCount: Int, work: Int) -> Bool {
+        valueCount < Self.maxValueCount && work - workAtRenewal < Self.workAllowance
+    }
+}

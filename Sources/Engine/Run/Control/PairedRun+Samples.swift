@@ -1,0 +1,119 @@
+/// The collection of finished values from the two sides of a `PairedRun`: the *changed* side, which
+/// has a new setting, and the *baseline*, which has the old one.
+///
+/// Each side keeps a `ValueRecord` for each of its values, oldest first. Once the oldest records
+/// are final on both sides, they are removed and become a `Sample`. If one of them has met a
+/// fault, they are omitted instead.
+///
+/// Some members that only read are `mutating`, which keeps an unoptimized build from making
+/// temporary copies of the clusters.
+extension PairedRun {
+    /// Values that began together, with their final records on both sides. If nodes batch, clients
+    /// send values in bursts. A sample enters a comparison as a whole, so that no burst is split.
+    struct Sample: Sendable {
+        /// The records on each side; never empty, and oldest first.
+        let records: Pair<[ValueRecord]>
+        /// The cost of these and all earlier values, except those for which `isInWarmUp` was true.
+        let totals: Pair<SpreadingCost>
+
+        var start: Instant { records.changed[0].requestedAt }
+        /// The time of the last delivery in the live run.
+        var end: Instant { records.changed.map(\.progressAt).reduce(start, max) }
+    }
+
+    /// The longest time for which a sample waits for the next value (see `takeSample`).
+    private static let longestGap = TimeSpan.seconds(60)
+
+    /// Takes all samples that have finished by `now`, the end of a slice of simulated time.
+    mutating func collectSamples(at now: Instant) {
+        changed.giveUpIdleValues(at: now)
+        baseline.giveUpIdleValues(at: now)
+        while !isHalted, takeSample(at: now) {}
+
+        // The forecast (the first samples, over which messages are counted) is complete if it is
+        // full, or if no value is open and none is to come.
+        if let oldestOpenRecord = changed.recorder.records.first {
+            sampledUntil = oldestOpenRecord.requestedAt
+            forecast.isComplete = !hasRoomInForecast
+        } else {
+            sampledUntil = now
+            forecast.isComplete = !hasRoomInForecast || !expectsRequests
+        }
+    }
+
+    /// Turns the oldest records into a sample, or omits them. Returns false if they may yet change.
+    private mutating func takeSample(at now: Instant) -> Bool {
+        guard let start = changed.recorder.records.first?.requestedAt else { return false }
+
+        // A sample has the values that begin within a short span, usually that of one burst. Under
+        // a heavy load the first span is longer, so that the first result rests on enough values.
+        let end = start + changed.sampleSpan(isFirstSample: samples.isEmpty)
+        let count = changed.recorder.records.prefix { $0.requestedAt < end }.count
+
+        // Periodic messages, such as those of anti-entropy, are charged to the newest value. So the
+        // cost of a sample keeps growing until a later value begins.
+        let hasLaterValue = count < changed.recorder.records.count
+        let hasWholeCost = hasLaterValue || !expectsRequests || now > start + Self.longestGap
+        guard hasWholeCost, changed.hasSettled(count, at: now), baseline.hasSettled(count, at: now)
+        else { return false }
+
+        // Omit the sample if it has met a fault on either side, or if the baseline lacks a value.
+        let records = Pair(
+            baseline: baseline.takeRecords(count), changed: changed.takeRecords(count))
+        let isDisturbed = records.both.joined().contains { $0.outcome == .disturbed }
+        guard !isDisturbed, records.baseline.count == count else {
+            firstOmission = firstOmission ?? start
+            return true
+        }
+        addSample(of: records, beginningAt: start)
+        return true
+    }
+
+    /// Appends a sample, and counts it towards the costs, the forecast and the limit of values.
+    private mutating func addSample(of records: Pair<[ValueRecord]>, beginningAt start: Instant) {
+        // The messages of the warm-up do not count, and do not use up the forecast.
+        var totals = samples.last?.totals ?? Pair { _ in SpreadingCost() }
+        if isInWarmUp(start) {
+            forecast.renewWorkAllowance(at: work)
+        } else {
+            for record in records.baseline { totals.baseline.add(record.cost) }
+            for record in records.changed { totals.changed.add(record.cost) }
+        }
+
+        // The forecast has no holes: it extends to this sample, over any that had no room before.
+        if hasRoomInForecast { forecast.sampleCount = samples.count + 1 }
+        samples.append(Sample(records: records, totals: totals))
+        valueCount += records.changed.count
+        isHalted = valueCount >= Self.limit.valueCount
+    }
+
+    /// Returns true if the messages of a sample that begins at `start` are not typical yet. A
+    /// *stream*, in which values follow each other at a short fixed interval, reaches its steady
+    /// rate of messages only once its first values have finished.
+    private mutating func isInWarmUp(_ start: Instant) -> Bool {
+        guard changed.recorder.conditions.isStream else { return false }
+        guard let first = samples.first else { return true }
+        let firstRecords = first.records.both.joined()
+        return firstRecords.contains { record in record.progressAt > start }
+    }
+
+    /// True if the forecast has room for more values and more work.
+    private var hasRoomInForecast: Bool {
+        mutating get {
+            let countedValues = samples.last?.totals.changed.valueCount ?? 0
+            return forecast.hasRoom(afterValues: countedValues, work: work)
+        }
+    }
+
+    /// True if clients will send more. If they send requests at a rate (`isConcurrent`), that
+    /// includes their final reads.
+    private var expectsRequests: Bool {
+        mutating get {
+            let phase = changed.cluster.simulation.phase
+            if changed.cluster.simulation.current.workload.isConcurrent {
+                return phase != .finished || baseline.cluster.simulation.phase != .finished
+            }
+            return phase == .operating && changed.cluster.simulation.nextOperation != nil
+        }
+    }
+}
