@@ -7,7 +7,7 @@ package import Engine
 ///
 /// In this example, `a` and `●` are points of two series, and the dots are the reference curve. The
 /// dashed corner encloses the results that a challenge, an exercise with limits, allows. The axes
-/// show messages against latency, unless the user has chosen other quantities (`hasChosenAxes`).
+/// show messages against latency, unless other quantities have been chosen (`hasChosenAxes`).
 ///
 /// ```
 ///   50┤         a
@@ -76,12 +76,15 @@ package struct CellChart {
         drawAxes()
         drawVerticalTicks()
         drawHorizontalTicks()
-        for limits in chart.limits.reversed() { drawBorder(of: limits) }
+        drawChallengeBorders()
         for place in layout.reference { draw("·", at: place, .reference) }
+        // The points stay unconnected on the default axes. That is a matter of looks: a connection
+        // is a row of dots, just like the reference curve that such a chart may have.
         if chart.hasChosenAxes { connectPoints() }
         for mark in layout.marks { draw(mark) }
 
-        // Short labels may be joined to the signs, as in `a16`. The layout has placed all others.
+        // If the points' labels are short, each follows its sign directly: `a16` is a point of
+        // series `a` with the label `16`. All other labels have their places in `layout.labels`.
         if layout.joinsLabels { writeLabelsAfterSigns() }
         write(chart.caption, column: Self.columnsLeftOfPlot + 1, row: 0, .tickLabel)
         for label in layout.labels { write(label) }
@@ -135,6 +138,12 @@ package struct CellChart {
             write(label, column: start, row: axisRow + 1, .tickLabel)
             firstFreeColumn = start + label.count + 1
         }
+    }
+
+    /// Draws the borders of the challenges 3d and 3e, if the chart has them. They are listed in
+    /// that order, and drawn in reverse, so that 3d is on top where the two borders cross.
+    private mutating func drawChallengeBorders() {
+        for limits in layout.chart.limits.reversed() { drawBorder(of: limits) }
     }
 
     /// Draws the upper and the right border of the area that a challenge allows.
@@ -197,9 +206,9 @@ package struct CellChart {
         }
     }
 
-    /// Writes a label that the layout has placed. In a small chart, which is the one in the
-    /// dashboard, it is set off from the background points.
+    /// Writes a label that the layout has placed.
     private mutating func write(_ label: ChartLayout.Label) {
+        // Only the small chart, which is the one in the dashboard, has a background series.
         if layout.chart.isSmall { clearBackground(beside: label) }
         let part: Part =
             switch label.owner {
@@ -209,8 +218,11 @@ package struct CellChart {
         write(label.text, column: Int(label.box.x), row: Int(label.box.y), part)
     }
 
-    /// Empties the cells directly before and after `label` if they hold points of a background
-    /// series, whose points labels may cover.
+    /// Erases background points directly before and after `label`, where they would look like a
+    /// part of its text.
+    ///
+    /// The *background* series holds the results that other results beat. They matter little, so
+    /// the layout puts labels right among them.
     private mutating func clearBackground(beside label: ChartLayout.Label) {
         let row = Int(label.box.y)
         let start = Int(label.box.x)

@@ -2,6 +2,9 @@ import Engine
 
 /// The parts of a chart that labels should not cover, as boxes. `ChartLabeler` reserves the plotted
 /// points (*marks*), the caption and the lines, and each label that it places.
+///
+/// Lengths are in the layout's `unit`: pixels for an SVG picture, or character cells for a chart in
+/// the terminal. y grows downwards.
 struct ChartObstacles {
     typealias Box = ChartLayout.Box
     typealias Point = ChartLayout.Point
@@ -28,7 +31,7 @@ struct ChartObstacles {
             Box(x: box.x - margin, y: box.y, width: box.width + 2 * margin, height: box.height))
     }
 
-    /// Keeps labels off the points, except those in the background.
+    /// Keeps labels off the points, except those of a *background* series, which matter little.
     mutating func reserveMarks() {
         for mark in layout.marks where !chart.series[mark.series].isBackground {
             // Stop just short of where the mark's own label begins, so that the label is free.
@@ -40,26 +43,46 @@ struct ChartObstacles {
         }
     }
 
-    /// Keeps labels off the caption at the top left of the plot, with three characters for blanks.
+    /// Keeps labels off the caption, which begins one character from the plot's top left corner.
     mutating func reserveCaption() {
         guard !chart.caption.isEmpty else { return }
-        let width = Double(chart.caption.count + 3) * unit.letter.width
+        let blanksBefore = 1
+        let blanksAfter = 2
+        let width = Double(blanksBefore + chart.caption.count + blanksAfter) * unit.letter.width
         reservedBoxes.append(Box(x: plot.x, y: plot.y, width: width, height: unit.letter.height))
     }
 
-    /// Keeps labels off the borders of the areas that the limits allow and, in pixels, off the
-    /// other lines too.
+    /// Keeps labels off the chart's lines.
+    ///
+    /// In the terminal, only the borders of challenges count. Its other lines are mere rows of
+    /// dots, which labels may overwrite, and it has no error bars.
     mutating func reserveLines() {
+        reserveChallengeBorders()
+        if unit == .pixel { reserveCurvesAndErrorBars() }
+    }
+
+    /// Reserves the border of each *challenge*, an exercise with upper limits on latency (x) and on
+    /// messages (y). The results within both limits lie in the lower left of the plot:
+    ///
+    /// ```
+    /// │╌╌╌╌╌╌╌╌┐ ← corner
+    /// │ within ┊
+    /// └────────────
+    /// ```
+    private mutating func reserveChallengeBorders() {
         for limits in chart.limits {
             let corner = layout.corner(of: limits)
             reserveLine(from: Point(x: plot.x, y: corner.y), to: corner)
             reserveLine(from: corner, to: Point(x: corner.x, y: plot.y + plot.height))
         }
+    }
 
-        guard unit == .pixel else { return }
-        // The reference curve is a row of points. A line from a place to itself reserves just that
-        // place.
+    private mutating func reserveCurvesAndErrorBars() {
+        // The reference curve shows, for comparison, the messages that an efficient hub needs. It
+        // is given as closely spaced points, and a line from a point to itself reserves just that.
         for place in layout.reference { reserveLine(from: place, to: place) }
+
+        // These lines connect the points of each series.
         for line in layout.lines { reserveLine(through: line) }
 
         // If the user chose the quantities on the axes, error bars can be long and are drawn

@@ -74,6 +74,8 @@ private struct SVGChart {
         }
 
         drawLegend()
+        // The notes stand below the last plot, and explain the grey reference curve if that plot
+        // shows it. As a simplification, the plots above it are not considered.
         drawNotes(explainsCurve: lastPlotHasCurve)
     }
 
@@ -127,11 +129,14 @@ private struct SVGChart {
 
     /// Draws the grey curve that shows, for comparison, the messages that an efficient hub needs.
     ///
-    /// `points` are about 7 pixels apart, but are missing where a point of the chart beats the
-    /// curve. No line is drawn across such a gap.
+    /// The curve is there to show what could still be gained, so `ChartLayout` omits the stretches
+    /// in which a measured point is already as good. Such a gap must not be bridged by a line.
     private mutating func drawReferenceCurve(through points: [Point]) {
-        let shortestGap = 10.0
-        for (start, end) in zip(points, points.dropFirst()) where end.x - start.x < shortestGap {
+        // Consecutive points are about 7 pixels apart, and at least twice as far across a gap.
+        let gapThreshold = 10.0
+        for (start, end) in zip(points, points.dropFirst()) {
+            let isUnbroken = end.x - start.x < gapThreshold
+            guard isUnbroken else { continue }
             svg.draw(SVGDocument.line([start, end]), as: "line")
         }
     }
@@ -200,13 +205,16 @@ private struct SVGChart {
         let hasErrorBars = points.contains { !$0.yBounds.isEmpty }
         if hasErrorBars { notes.append("Bars: 95 % confidence intervals.") }
         if points.contains(where: { $0.rank == .incomparable }) {
-            // The axes need not cover these points. A point beyond an axis is drawn at the edge.
+            // A cross is a point whose runs lost values or could not be measured. The axes are not
+            // stretched for it, so a cross at the edge of the plot may really lie further out.
             notes.append("Crosses: values were lost or not measured; at an edge, beyond it.")
         }
 
         if explainsCurve {
-            // The curve shows the true time until all nodes have a value. The points show an
-            // estimate of it from the clients' reads, which tends to be lower.
+            // The curve and the points use different latencies. The curve has the *true* latency,
+            // the time until all nodes have a value. The points have an estimate of it from the
+            // clients' reads. The note warns that the true latency is never lower than that
+            // estimate, so that the comparison favours the points.
             notes.append("Grey curve: a well-run hub by true latencies, which are never lower.")
         }
         return notes

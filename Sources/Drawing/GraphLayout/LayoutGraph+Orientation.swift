@@ -6,13 +6,16 @@
 ///     10° and 190°   ──double──▶   20° and 20°   ──add──▶   20°   ──halve──▶   10°
 ///
 /// Doubling twice does the same for vectors at right angles, such as those at 10° and 100°.
+///
+/// An angle is doubled by squaring the vector as a complex number (`squared`), which also squares
+/// its length. `halfAngle` halves the angle again, and returns a unit vector.
 extension LayoutGraph {
     /// Returns the layout centred, turned so that its main axis is horizontal, and mirrored so that
     /// the first node is in the upper left. y grows upwards.
     func inStandardOrientation(_ points: [LayoutPoint]) -> [LayoutPoint] {
         let center = points.centroid
         let axis = mainAxis(of: points, around: center)
-        // `axis` with its angle negated. Turning by this brings `axis` onto the x axis.
+        // `axis` with its angle negated. Turning by this unit vector brings `axis` onto the x axis.
         let reverseRotation = LayoutPoint(x: axis.x, y: -axis.y)
         let turned = points.map { ($0 - center).rotated(by: reverseRotation) }
 
@@ -30,8 +33,22 @@ extension LayoutGraph {
         let (quadrupledLinks, isGrid) = linkDirection(at: points)
         guard spreadsEvenly || isGrid else { return doubledSpread.halfAngle }
 
-        // The links give two candidates at right angles, say 10° and 100°. Doubled, these are
-        // opposite vectors, at 20° and 200°. Take the candidate that is nearer to the spread.
+        return linkAxis(from: quadrupledLinks, nearestTo: doubledSpread)
+    }
+
+    /// Returns that one of the links' two axes which is nearer to the direction of the spread. For
+    /// links at 10° and 100°, and points that spread at 80°, the vectors have these angles:
+    ///
+    ///                   plain   doubled   quadrupled
+    ///     first axis     10°      20°        40°
+    ///     second axis   100°     200°        40°
+    ///     spread         80°     160°
+    ///
+    /// Doubled, the two axes are opposite vectors, so the sign of one dot product decides between
+    /// them. Here 20° points away from 160°, and the result is the second axis, 100°.
+    private func linkAxis(from quadrupledLinks: LayoutPoint, nearestTo doubledSpread: LayoutPoint)
+        -> LayoutPoint
+    {
         let doubledFirst = quadrupledLinks.halfAngle
         let doubledSecond = doubledFirst * -1
         let isSecondNearer = doubledFirst.dot(doubledSpread) < 0
@@ -44,11 +61,12 @@ extension LayoutGraph {
         of points: [LayoutPoint], around center: LayoutPoint
     ) -> (doubled: LayoutPoint, isEven: Bool) {
         var sum = LayoutPoint.zero
-        // The length that `sum` would have if all points lay on a line.
+        // The length that `sum` would have if all points lay on a line. The squared offsets would
+        // then all point the same way, and their lengths would add up.
         var greatestLength = 0.0
         for point in points {
             let offset = point - center
-            sum = sum + offset.doubledAngle
+            sum = sum + offset.squared
             greatestLength += offset.length * offset.length
         }
         return (sum, sum.length < 0.05 * greatestLength)
@@ -62,9 +80,10 @@ extension LayoutGraph {
         let links = links
         for (first, second) in links {
             let link = points[first] - points[second]
+            // Long and short links count alike, so the square is divided by its own length.
             let squaredLength = max(.leastDivisor, link.length * link.length)
-            let doubledUnitVector = link.doubledAngle * (1 / squaredLength)
-            sum = sum + doubledUnitVector.doubledAngle
+            let doubledUnitVector = link.squared * (1 / squaredLength)
+            sum = sum + doubledUnitVector.squared
         }
 
         // Each link adds a unit vector. In a perfect grid, these all point the same way.
@@ -76,5 +95,5 @@ extension LayoutGraph {
 extension LayoutPoint {
     /// The vector with twice the angle and the square of the length: the square as a complex
     /// number.
-    fileprivate var doubledAngle: LayoutPoint { rotated(by: self) }
+    fileprivate var squared: LayoutPoint { rotated(by: self) }
 }

@@ -2,13 +2,22 @@ import Engine
 
 /// The line below the map that explains the colours, digits or marks of the arrival times.
 ///
-/// Each explanation comes in several versions, longest first, and the caller takes one that fits.
-/// A version has a part for the arrivals that were on time (blue), and perhaps a part for those
-/// that a fault has made late (orange). The longer versions begin with a heading, such as
-/// `reached after`.
+/// The map shows a node's arrival time in one of three ways. Which one depends on the terminal's
+/// colours (the `form`, an `ArrivalScale`) and on the size of the nodes:
 ///
-/// A colour index selects a colour in `Style.heard`, and is also the digit that replaces the colour
-/// where a terminal cannot show it. Indices 0 to 5 are blue, and 6 to 9 orange.
+/// ```
+/// form                                     nodes of one cell   larger nodes
+/// .colors          (many colours)          colour              colour
+/// .digitsOnColors  (one blue, one orange)  digit on colour     mark such as `+4`
+/// .digits          (no colours)            digit               mark such as `+4`
+/// ```
+///
+/// `legends(_:)` explains colours and digits, and `markLegends(_:)` marks. Each explanation, called
+/// a *scale*, comes in several versions, longest first, and the caller takes one that fits. A
+/// version has a part for the arrivals that were on time (blue), and perhaps a part for those that
+/// a fault has made late (orange).
+///
+/// A digit is the index of the colour that it replaces: 0 to 5 are blue, and 6 to 9 orange.
 extension ArrivalMap {
     /// The versions of a scale, each list longest first.
     struct ScaleVersions {
@@ -77,7 +86,7 @@ extension ArrivalMap {
     }
 
     /// Returns `reached after 0 ██████ 2.6 s`, with `width` cells for each colour. In a large tree,
-    /// whose colours stand for `hops`, it returns `hop 1-3 ██████ 8+`, whatever the heading.
+    /// whose colours count hops, it returns `hop 1-3 ██████ 8+`, whatever the heading.
     private func blueScale(_ heading: String, width: Int = 1) -> StyledText {
         let blue = Self.bar(of: Style.heard.prefix(Self.blueCount), width: width)
         guard let hops else { return .faint("\(heading)0 ") + blue + .faint(" \(blueSpan.brief)") }
@@ -105,6 +114,7 @@ extension ArrivalMap {
 
     // MARK: Digits
 
+    /// Returns the scale for digits. The `form` decides whether its sample digits are on colours.
     private func digitLegends(_ form: ArrivalScale) -> ScaleVersions {
         // Both stay empty if no arrival was late.
         var briefLate = StyledText.empty  // 6 = 4.8 s
@@ -138,8 +148,8 @@ extension ArrivalMap {
             return .faint(lastHop < 10 ? "digit: hop" : "digit: hop (A = 10)")
         }
 
-        // The digits 0 to 3 count units of `markUnit`, so one example explains them all. The digits
-        // 4 and 5 stand for wider ranges, and the legend only says that they mean more.
+        // The digits 0 to 3 stand for about 0 to 3 times `markUnit`, an eighth of `blueSpan`, so
+        // one example explains them all. The digits 4 and 5 stand for wider ranges of time.
         return .faint(heading) + Self.digitEntry(3, "\((markUnit * 3).brief), 4-5 more", form)
     }
 
@@ -153,7 +163,8 @@ extension ArrivalMap {
 
     // MARK: Other legends
 
-    /// Returns the explanations of the marks `+4` and `++` that `mark(at:)` gives the nodes.
+    /// Returns the scale for marks: `+4` for a node that was reached after about four times
+    /// `markUnit`, and a sign for late nodes.
     func markLegends(_ form: ArrivalScale) -> ScaleVersions {
         guard namesTimes else { return orderLegends(form) }
 
@@ -164,7 +175,8 @@ extension ArrivalMap {
             .faint("+4: reached after about \(time)"), .faint("+4: after \(time)"),
         ]
 
-        // Where the terminal has colours, the sample of a late node is an orange cell.
+        // Without colours, the map marks a late node with `++`. Otherwise the node is orange and
+        // has no mark, so its sample is an orange cell.
         let lateSign: StyledText =
             form == .digits
             ? .faint("++") : .sign(" ", Self.ground(colorIndex: Self.blueCount, form))
@@ -174,7 +186,8 @@ extension ArrivalMap {
             withoutHeading: [.joining([shortest, late]), shortest])
     }
 
-    /// Returns versions of the scale that name no times, but only the order of the arrivals.
+    /// Returns versions of the scale that show only the order of the arrivals. They are used while
+    /// times could give away the answer to a question, which turns `namesTimes` off.
     private func orderLegends(_ form: ArrivalScale) -> ScaleVersions {
         let steps =
             form == .colors ? Self.bar(of: Style.heard.prefix(Self.blueCount)) : .faint("0 1 2")
@@ -186,8 +199,8 @@ extension ArrivalMap {
 
     // MARK: Shared parts
 
-    /// The text `◆ anti-entropy`; empty if no node was repaired, or if the protocol has its own
-    /// name for repairs, which then get a separate entry in the legend.
+    /// The text `◆ anti-entropy`, which explains the sign of nodes that got the value by a repair.
+    /// Empty if there are none, or if the repair has a name: `ClusterPane` then explains it.
     private var antiEntropySign: StyledText {
         guard !repairedNodes.isEmpty, repairName == nil else { return .empty }
         return StyledText("◆", .repair) + .faint(" anti-entropy")
@@ -203,6 +216,8 @@ extension ArrivalMap {
     /// The times at which the first and the last orange colour begin; nil if no arrival was late.
     private var lateTimes: ClosedRange<TimeSpan>? {
         guard let start = firstLateTime, let lastBound = Self.orangeBounds.last else { return nil }
+        // `orangeBounds` are in sixteenths of `blueSpan`, counted from the first late arrival. A
+        // late value spreads on at its usual pace, so the same unit of time suits both colours.
         let offset = TimeSpan.microseconds(blueSpan.microseconds * lastBound / Self.partsPerSpan)
         return start...(start + offset)
     }

@@ -1,30 +1,12 @@
 package import Engine
 
-/// The way in which a picture shows arrival times.
-package enum ArrivalScale: Hashable, Sendable {
-    /// A colour for each range of times.
-    case colors
-    /// Digits on one of two colours, for on time and late. This is for terminals with few colours,
-    /// which can show a darker shade only as a pattern of dots.
-    case digitsOnColors
-    /// Digits, for terminals without colours.
-    case digits
-}
-
 /// The time at which a value arrived at each node, as a colour. An arrival is *late* if a fault has
 /// held the value up on its way. Late arrivals are orange and the others blue, both from bright
 /// (early) to dark.
 ///
-/// A colour is given as its `colorIndex`, which is an index into `ArrivalColor.all`, and into
-/// `Style.heard`, the styles with those backgrounds. Pictures without colours show it as a digit.
-/// If the value is expected to reach all nodes in 1.6 s, and the first late arrival is after 5 s,
-/// the colours begin at these times:
-///
-/// ```
-///        blue                          orange (late)
-/// index  0   1    2    3    4    5     6   7    8    9
-/// from   0   0.1  0.3  0.5  0.7  1.1   5   5.2  5.6  6.4 s
-/// ```
+/// A colour is given as its `colorIndex` into `Style.heard`, the styles with those backgrounds: 0
+/// to 5 are blue, and 6 to 9 orange. Each stands for a range of times; see `blueBounds`. Terminals
+/// with few or no colours show the index as a digit. The parameters called `form` say which.
 ///
 /// The finished map shows the value's whole history: where it started, where a partition delayed
 /// it, and where a *repair* delivered it. A repair is an exchange that brings nodes the values
@@ -35,7 +17,7 @@ package struct ArrivalMap: Hashable, Sendable {
     private let times: [TimeSpan?]
     /// The nodes that got the value through a repair.
     package let repairedNodes: NodeSet
-    /// The protocol's own name for its repairs; nil if they are called anti-entropy.
+    /// The name of the protocol's repair, such as `anti-entropy` or `retries`; nil if unknown.
     let repairName: String?
     /// The node that got the value first.
     let origin: NodeID
@@ -56,11 +38,17 @@ package struct ArrivalMap: Hashable, Sendable {
 
     /// The bounds of the colours are given in sixteenths of `blueSpan`.
     static let partsPerSpan: Int64 = 16
-    /// The upper bound of each blue colour.
+    /// The upper bound of each blue colour. With a `blueSpan` of 800 ms, a sixteenth is 50 ms:
     ///
-    /// If the span is 8 hops, such as 800 ms at 100 ms a hop, values arrive at even numbers of
-    /// sixteenths, or slightly later. The bounds are odd, so that they lie between the hops, and a
-    /// slight delay does not change a node's colour.
+    /// ```
+    /// colorIndex   0    1     2     3     4     5
+    /// below        50   150   250   350   550   850 ms
+    /// ```
+    ///
+    /// The bounds are tuned for small clusters, for which `Scenario.expectedTime` assumes 8 hops.
+    /// Above, a hop then takes 100 ms, and values arrive at about 100, 200, 300 ms and so on. The
+    /// bounds lie halfway between, so that a slight delay does not change a node's colour. Any
+    /// other span works too, but its colours do not line up with the hops.
     private static let blueBounds: [Int64] = [1, 3, 5, 7, 11, lastBlueBound]
     /// Just over the whole span, so that an arrival at the expected time does not double it.
     private static let lastBlueBound: Int64 = 17
@@ -83,7 +71,7 @@ package struct ArrivalMap: Hashable, Sendable {
     ///     towards the scale, so that a time has the same colour in all maps.
     ///   - hasRepairs: False if the protocol spreads all values by anti-entropy, whose deliveries
     ///     are then not repairs.
-    ///   - repairName: The protocol's own name for its repairs, if it has one.
+    ///   - repairName: The name of the protocol's repair, if it has one.
     package init(
         _ arrivals: ValueArrivals, nodeCount: Int, usual expectedTime: TimeSpan,
         rivals: [ValueArrivals] = [], hasRepairs: Bool = true, repairName: String? = nil
@@ -140,8 +128,9 @@ package struct ArrivalMap: Hashable, Sendable {
             arrivals, nodeCount: times.count, expectedCount: snapshot.treeHopCount(from: origin))
     }
 
-    /// Returns the `blueSpan` whose colours cover `time`: `expectedTime`, doubled as often as
-    /// necessary. A span that followed `time` exactly would recolour the map at each slow arrival.
+    /// Returns a length of time to use as `blueSpan`: `expectedTime`, doubled until the blue
+    /// colours cover `time`. A span that followed `time` exactly would recolour the map at each
+    /// slow arrival.
     package static func scale(_ expectedTime: TimeSpan, covering time: TimeSpan) -> TimeSpan {
         var span = max(expectedTime, .milliseconds(1))
         while !isBelow(time, bound: lastBlueBound, of: span) { span = span * 2 }
@@ -205,7 +194,7 @@ package struct ArrivalMap: Hashable, Sendable {
         return cell
     }
 
-    /// The unit in which `mark(at:)` counts. It is one hop if `blueSpan` is 8 hops.
+    /// The unit in which `mark(at:)` counts. In the example at `blueBounds`, it is one hop.
     var markUnit: TimeSpan { .microseconds(max(1, blueSpan.microseconds / 8)) }
 
     /// Returns the arrival time at a node as a short text to write beside it: `+3` after about
@@ -223,10 +212,12 @@ package struct ArrivalMap: Hashable, Sendable {
 
     // MARK: Cells
 
-    /// Returns a cell with the colour or digit for `colorIndex`. Without colours, late cells are in
-    /// reverse video, so that they stand out as a region.
+    /// Returns a cell with the colour or digit for `colorIndex`.
     static func cell(colorIndex: Int, _ form: ArrivalScale) -> Cell {
         if form == .colors { return Cell(glyph: " ", style: Style.heard[colorIndex]) }
+
+        // A terminal without colours shows all `heard` styles in reverse video. Only late cells get
+        // such a style there, so that they stand out as a region.
         let isPlainDigit = form == .digits && colorIndex < blueCount
         let style = isPlainDigit ? .label : ground(colorIndex: colorIndex, form)
         return Cell(glyph: GlyphSet.digits[colorIndex], style: style)

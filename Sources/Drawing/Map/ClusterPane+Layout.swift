@@ -1,19 +1,16 @@
-package import Engine
+import Engine
 
-/// The places of things in the picture of a cluster: the `ClusterLayout` of the nodes, the
-/// `LinkPlan` of the lines between them, and the cells of a given message or line.
+/// The places of things in the picture of a cluster: the `ClusterLayout` of the nodes, and the
+/// `LinkPlan` of the lines between them.
 ///
-/// If the nodes do not fit, the layout is a *territory*: patches of colour without links. Nodes are
-/// *grouped* if they are drawn in frames, one for each group such as a data centre.
+/// Nodes are *grouped* if they are drawn in frames, one for each group such as a data centre.
 extension ClusterPane {
-    // MARK: Layout and links
-
     /// Returns the layout of a picture in `area`, without any animation.
     package func restingLayout(in area: Rect) -> ClusterLayout {
-        ClusterLayout(
-            snapshot, columns: area.columns, rows: area.rows,
-            options: ClusterLayout.Options(hasOnlyNames: valueForm == .hidden, hasRivals: hasRivals)
-        )
+        // `hasRivals` is true in a race, where the maps of several clusters stand side by side.
+        let options = ClusterLayout.Options(
+            hasOnlyNames: valueForm == .hidden, hasRivals: hasRivals)
+        return ClusterLayout(snapshot, columns: area.columns, rows: area.rows, options: options)
     }
 
     /// Returns the layout for this frame, in which the nodes may be on their way to new places.
@@ -31,26 +28,24 @@ extension ClusterPane {
         let hasLines = snapshot.showsLinks && !layout.isGrouped
         // The lowest rows may belong to the bar that counts the hops in a large tree.
         let rowsAboveHopBar = layout.hopBar?.row ?? rows
+        // `services` are further boxes below the nodes, such as that of a key-value store.
         var input = LinkPlan.Input(
             boxes: boxes + layout.services, neighbors: hasLines ? drawnNeighbors : [],
             bounds: Rect(columns: columns, rows: rowsAboveHopBar), glyphs: glyphs,
             names: snapshot.names)
+        // The `share` of a transition is its progress, from 0 to 1.
         input.isMoving = transition.map { $0.share < 1 } ?? false
 
-        // The lines can change in any frame if the nodes choose their own links, or if only those
-        // of the selected node are drawn. They are then routed without regard to the topology.
-        input.isVolatile = snapshot.hasVolatileLinks || snapshot.showsOneMesh
+        // Lines that can change in any frame are routed without regard to the topology.
+        let nodesChooseLinks = snapshot.hasVolatileLinks
+        input.isVolatile = nodesChooseLinks || drawsOnlyLinksOfSelectedNode
         guard !input.isVolatile else { return LinkPlan.plan(for: input) }
 
         // Tell the router about the shapes for which it has special routes.
         let overlay = snapshot.drawnOverlay
         if case .tree(let arity) = overlay.base.outline {
             input.arity = arity
-            // Removing a node renumbers the later nodes, but they keep their places in the tree.
-            // `ranks` gives those places, which are the nodes' numbers before any removal.
-            if overlay.fixedNodeCount == boxes.count, !layout.isGrouped {
-                input.ranks = boxes.indices.map { overlay.editNumber(of: NodeID($0)) }
-            }
+            if !layout.isGrouped { input.ranks = treePlaces(in: overlay, nodeCount: boxes.count) }
         }
         // The `heap` topology is drawn as a tree, but also has links from the leaves back up.
         input.isHeap = overlay.base.hasLinksOutsideTree
@@ -61,35 +56,17 @@ extension ClusterPane {
         return LinkPlan.plan(for: input)
     }
 
-    // MARK: Finding things in the picture
+    private var drawsOnlyLinksOfSelectedNode: Bool { snapshot.showsOneMesh }
 
-    /// The entry of `ClusterPicture.messageAt` for a cell without a message.
-    private static let noMessage: Int32 = -1
-
-    /// Returns the message that is drawn at a cell of the screen or right beside it; nil if there
-    /// is none. `area` is the one that `draw(on:in:)` gets.
-    package func message(atColumn column: Int, row: Int, in area: Rect) -> InFlightMessage? {
-        let picture = caption == nil ? area : Self.pictureArea(in: area)
-        guard picture.contains(Point(column: column, row: row)) else { return nil }
-        let layout = currentLayout(columns: picture.columns, rows: picture.rows)
-        guard !layout.isUngroupedTerritory else { return nil }
-
-        // A picture records the cells of its messages while it is drawn, so draw it again.
-        let drawn = ClusterPicture(
-            self, layout: layout, columns: picture.columns, rows: picture.rows)
-        let cell = Point(column: column - picture.column, row: row - picture.row)
-        let isOnNodeOrLabel = drawn.isCovered(cell) && drawn.messageAt[cell] == Self.noMessage
-        return isOnNodeOrLabel ? nil : drawn.message(near: cell)
-    }
-
-    /// Returns the cells of the line from one node to another in a picture of the size of `area`,
-    /// counted from the picture's top left corner; nil if no such line is drawn.
-    package func line(from source: NodeID, to destination: NodeID, inPicture area: Rect) -> [Point]?
-    {
-        let layout = currentLayout(columns: area.columns, rows: area.rows)
-        guard !layout.isTerritory else { return nil }
-        let plan = linkPlan(for: layout, columns: area.columns, rows: area.rows)
-        guard let index = plan.link(from: source, to: destination) else { return nil }
-        return plan.links[index].route(from: source).steps.map(\.cell)
+    /// Returns each node's place in the tree, counted level by level; empty to use its index.
+    ///
+    /// The two differ once the user has removed a node. Without node 1 of four, the others have the
+    /// indices 0, 1 and 2, but keep the places 0, 2 and 3. Edits to the topology refer to nodes by
+    /// these original numbers, hence the name `editNumber`.
+    private func treePlaces(in overlay: Overlay, nodeCount: Int) -> [Int] {
+        // Removing a node fixes the size of a topology, so one without a fixed size has lost none.
+        // If it is fixed to another size, its edits do not describe the nodes that are drawn.
+        guard overlay.fixedNodeCount == nodeCount else { return [] }
+        return (0..<nodeCount).map { overlay.editNumber(of: NodeID($0)) }
     }
 }

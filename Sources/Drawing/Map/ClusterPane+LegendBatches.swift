@@ -36,21 +36,21 @@ extension ClusterPane {
     /// (3) queued         the values that wait at a node
     /// ```
     private func loadedBatchEntries(in layout: ClusterLayout) -> [StyledText] {
-        let (sized, alsoSquare) = batchSample(in: layout)
+        let look = expectedBatchLook(in: layout)
         let sample = StyledText.label(
-            alsoSquare ? "\(sized) \(ClusterGlyphs(glyphs).batch)" : sized)
+            look.mayShrinkToSquare ? "\(look.sized) \(ClusterGlyphs(glyphs).batch)" : look.sized)
         let anyBatch = sample + .faint(" batch")
         // The square `■` shows no size, so the words then name none either.
-        let anyBatchWithSize = alsoSquare ? anyBatch : sample + .faint(" batch of 3")
+        let anyBatchWithSize = look.mayShrinkToSquare ? anyBatch : sample + .faint(" batch of 3")
         let general = [anyBatchWithSize, anyBatch]
         guard let value = focus?.value else { return general }
 
+        // This sample is there to show the style of the value in focus, and keeps its brackets.
         let focusSample = StyledText(ClusterGlyphs.batch(of: 3), .batch)
         let queue = StyledText.label("(3)") + .faint(" queued")
 
-        // With one value at a time, nearly all batches carry the value in focus.
-        let workload = snapshot.scenario.workload
-        let hasOneValueAtATime = workload.isPaced && !workload.isStream
+        // With one value at a time, nearly all batches carry the value in focus, so that sample
+        // stands for all. Such a picture is taken to be quiet enough to show its queues.
         if hasOneValueAtATime {
             return [
                 .joining([focusSample + .faint(" batch of 3"), queue]),
@@ -65,38 +65,61 @@ extension ClusterPane {
         return entries.map { .joining([$0, queue]) } + general
     }
 
-    /// Returns true if the legend should explain queues, such as `(3)` beside a node.
-    ///
-    /// The picture draws queues only while at most `maxProminentMessages` batches are in flight.
-    /// The legend allows twice as many, so that its entry does not come and go with each burst.
-    private func mayShowQueues(in layout: ClusterLayout) -> Bool {
-        let loadedCount = snapshot.messages.count { !$0.content.isEmptyBatch }
-        return !layout.showsNumbers && loadedCount <= 2 * ClusterPicture.maxProminentMessages
+    /// True if clients broadcast by a schedule (`isPaced`) that leaves time to watch each value. A
+    /// *stream* is a schedule whose interval is too short for that.
+    private var hasOneValueAtATime: Bool {
+        let workload = snapshot.scenario.workload
+        return workload.isPaced && !workload.isStream
     }
 
-    /// Returns the form that a batch of three values is expected to have in `layout`, and whether
-    /// some batches are expected to shrink to a square.
+    /// Returns true if the legend should explain queues, such as `(3)` beside a node.
     ///
-    /// The picture draws `[3]` where a link has room for it, or else `3▸`, or else `■`. This
-    /// function does not measure the links, but judges by the topology and the size of the nodes.
-    private func batchSample(in layout: ClusterLayout) -> (sized: String, alsoSquare: Bool) {
+    /// The picture draws no queues in a layout so crowded that `n12` is shortened to `12`, nor
+    /// while more than `maxProminentMessages` batches are in flight. The legend allows twice as
+    /// many, so that its entry does not come and go with each burst.
+    private func mayShowQueues(in layout: ClusterLayout) -> Bool {
+        let areNamesShortened = layout.showsNumbers
+        let loadedCount = snapshot.messages.count { !$0.content.isEmptyBatch }
+        return !areNamesShortened && loadedCount <= 2 * ClusterPicture.maxProminentMessages
+    }
+
+    // MARK: The look of a batch
+
+    /// The way in which a picture draws a batch of three values. It uses `[3]` where a link has
+    /// room for that, or else `3▸`, or else the square `■`.
+    private struct BatchLook {
+        /// The usual form with a size: `[3]` or `3▸`.
+        let sized: String
+        var mayShrinkToSquare = false
+    }
+
+    /// Guesses the look of the batches in `layout`, without measuring its links.
+    ///
+    /// The cases are rules of thumb, and those for the heap and the star are plain exceptions for
+    /// these two pictures. A wrong guess only makes the legend's sample differ from the map.
+    private func expectedBatchLook(in layout: ClusterLayout) -> BatchLook {
         let bracketed = ClusterGlyphs.batch(of: 3)
         let bare = "3\(smallRightArrow)"
         let topology = snapshot.drawnOverlay.base
 
-        // The `heap` topology is drawn as a tree, but also has links from the leaves back up.
+        // Exception: the `heap` topology, a tree with extra links from the leaves back up, counts
+        // as roomy if its nodes are just as wide as a name such as `n10`.
         let isHeap = topology.hasLinksOutsideTree
-        let hasUnpaddedShortNames = layout.size.columns == 3  // As in `n10`.
-        if isHeap && hasUnpaddedShortNames { return (bracketed, alsoSquare: false) }
+        if isHeap && layout.size.columns == 3 { return BatchLook(sized: bracketed) }
 
-        // Nodes that are only one row high suggest a crowded picture, in which links are short.
+        // Nodes that are only one row high suggest a crowded picture, in which links are short. But
+        // if nodes are grouped in frames, such as data centres, lines join only the frames.
         let hasShortLinks = layout.size.rows == 1 && snapshot.showsLinks && !layout.isGrouped
-        guard hasShortLinks else { return (bracketed, alsoSquare: false) }
+        guard hasShortLinks else { return BatchLook(sized: bracketed) }
 
         // A two-way link may have to hold a batch for each direction, and has no room for brackets.
-        if topology.isUndirected { return (bare, alsoSquare: topology != .star) }
+        // Exception: the links of a star count as long enough to do without squares.
+        if topology.isUndirected {
+            return BatchLook(sized: bare, mayShrinkToSquare: topology != .star)
+        }
 
+        // A one-way link holds a single batch, so squares are expected only among tiny nodes.
         let isTooNarrowForNames = layout.size.columns <= ClusterLayout.NodeSize.number.columns
-        return (bracketed, alsoSquare: isTooNarrowForNames)
+        return BatchLook(sized: bracketed, mayShrinkToSquare: isTooNarrowForNames)
     }
 }

@@ -1,16 +1,17 @@
 import Engine
 
-/// The choices for the part of the legend that follows the scale of arrival times. Each function
-/// returns alternatives, best first, of which `ClusterPane+Legend.swift` shows at most one.
+/// The texts that can follow the scale of colours in the legend below the map.
 ///
-/// A choice is joined from entries, such as `▷ redundant`, whose wordings are mostly in
-/// `ClusterPane+LegendEntries.swift`.
+/// A *choice* is one such text, made of one or more explanations: `-8 lacks 8  [3] batch`. Each
+/// function here returns a list of choices, best first, of which the legend shows the first that
+/// fits. They are joined from the lists called `…Entries`, which hold the wordings of one part,
+/// again best first.
 extension ClusterPane {
     // MARK: Numbers
 
-    /// Returns the entries for the numbers in the picture; empty if it has none. These are the
+    /// Returns the choices for the numbers in the picture; empty if it has none. These are the
     /// counts of missing values that nodes show, such as `-8`, and the sizes of batches.
-    func numberEntries(in layout: ClusterLayout) -> [StyledText] {
+    func numberChoices(in layout: ClusterLayout) -> [StyledText] {
         let counts = countEntries(in: layout)
         let batches = drawsBatches(in: layout) ? batchEntries(in: layout) : []
         guard let longBatch = batches.first, let shortBatch = batches.last else { return counts }
@@ -23,15 +24,16 @@ extension ClusterPane {
         let longCount = counts.first ?? .empty
         let shortCount = counts.last ?? .empty
         let longest = StyledText.joining([longCount, longBatch])
-        let entries = [longest] + [shortCount].each(followedBy: batches)
-        guard hasAntiEntropy else { return entries }
+        let choices = [longest] + [shortCount].each(followedBy: batches)
+        guard hasAntiEntropy else { return choices }
 
-        // It is better to explain the sign of anti-entropy too, unless that leaves only the tersest
-        // wording for the numbers.
+        // If the protocol has anti-entropy, choices that end in its sign, `◆ gossip`, come first,
+        // from the widest to the narrowest. But that sign is not worth shortening the numbers to
+        // their tersest wording, which is the last line above.
         let tersestColumns = shortCount.columns + LegendRow.gapColumns + shortBatch.columns
-        let fullerEntries = entries.filter { $0.columns > tersestColumns }
-        let withAntiEntropy = fullerEntries.each(followedBy: antiEntropyEntries)
-        return withAntiEntropy.sorted { $0.columns > $1.columns } + entries
+        let allButTersest = choices.filter { $0.columns > tersestColumns }
+        let withAntiEntropy = allButTersest.each(followedBy: antiEntropyEntries)
+        return withAntiEntropy.sorted { $0.columns > $1.columns } + choices
     }
 
     /// Returns the entries for counts such as `-8`; empty if the nodes list their values instead,
@@ -41,19 +43,23 @@ extension ClusterPane {
         return values.legends
     }
 
-    /// Returns false for a territory, whose nodes are patches of colour without links, and if
-    /// batches take no time, so that they leave only trails.
+    /// Returns true if batches can be seen on their way along the links.
     private func drawsBatches(in layout: ClusterLayout) -> Bool {
+        // In a territory, the nodes are patches of colour without links.
         if layout.isTerritory { return false }
+
+        // Without latency, a batch is never in flight, and only leaves a trail. The dashboard sets
+        // `hasFastLinks` on maps that draw such trails; it is false in a pane by default.
         let hasNoLatency = snapshot.scenario.network.meanLatencies.upperBound == .zero
-        return !(hasFastLinks && hasNoLatency)
+        let leavesOnlyTrails = hasFastLinks && hasNoLatency
+        return !leavesOnlyTrails
     }
 
     private var hasAntiEntropy: Bool { snapshot.scenario.broadcastProtocol.antiEntropy != nil }
 
     // MARK: Symbols
 
-    /// Returns the entries for symbols. Each has a start, for the nodes, and an ending, for the
+    /// Returns the choices for symbols. Each has a start, for the nodes, and an ending, for the
     /// messages. The ending is shortened first.
     ///
     /// ```
@@ -62,47 +68,53 @@ extension ClusterPane {
     /// ```
     ///
     /// A *mesh* is the neighbours to which a node pushes values. A *repair* brings nodes values
-    /// that they have missed, by anti-entropy or by a mechanism that is built into the protocol.
-    func symbolEntries(in layout: ClusterLayout, includingRepair: Bool) -> [StyledText] {
-        let repair = includingRepair ? namedRepairEntry : nil
+    /// that they have missed, for example by anti-entropy or by retries.
+    func symbolChoices(in layout: ClusterLayout, includingRepair: Bool) -> [StyledText] {
+        let repair = includingRepair ? repairEntry : nil
 
-        // If anti-entropy has brought the value across a cut, its sign takes the place of the
-        // repair's entry, and of all others.
-        if repair != nil, hasAntiEntropy, let crossing, crossing.isByAntiEntropy {
-            return antiEntropyEntries
-        }
+        // Once anti-entropy has brought the value across a healed partition, the picture is about
+        // that event. The repair is then worded as `◆ gossip`, and is the only symbol explained.
+        if repair != nil && hasCrossedPartitionByAntiEntropy { return antiEntropyEntries }
 
         let mesh = meshEntries(in: layout)
-        let markedNodes = symbolMarkingLegend
-        if mesh.isEmpty && markedNodes.columns == 0 && repair == nil {
-            return mainEntries(in: layout)
-        }
+        let markedNodes = symbolMarkingLegend  // Such as `s silent` or `* hub`; often empty.
+        let messages = mainEntries(in: layout)  // Such as `▶ new ▷ redundant`.
+        if mesh.isEmpty && markedNodes.columns == 0 && repair == nil { return messages }
 
-        // Only the two longest starts get an ending. After those come the starts alone.
         let meshParts: [StyledText] = mesh.isEmpty ? [.empty] : mesh
         let starts = meshParts.each(followedBy: [markedNodes])
-        let withEndings = starts.prefix(2).each(followedBy: endings(in: layout, repair: repair))
+
+        // The mesh has up to three wordings. The third omits the node's other peers, which matter
+        // more than an ending, so only the first two starts get endings.
+        let allEndings = endings(messages: messages, repair: repair, in: layout)
+        let withEndings = starts.prefix(2).each(followedBy: allEndings)
         return withEndings + starts + [markedNodes]
     }
 
-    /// The entry for a repair that is built into the protocol, and so has a name of its own; nil
+    private var hasCrossedPartitionByAntiEntropy: Bool {
+        guard hasAntiEntropy, let crossing else { return false }
+        return crossing.isByAntiEntropy
+    }
+
+    /// The sign and name of the protocol's repair, such as `◆ anti-entropy` or `◆ retries`; nil
     /// until a repair has brought the value to some node.
-    private var namedRepairEntry: StyledText? {
+    private var repairEntry: StyledText? {
         guard let arrivalMap, !arrivalMap.repairedNodes.isEmpty, let name = arrivalMap.repairName
         else { return nil }
         return StyledText.sign(ClusterGlyphs(glyphs).repair, .repair) + .faint(" \(name)")
     }
 
-    /// Returns the endings for `symbolEntries`. If there is a `repair` entry, each begins with it.
-    private func endings(in layout: ClusterLayout, repair: StyledText?) -> [StyledText] {
+    /// Returns the endings for `symbolChoices`. If there is a `repair` entry, each begins with it.
+    private func endings(messages: [StyledText], repair: StyledText?, in layout: ClusterLayout)
+        -> [StyledText]
+    {
         // A protocol with a mesh also sends control messages, which are explained if there is room.
-        let main = mainEntries(in: layout)
         let control = StyledText.sign(ClusterGlyphs(glyphs).control, .label) + .faint(" control")
         let showsControl = snapshot.hasMesh && !layout.isTerritory
-        let messages = showsControl ? main.each(followedBy: [control]) + main : main
+        let wordings = showsControl ? messages.each(followedBy: [control]) + messages : messages
 
-        guard let repair else { return messages }
-        return [repair].each(followedBy: messages + [.empty])
+        guard let repair else { return wordings }
+        return [repair].each(followedBy: wordings + [.empty])
     }
 }
 

@@ -68,10 +68,11 @@ extension ClusterPane {
         let showsOnlyNumber = box.columns == ClusterLayout.NodeSize.number.columns
         if showsOnlyNumber { return box.column - 1 }
 
-        // GossipSub, the protocol with a mesh, marks silent nodes with the letter `s`. In the one
-        // blank cell before a name, that letter would read as a part of the name: `sn12`.
-        let symbolIsLetter = snapshot.hasMesh
-        guard symbolIsLetter, box.rows == 1, box.columns > 2 else { return box.column }
+        // The rest is a special case for GossipSub, the protocol with a mesh. It marks silent nodes
+        // with `s`, which would read as a part of the name if it took the one blank before it:
+        // `sn12`. Other protocols get no such care, even if their symbols are letters too.
+        let isGossipSub = snapshot.hasMesh
+        guard isGossipSub, box.rows == 1, box.columns > 2 else { return box.column }
         let hasOneBlankBeforeName =
             canvas[box.column, box.row].glyph == " " && canvas[box.column + 1, box.row].glyph != " "
         return hasOneBlankBeforeName ? box.column - 1 : box.column
@@ -81,7 +82,7 @@ extension ClusterPane {
 
     /// The marking about the value in focus, or else that about the whole cluster; nil if there is
     /// neither, or if the pane shows a symbol marking.
-    private var colorMarking: Marking? {
+    var colorMarking: Marking? {
         guard symbolMarking == nil else { return nil }
         // `marking(about:)` itself falls back on the marking of the whole cluster.
         return snapshot.protocolState.marking(about: focus?.value)
@@ -90,8 +91,9 @@ extension ClusterPane {
     /// The overlay that draws the colour marking and its legend; nil to keep the usual picture.
     var markingOverlay: MarkingOverlay? {
         guard let colorMarking else { return nil }
-        // A marking without groups colours no node. A run with values then keeps its usual picture
-        // and legend; a run without values gets the overlay all the same.
+        // The overlay also replaces the usual legend, which is about broadcast values. While no
+        // node is marked, a run with such values keeps that legend. A run without any has no use
+        // for it, and shows the overlay's legend from the start.
         if colorMarking.groups.isEmpty && snapshot.protocolState.hasValues { return nil }
         return MarkingOverlay(colorMarking, scale: scale)
     }
@@ -102,50 +104,12 @@ extension ClusterPane {
         guard let colorMarking, !colorMarking.groups.isEmpty else { return self }
 
         var pane = self
-        // The nodes' colours no longer stand for arrival times.
+        // `arrivalMap` colours the nodes by their arrival times, but the marking now colours them.
         pane.arrivalMap = nil
-        // A marking about the whole cluster also hides how the value in focus reached each node.
+        // `arrivals` tells the picture from whom each node got the value in focus. That stays
+        // relevant only if the marking is about this value.
         let isAboutWholeCluster = colorMarking.value == nil
         if isAboutWholeCluster { pane.arrivals = nil }
         return pane
-    }
-
-    // MARK: Caption
-
-    /// Returns the protocol's own sentence for the row below the picture; nil if it has none, and
-    /// empty if no version of the sentence fits into `columns`.
-    ///
-    /// The sentence is the caption of the colour marking, unless `givesResult` replaces it with the
-    /// protocol's main result. Pass true if no other pane on the screen shows that result.
-    package func protocolCaption(within columns: Int, givesResult: Bool = true) -> StyledText? {
-        let marking = colorMarking
-        var versions = marking?.caption?.versions ?? []
-        var tone = marking?.caption?.tone ?? .neutral
-
-        if givesResult, let result = resultForCaption {
-            versions = result.captions
-            // The marking's tone of success or warning applies only to the marking's own subject.
-            let hasSameSubject = result.value == marking?.value
-            if !hasSameSubject { tone = .neutral }
-        }
-        guard !versions.isEmpty else { return nil }
-
-        let style: Style =
-            switch tone {
-            case .neutral: .plain
-            case .success: .pass
-            case .warning: .warning
-            }
-        let longestThatFits = versions.first { $0.columns <= columns } ?? ""
-        return StyledText(longestThatFits, style)
-    }
-
-    /// The protocol's main result, if it is worded as a caption and is about what the map shows.
-    private var resultForCaption: ProtocolState.Headline? {
-        guard let result = snapshot.protocolState.headline, !result.captions.isEmpty else {
-            return nil
-        }
-        let isAboutWholeCluster = result.value == nil
-        return isAboutWholeCluster || result.value == focus?.value ? result : nil
     }
 }

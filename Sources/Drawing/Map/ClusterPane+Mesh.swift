@@ -1,15 +1,22 @@
-package import Engine
+import Engine
 import Text
 
-/// The parts of the map for a protocol with a mesh, such as GossipSub. A node's mesh is the subset
-/// of its neighbours to which it pushes values.
+/// The parts of the map that show the peers which the selected node has chosen to send values to.
 ///
-/// The links of a dense topology would be a tangle. In that case (`showsOneMesh`), only the
-/// selected node's links are drawn. Its mesh gets whole lines, and each of its other neighbours
-/// gets a "stub", the first cells of a line.
+/// The nodes of two kinds of protocol choose peers: those of GossipSub (`snapshot.hasMesh`), which
+/// calls them a node's *mesh*, and those of some protocol files, which the user writes. The code
+/// says "mesh" for both, but the screen uses that word only for GossipSub.
 ///
-/// The same goes for a protocol file, a protocol written by the user, whose nodes choose many
-/// links. The `Mesh` then holds the chosen links, but the screen does not call them a mesh.
+/// Dense links would be a tangle, so the picture depends on their number:
+///
+/// ```
+///                 sparse links                  dense links (`snapshot.showsOneMesh`)
+/// GossipSub       all links, mesh highlighted   only the selected node's links
+/// protocol file   all links, no mesh            only the selected node's links
+/// ```
+///
+/// With dense links, the node's mesh gets whole lines, and each of its other neighbours gets a
+/// *stub*, the first cells of a line.
 extension ClusterPane {
     /// The links of one node.
     struct Mesh {
@@ -20,15 +27,16 @@ extension ClusterPane {
         let others: [NodeID]
     }
 
-    /// The largest cluster in which a picture of one mesh also shows messages between other nodes.
-    /// In a larger cluster, those messages would hide the mesh.
+    /// The largest cluster in which a picture of dense links also shows messages between other
+    /// nodes. In a larger cluster, those messages would hide the mesh.
     private static let maxNodesWithOtherMessages = 200
 
-    /// The mesh of the selected node; nil if there is none. A protocol with a mesh has one in any
-    /// topology, but a protocol file only if its links are dense.
+    /// The mesh of the selected node; nil if the picture shows none.
     var mesh: Mesh? {
+        // This admits the three cases of the table above that show a mesh.
         guard snapshot.hasMesh || snapshot.showsOneMesh else { return nil }
         guard let node = selectedNode, node.index < snapshot.neighbors.count else { return nil }
+        // `chosenLinks` is the selected node's own report of its peers, in either kind of protocol.
         guard let peers = chosenLinks else { return nil }
         return Mesh(node: node, peers: peers, others: snapshot.neighbors(of: node, outside: peers))
     }
@@ -43,7 +51,8 @@ extension ClusterPane {
         return lists
     }
 
-    /// Returns the `messages`, which must be in order of arrival, that a picture of one mesh shows:
+    /// Returns the `messages`, which must be in order of arrival, that a picture of dense links
+    /// shows:
     ///
     /// - those from and to the selected node, and the selected message;
     /// - in a small cluster, also the first non-redundant message to each node.
@@ -65,7 +74,7 @@ extension ClusterPane {
 
     // MARK: Title, legend and letters
 
-    /// The titles for a picture of one mesh, longest first; empty for any other picture.
+    /// The titles for a picture of dense links, longest first; empty for any other picture.
     var meshTitles: [String] {
         guard snapshot.showsOneMesh, let mesh else { return [] }
         let name = snapshot.names[mesh.node]
@@ -90,14 +99,14 @@ extension ClusterPane {
         guard let mesh, snapshot.hasMesh, !layout.isGrouped else { return [] }
         let name = snapshot.names[mesh.node]
 
-        // The samples look like the picture. A single mesh has slanted lines, which consist of
-        // braille dots if the terminal has those.
+        // The samples look like the picture. With dense links, the selected node's lines are
+        // slanted, and consist of braille dots if the terminal has those.
         let isDotted = glyphs == .braille && snapshot.showsOneMesh
         var meshSample = StyledText(isDotted ? "⠶⠶" : "══", .title)
         var otherSample = StyledText(isDotted ? "⠒" : "─", .link)
         var selectedNodeEntry = StyledText.empty
         if layout.hasSingleCells {
-            // These are the letters of `drawMeshLetters`.
+            // Nodes of one cell show the mesh by the letters of `drawMeshLetters` instead.
             meshSample = .sign("m", .title)
             otherSample = .sign("p", .label)
             selectedNodeEntry = .sign("+", .selected) + .faint(" \(name)")
@@ -157,30 +166,4 @@ extension ClusterLayout {
     /// True if nodes are drawn as dots, outside any group. A dot has no name, and a line cannot
     /// show clearly at which dot it ends.
     package var hasSingleCells: Bool { size == .dot && !isGrouped }
-}
-
-extension ClusterSnapshot {
-    /// True if each node pushes values to a mesh among its neighbours.
-    package var hasMesh: Bool { scenario.broadcastProtocol.traits.sending.hasMesh }
-
-    /// True if the links are too dense to draw them all, so that the map has only those of the
-    /// selected node. O(nodes).
-    ///
-    /// That is the case above a mean of five links per node in GossipSub, or six in a protocol file
-    /// that chooses its links.
-    package var showsOneMesh: Bool {
-        guard hasMesh || hasChosenLinks else { return false }
-        // A huge complete graph is dense, although its links are not listed in `neighbors`.
-        if hasMesh && hasImplicitLinks { return true }
-
-        let maxMeanDegree = hasMesh ? 5 : 6
-        let degreeSum = neighbors.reduce(0) { $0 + $1.count }
-        return degreeSum > maxMeanDegree * neighbors.count
-    }
-
-    /// Returns the other nodes to which `node` has links, except for those in `mesh`.
-    package func neighbors(of node: NodeID, outside mesh: [NodeID]) -> [NodeID] {
-        let excluded = NodeSet(mesh + [node])
-        return neighbors[node.index].filter { !excluded.contains($0) }
-    }
 }

@@ -20,8 +20,8 @@ import Text
 ///    messages, faults and the nodes' colours.
 ///
 /// If the nodes do not fit, the layout is a "territory", in which each node is a patch of colour
-/// without links, and `TerritoryPicture` replaces steps 2 and 3. Nodes that a latency map puts into
-/// frames, one for each group such as a data centre, get a `ClusterPicture` even then.
+/// without links, and `TerritoryPicture` replaces steps 2 and 3. The exception is a cluster that is
+/// drawn in groups, such as data centres: its frames and their links still need both steps.
 ///
 /// Most pictures are about one broadcast value, the `focus`. `arrivals`, `arrivalMap` and
 /// `crossing` give details about that value, and `followed` adds the tree of a value's path.
@@ -47,7 +47,7 @@ package struct ClusterPane {
     package var heldRanges: [HeldRange]?
     /// The most detail in which nodes may show their values, if they have the room.
     package var valueForm = ValueForm.sets
-    /// The way in which the picture shows the times of arrival: as colours, digits, or both.
+    /// The way to show the times of arrival, as the terminal allows: colours, digits, or both.
     package var scale = ArrivalScale.colors
     /// Messages that the network has just lost.
     package var losses: [Message] = []
@@ -159,7 +159,7 @@ package struct ClusterPane {
         // The room for the count is fixed, so that the legend does not change with the count.
         let countColumns = isNarrow ? Self.briefCountColumns : Self.longCountColumns
         let legendColumns = area.columns - (hasCount ? countColumns : 0)
-        canvas.writeLine(legend(of: layout, within: legendColumns), in: area)
+        canvas.writeLine(fullLegend(of: layout, within: legendColumns), in: area)
 
         let count = inFlight(isBrief: isNarrow)
         if hasCount, count.columns <= area.columns {
@@ -174,8 +174,8 @@ package struct ClusterPane {
         let rows = area.rows
         guard columns > 0 && rows > 0 else { return nil }
 
-        // A *marking* is the protocol's own way to show the state of its nodes, with colours or
-        // symbols. `paneUnderMarking` is this pane without what such colours would replace.
+        // A protocol may *mark* its nodes with colours of its own (below). `paneUnderMarking`
+        // then lacks the arrival times, which would colour the nodes too. Otherwise it is `self`.
         let layout = currentLayout(columns: columns, rows: rows)
         var drawn =
             layout.isUngroupedTerritory
@@ -183,11 +183,15 @@ package struct ClusterPane {
                 .canvas
             : ClusterPicture(paneUnderMarking, layout: layout, columns: columns, rows: rows).canvas
 
-        // These go on top of either kind of picture.
+        // These go on top of either kind of picture, each only if it applies.
+        // The statuses that a failure detector gives the nodes, such as suspect:
         membership?.draw(on: &drawn, layout: layout, of: self)
+        // The protocol's own colours for its nodes, or else its symbols, such as `*` for a hub:
         markingOverlay?.draw(on: &drawn, layout: layout, of: self)
         drawSymbolMarking(on: &drawn, layout: layout)
+        // Letters for the selected node's peers in GossipSub, if nodes are single cells:
         drawMeshLetters(on: &drawn, layout: layout)
+        // The link that the user is drawing:
         draft?.draw(on: &drawn, layout: layout, glyphs: ClusterGlyphs(glyphs))
 
         // Below a large tree, a bar counts the nodes that each hop has reached.
@@ -210,10 +214,11 @@ package struct ClusterPane {
 
     // MARK: Content for both kinds of picture
 
-    /// Returns the way in which `layout` shows arrival times.
+    /// Returns the way in which `layout` shows arrival times: `scale`, with one exception.
     ///
-    /// A terminal with few colours can shade a colour only by stippling it, which looks patchy
-    /// around a name, so it gets `digitsOnColors`. A territory has no names, and can use shades.
+    /// A territory uses `colors` even on a terminal with few colours, whose `scale` is
+    /// `digitsOnColors`. Such a terminal shows darker shades as patterns of dots. These look patchy
+    /// around a name, but a territory has no names.
     func scale(in layout: ClusterLayout) -> ArrivalScale {
         scale == .digitsOnColors && layout.isTerritory ? .colors : scale
     }
