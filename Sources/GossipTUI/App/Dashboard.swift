@@ -14,8 +14,12 @@ import Text
 ///     send `input` -> wait for the report -> show its state -> wait for a key or the deadline
 ///                     (if the turn is slow: `serveKeys`)
 ///
-/// During a slow turn, each key is used twice. It is previewed at once in this loop's copy of the
+/// During a slow turn, each key is used twice. It is *previewed* at once in this loop's copy of the
 /// state, and it is queued in `input` for the model, whose next reports replace that copy.
+///
+/// One kind of slow turn simulates the clusters of a lesson's chapter, to get the results that its
+/// text quotes. If the user leaves the chapter meanwhile, the loop *interrupts* the model, which
+/// then abandons that simulation.
 struct Dashboard: ~Copyable {
     /// The time to wait for the model before keys are handled without it.
     private static let usualWaitLimit = Duration.milliseconds(40)
@@ -39,7 +43,7 @@ struct Dashboard: ~Copyable {
     private var input = DashboardInput()
     /// The time at which the screen opened, from which frames are timed.
     private let openingTime: ContinuousClock.Instant
-    /// The screens of the last minute, which a key may export.
+    /// The screens of the last minute, which a key may export as a replay.
     private var replayBuffer = ReplayBuffer()
     /// Draws the frames. Until it is invalidated, it may reuse the last frame and only move the
     /// messages in flight.
@@ -50,7 +54,8 @@ struct Dashboard: ~Copyable {
     /// The scenario and the commands up to the latest turn, for `stuckMessage`. It is nil unless
     /// the run uses a protocol file, the user's own Python code.
     private var protocolFileSession: Session?
-    /// Records the whole session; nil if not wanted.
+    /// Writes every screen of the session to a file, if the user has asked for that; otherwise nil.
+    /// If writing fails, `input.remark` gets a message, which the model shows as a notice.
     var recorder: Recorder?
 
     init(terminal: Terminal, _ model: DashboardModel) {
@@ -75,7 +80,9 @@ struct Dashboard: ~Copyable {
             case .reported(let next): report = next
             }
 
-            // If input came during the turn, the next turn begins at once, without drawing.
+            // Keys that came during a slow turn are missing from the state just reported. Drawing
+            // it would undo their preview for a moment, so the model gets them first. The screen
+            // does not freeze, because `serveKeys` draws during slow turns.
             if input.isEmpty {
                 show()
                 if let signal = waitForEvents(until: report.deadline) { return signal }
@@ -92,7 +99,7 @@ struct Dashboard: ~Copyable {
     /// Waits for terminal events until the next turn is due; without a limit if `deadline` is nil.
     /// Returns the signal number if a signal ends the program.
     private mutating func waitForEvents(until deadline: ContinuousClock.Instant?) -> Int32? {
-        // If the recording has just failed, the model should get the remark about it at once.
+        // A remark says that `recorder` has failed. Do not wait, so that the user sees it at once.
         if input.remark != nil { return takeEvents(waitingAtMost: .zero) }
         return takeEvents(waitingAtMost: deadline.map { max(.zero, $0 - clock.now) })
     }
@@ -141,8 +148,9 @@ struct Dashboard: ~Copyable {
         -> Turn
     {
         var keys = sentKeys
-        // A key that the model already has must not interrupt it, because the model may be running
-        // the very chapter that this key opens.
+        // Only new keys may interrupt. Suppose that one of `sentKeys` goes from chapter 1 to 2. In
+        // this loop's state it leaves a chapter, but the model is already simulating chapter 2,
+        // which the user wants to see.
         var mayInterrupt = false
         var nextProgressTime = turnStart + Self.progressInterval
         // The notice of the latest key, which the progress must not hide.
@@ -213,6 +221,8 @@ struct Dashboard: ~Copyable {
                 // The redraw key repaints every cell, whatever else has written to the terminal.
                 if state.action(for: key) == .display(.redraw) { terminal.invalidate() }
                 input.keys.append(key)
+                // The key may ask for an export. The model writes it, but only this loop has the
+                // past screens, so they are sent along.
                 input.replayBuffer = replayBuffer
             case .resized(let columns, let rows):
                 state.display.columns = columns

@@ -13,11 +13,14 @@ import Text
 /// * A *drain*. The clients wait until the values in flight have arrived, so that no value meets
 ///   both the old and the new settings. `DrainedClusters` is a copy in that state.
 ///
-/// A command at a past moment makes a *fork*: it replaces the rest of the run. `Clusters.apply`
-/// returns true in that case.
+/// After the commands, the dashboard usually broadcasts a value of its own, so that the user sees
+/// it spread under the new conditions. That value is the *demonstration*.
+///
+/// If the user has rewound, a command makes a *fork*: it replaces the rest of the run.
+/// `Clusters.apply` returns true in that case.
 extension DashboardModel {
-    /// Applies the `requested` commands, and picks a value that shows their effect. Returns the
-    /// `notice` of their action, extended by what else has happened.
+    /// Applies the `requested` commands, and starts their demonstration. Returns the `notice` of
+    /// their action, extended by what else has happened.
     ///
     /// A caller that has already drained a copy of the clusters passes it as `drainedCopy`, which
     /// saves simulating the drain again.
@@ -26,6 +29,7 @@ extension DashboardModel {
     ) -> Notice {
         // The mode may react to a command. For example, a race ends its pause after a lap.
         state.run.mode.behavior.noteCommand(in: &state)
+        // Run on from 1.187 s to 1.2 s, say, so that the commands are recorded with a short time.
         clusters.reachRoundTime(of: state)
 
         let preparation = prepare(for: requested, drainedCopy: drainedCopy)
@@ -73,8 +77,9 @@ extension DashboardModel {
     private mutating func prepare(for requested: [LiveCommand], drainedCopy: DrainedClusters?)
         -> Preparation
     {
-        // The user may have rewound into an earlier drain, where the clients are stopped. The
-        // commands that restarted them lie in the future that the fork replaces, so repeat them.
+        // An earlier drain may have stopped the clients at 3 s and restarted them at 4 s. If the
+        // user has rewound to 3.5 s, the fork discards that restart, and the clients would stay
+        // silent for good. So restart them now. At other moments the list is empty.
         let clientRestarts = clusters.first.history.pendingResumption
         var isFork = applyToClusters(clientRestarts)
 
@@ -82,8 +87,9 @@ extension DashboardModel {
         let wanted = present.applying(requested)
         var commands = requested
 
-        // The anti-entropy. It is a setting of the protocol, so if the user sets a protocol, it
-        // must be part of that command, which would otherwise switch it off again.
+        // The anti-entropy. It is a setting of the protocol, and `antiEntropy.command` sets the
+        // `wanted` protocol with anti-entropy added. If the user sets a protocol too, it takes the
+        // place of the user's command, which would otherwise switch anti-entropy off again.
         let antiEntropy = deferredAntiEntropy(for: requested, leadingTo: wanted)
         if let antiEntropy {
             if changesProtocol(requested) {
@@ -132,11 +138,11 @@ extension DashboardModel {
         // value that met both intervals would be typical of neither.
         guard difference.changesBatches else { return false }
 
-        // In a dense stream, the values that met both intervals are soon outnumbered, and stopping
-        // the clients would empty the map.
+        // The drain is thus optional, and in a dense stream of values it is not worth a pause with
+        // an empty map: the few values that met both intervals are soon outnumbered.
         if clusters.first.scenario.workload.isStream { return false }
 
-        // Otherwise drain at the latest moment, if a value will then demonstrate the change.
+        // Otherwise drain, unless the user has rewound or no demonstration will follow.
         return !cluster.isPast && demonstratesCommands(in: cluster.snapshot)
     }
 
@@ -191,15 +197,16 @@ extension DashboardModel {
         let isSingleCluster = clusters.rivals.isEmpty
         guard isSingleCluster else { return "later events are gone" }
 
-        // The charts show the replaced run, unless they show the comparison of the old and the new
-        // settings in its place.
+        // The charts normally draw the replaced run beside the new one. While they compare the old
+        // and the new settings instead, it is hidden until the user closes that comparison.
         let isCovered = state.run.cluster.comparison?.coversEarlierRun == true
         return "the earlier run stays \(isCovered ? "behind the comparison" : "in the charts")"
     }
 }
 
 extension DeferredAntiEntropy {
-    /// The command that sets the user's protocol with anti-entropy added.
+    /// The command that sets the protocol of `scenario`, which has the settings that the user
+    /// wants, with anti-entropy added.
     fileprivate var command: LiveCommand { .change(.broadcastProtocol(scenario.broadcastProtocol)) }
 
     /// Returns `commands` with `command` in place of each command that sets the protocol.

@@ -7,20 +7,26 @@ import Formats
 /// A new topology or a cut is only visible when a value spreads through it. So after a command, the
 /// dashboard chooses a telling origin, broadcasts there, and lets the map follow that value.
 ///
-/// The broadcast is recorded like a command of the user, so a replay repeats it without these
-/// rules, and `ChangeDetector` finds its value in the history. A *judged* run, which gets a verdict
-/// (`state.hasOutcome`), gets no extra broadcast.
+/// These methods do not tell the map which value to show. They only release its present value. At
+/// the next update, `ChangeDetector` finds the demonstration in the run's history, and the map
+/// turns to it. The broadcast is recorded like a command of the user, so this also works in a
+/// replay.
+///
+/// A *judged* run, which gets a verdict (`state.hasOutcome`), gets no extra broadcast. One of its
+/// clients' values serves as the demonstration.
+///
+/// Only races and lessons have several clusters. Here, the cluster is `clusters.first`.
 extension DashboardModel {
-    /// Starts a value that shows the effect of `commands`, which have just changed the first
-    /// cluster. `previous` is that cluster's snapshot before the commands. Returns a clause for the
-    /// notice if the value's origin needs explaining.
+    /// Starts a value that shows the effect of `commands`, which have just been applied. `previous`
+    /// is the cluster's snapshot before the commands. Returns a clause for the notice if the
+    /// value's origin needs explaining.
     mutating func demonstrate(_ commands: [LiveCommand], after previous: ClusterSnapshot) -> String?
     {
         guard demonstratesCommands(in: previous) else { return nil }
 
         // The user's own broadcast needs no second value.
         if commands.last?.isBroadcast == true {
-            followNextValue()
+            releaseShownValue()
             return nil
         }
 
@@ -32,6 +38,8 @@ extension DashboardModel {
             let origin = topologies.origin
         {
             demonstrateTopology(from: origin, in: present)
+            // A topology may bring its own names for the nodes. The notice then reports that
+            // ("nodes are renamed: …"), and leaves the origin out.
             let renamesNodes = present.names != previous.names
             return renamesNodes ? nil : clause(about: origin, chosenBy: topologies, in: present)
         }
@@ -46,7 +54,8 @@ extension DashboardModel {
             return nil
         }
 
-        // `isEmpty` does not count switching anti-entropy on, which `addsRepair` reports.
+        // `difference` lists what is worth comparing. The dashboard adds anti-entropy by itself, so
+        // that change leaves it empty, and only sets `addsRepair`. It still gets a value.
         let changesSettings = !difference.isEmpty || difference.addsRepair
         if changesSettings { demonstrateSetting(after: previous, in: present) }
         return nil
@@ -59,7 +68,7 @@ extension DashboardModel {
     ) {
         let isAnyValueMissing = !present.valueStates.incomplete.isEmpty
         if isAnyValueMissing {
-            followNextValue()
+            releaseShownValue()
         } else {
             startValue(at: previous.nodeBesideCut, in: present)
         }
@@ -93,7 +102,7 @@ extension DashboardModel {
             && spreadsValues && !clusters.isOver
     }
 
-    /// Returns the comparison of the old and the new topology, if the first cluster's latest change
+    /// Returns the comparison of the old and the new topology, if the cluster's latest change
     /// was a new topology; otherwise nil. `snapshot` shows that cluster. The topologies are also
     /// added to the table of those that the user has tried.
     mutating func comparedTopologies(at snapshot: ClusterSnapshot) -> TopologyComparison? {
@@ -110,8 +119,12 @@ extension DashboardModel {
         if isJudged, isSimulated {
             clusters.skipToValue(from: origin)
         }
-        // In a judged run this broadcasts nothing, and only lets the map turn to the next value.
-        startValue(at: origin, in: snapshot)
+
+        if isJudged {
+            releaseShownValue()
+        } else {
+            startValue(at: origin, in: snapshot)
+        }
     }
 
     /// Returns true if the dashboard may broadcast values of its own. A judged run, which includes
@@ -130,11 +143,11 @@ extension DashboardModel {
         {
             _ = clusters.apply(.broadcast(at: origin))
         }
-        followNextValue()
+        releaseShownValue()
     }
 
     /// Lets go of the value on the map, so that the next update turns to the demonstration.
-    private mutating func followNextValue() {
+    private mutating func releaseShownValue() {
         // Process the events that are due now, such as the arrival of the broadcast.
         clusters.settle()
         state.run.selection.releaseValue()

@@ -10,7 +10,8 @@ import Search
 ///     Key -> Action -> DashboardState.perform -> Effect -> execute
 ///
 /// The state carries out the part of an action that concerns only the screen. It returns the rest
-/// as an `Effect`, because that needs the clusters or files, which only the model has.
+/// as an `Effect`, because that needs the clusters or files, which only the model has. One kind of
+/// effect is a list of *commands* for the running cluster, such as a new topology or a partition.
 ///
 /// An effect that replaces the run usually pushes the old run on `runStack` first. The user's undo
 /// key pops it.
@@ -26,9 +27,10 @@ extension DashboardModel {
         guard let action = state.action(for: key) else { return }
         perform(action)
 
-        // The opening animation, the *intro*, is left by `.run(.play)`. The key is then bound to
-        // its usual action again. For the keys that the README suggests, that action is performed
-        // too.
+        // During the opening animation, the *intro*, almost any key means `.run(.play)`, which
+        // starts the default cluster. But a user who follows the README and presses `t` expects
+        // another topology too. So look the key up again, now that it has its usual action, and
+        // perform that if it is one of the few that `passesOn` lists.
         let hasEndedIntro = action == .run(.play)
         if hasEndedIntro, let usual = state.action(for: key), IntroMode.passesOn(usual) {
             perform(usual)
@@ -78,8 +80,8 @@ extension DashboardModel {
         var drainedCopy: DrainedClusters?
     }
 
-    /// Turns commands whose effect the present run cannot show into the start of a new run. Any
-    /// other `effect` stays as it is.
+    /// Replaces an effect of the kind `.commands` by `.restart` if the commands need a new run, as
+    /// a new topology does once the run is over. Any other `effect` stays as it is.
     private mutating func prepare(_ effect: Effect, notice: Notice) -> PreparedEffect {
         guard case .commands(let commands) = effect else {
             return PreparedEffect(effect: effect, notice: notice)
@@ -91,6 +93,8 @@ extension DashboardModel {
         case .newRun:
             var notice = notice
             let scenario = prepareNewRun(for: commands, notice: &notice)
+            // The screen has the action's notice already. Replace it by the extended one here,
+            // because `execute` returns no notice for `.restart`.
             announce(notice)
             return PreparedEffect(effect: .restart(scenario), notice: notice)
         }
@@ -207,7 +211,8 @@ extension DashboardModel {
             return notice
         }
 
-        // Start the default cluster. Unlike `perform`, this never pushes the run that is left.
+        // `.run(.play)` starts the default cluster, from a lesson as from the intro. The model's
+        // own `perform` is bypassed, because it would push the run that the user is leaving.
         let previous = state.run
         let result = state.perform(.run(.play), at: clock.now)
         guard let effect = result.effect else { return nil }

@@ -112,8 +112,9 @@ extension DashboardModel {
     private mutating func alter(_ command: MessageCommand, from previous: RunState) -> String? {
         if let reason = obstacle(to: command) { return reason }
 
-        // Work on a copy, so that a failure changes nothing and `pushRun` keeps the original.
+        // Work on a copy, so that a failure changes nothing.
         var changed = clusters
+        // Run on from 1.187 s to 1.2 s, say, so that the command is recorded with a short time.
         changed.reachRoundTime(of: state)
         let commandTime = changed.now
         // To alter a message that has arrived, the run goes back to a moment before its arrival.
@@ -122,6 +123,7 @@ extension DashboardModel {
             return "this message took no time, at the very start: use some latency"
         }
 
+        // For undo, `pushRun` saves `previous` together with `clusters`, which are still unchanged.
         pushRun(previous)
         clusters = changed
         // If a stored session was being replayed, playback no longer pauses at its end.
@@ -204,6 +206,8 @@ extension DashboardModel {
                 "\(diagram.extent), without \(missing.joined(separator: " and ")) ones."
         }
 
+        // An export may overwrite the files of earlier exports. `exportedFiles` knows each by its
+        // *version* (identity, size and modification time), so a file edited since then is spared.
         let export = DiagramExport(
             diagram: diagram, keepsNewest: showsNewest, ownFiles: exportedFiles)
         let receipt = export.write(to: path)
@@ -218,9 +222,10 @@ extension DashboardModel {
         let hasEarlier = !messageSource.messages(1, before: top.event, filter).isEmpty
         let hasLater = !messageSource.messages(1, from: bottom.event + 1, filter).isEmpty
 
-        // The run keeps only its newest records, so earlier messages may also be forgotten. That is
-        // not mentioned for the messages in flight, nor if the export begins with a client's
-        // message.
+        // The run also forgets its oldest messages, which then count as omitted. This is only an
+        // estimate. Messages of nodes and of clients are kept in separate lists, and
+        // `hasForgottenMessages` does not say which has lost some, so it is taken to mean the
+        // nodes'. A list of the messages in flight is about the present, and lacks no old messages.
         let startsWithNodeMessage = top.number != nil
         let mayLackForgotten =
             messageSource.hasForgottenMessages && filter != .inFlight && startsWithNodeMessage

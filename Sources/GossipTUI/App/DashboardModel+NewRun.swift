@@ -33,8 +33,8 @@ extension DashboardModel {
 
         if difference.changesTopology { return needsOwnVerdict ? .newRun : chooseRunForTopology() }
 
-        // A new batch interval loses no value. So if the user has rewound, it simply replaces the
-        // rest of the run, like any other command in the past.
+        // A user who has rewound has picked the moment for a new batch interval. That choice goes
+        // before a clean verdict, so the change is made there, in the present run.
         let changesBatchesNow = difference.changesBatches && !state.run.cluster.isPast
         return changesBatchesNow && needsOwnVerdict ? .newRun : .presentRun()
     }
@@ -69,6 +69,8 @@ extension DashboardModel {
         if present.broadcastProtocol.repairsLosses { return .presentRun() }
 
         // Otherwise the values in flight must arrive first. That can fail, so try it on a copy.
+        // `apply` will go on with that copy, so begin as `apply` does: run on to a round number,
+        // such as 1.2 s for 1.187 s, which keeps the recorded times of commands short.
         var trial = clusters
         trial.reachRoundTime(of: state)
         guard let drainedCopy = DrainedClusters(trial) else { return .newRun }
@@ -104,8 +106,7 @@ extension DashboardModel {
     }
 
     /// Starts a new run of `scenario`. If its topology differs from that of the `previous` run, a
-    /// value may show the difference, and a simulated run keeps the old scenario as its
-    /// `predecessor`, for the comparison.
+    /// value may be broadcast to show the difference.
     mutating func restart(as scenario: Scenario, after previous: RunState) {
         clusters = Clusters(clusters.first.restarted(as: scenario))
         let difference = ScenarioDifference(from: previous.cluster.snapshot.scenario, to: scenario)
@@ -115,7 +116,7 @@ extension DashboardModel {
         if difference.replacesTopology {
             startValueForComparison()
         } else {
-            repeatShownValue(of: previous, in: scenario)
+            repeatShownValue(of: previous, under: scenario.workload)
         }
     }
 
@@ -131,9 +132,9 @@ extension DashboardModel {
         if !hasMovedFirstValue { demonstrateTopology(from: origin, in: present) }
     }
 
-    /// Starts the value that the `previous` run had on the map again, at the same node. Does that
-    /// only if `scenario` extends the previous topology by edits, such as an added node.
-    private mutating func repeatShownValue(of previous: RunState, in scenario: Scenario) {
+    /// After an edit such as an added node, broadcasts again from the origin of the value that the
+    /// `previous` run had on the map. The user then sees the same broadcast in the edited cluster.
+    private mutating func repeatShownValue(of previous: RunState, under workload: Workload) {
         // `apply` below reads `state`, which must therefore describe the new run.
         updateState()
 
@@ -144,7 +145,7 @@ extension DashboardModel {
 
         let earlier = previous.cluster.snapshot
         let edited = clusters.first.scenario
-        guard edited.extendsTopology(of: earlier.scenario) else { return }
+        guard edited.continuesNodeNumbering(of: earlier.scenario) else { return }
 
         let origin = earlier.spread(of: previous.selection.value)?.origin ?? previous.selection.node
         let node = edited.counterpart(of: origin, in: earlier.scenario)
@@ -153,7 +154,7 @@ extension DashboardModel {
         // clients send one value at a time, also let it finish, so that the two do not overlap.
         let headStart = TimeSpan.milliseconds(50)
         clusters.advance(to: clusters.now + headStart)
-        let sendsOneValueAtATime = scenario.workload.rest != nil
+        let sendsOneValueAtATime = workload.rest != nil
         if sendsOneValueAtATime { _ = clusters.drain() }
 
         // The notice about the new run stays, so the notice of the broadcast is dropped.
@@ -171,12 +172,15 @@ extension RunHistory.Entry {
 }
 
 extension Scenario {
-    /// Returns true if this topology is that of `earlier` with further edits, and has a fixed size.
-    /// A topology such as a grid gets a fixed size with the first edit that adds or removes a node.
-    fileprivate func extendsTopology(of earlier: Scenario) -> Bool {
+    /// Returns true if `counterpart` can translate the nodes of `earlier`: this topology is that of
+    /// `earlier` with further edits, on a base of the same, recorded size.
+    ///
+    /// The *base* is the topology before any edits. A grid, for example, records its size with the
+    /// first edit that adds or removes a node. If only its links were ever edited, the result is
+    /// false, and no value is repeated.
+    fileprivate func continuesNodeNumbering(of earlier: Scenario) -> Bool {
         let old = earlier.overlay
         let new = overlay
-        // The base is the topology before any edits. Its size is nil unless it is fixed.
         guard let baseSize = new.baseNodeCount else { return false }
 
         let oldBaseSize = old.baseNodeCount ?? earlier.nodeCount
@@ -184,9 +188,9 @@ extension Scenario {
         return hasFurtherEdits && new.base == old.base && baseSize == oldBaseSize
     }
 
-    /// Returns the number that `node` of the `earlier` scenario has in this scenario, which extends
-    /// its topology. Removing a node shifts the later nodes: without n2, n3 becomes n2. If `node`
-    /// itself was removed, returns the next node, or else the last node.
+    /// Returns the number that `node` of the `earlier` scenario has in this edited scenario.
+    /// Removing a node shifts the later nodes: without n2, n3 becomes n2. If `node` itself was
+    /// removed, returns the next node, or else the last node.
     fileprivate func counterpart(of node: NodeID, in earlier: Scenario) -> NodeID {
         // Edits refer to a node by an *edit number*, which removals do not shift.
         let editNumber = earlier.overlay.editNumber(of: node)

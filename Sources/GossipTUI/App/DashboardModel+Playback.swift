@@ -8,8 +8,12 @@ import Lessons
 /// `advance(by:since:)`. Here a `Duration` is wall time, and `Instant` and `TimeSpan` are the
 /// clusters' time. A `Waypoint` ends a step or a seek: it is a time, or the next event of a kind.
 ///
-/// *Real nodes* are programs under test, which run in place of simulated nodes. *Paced* real nodes
-/// run at the speed of the screen, and other real nodes run in real time.
+/// *Real nodes* are programs under test, which run in place of simulated nodes. Their events are
+/// recorded, and the screen plays that recording. Two properties describe them:
+///
+/// * `hasRunningNodes`: the programs are running, whichever moment the screen shows.
+/// * `isFollowingNodes`: they are also *paced*, which means that they run, pause and step with the
+///   screen, and the user has not rewound. Nodes that are not paced run in real time.
 extension DashboardModel {
     /// The most wall time that one frame plays. After a slower frame, the clusters fall behind.
     private static let maxFrameTime = Duration.milliseconds(150)
@@ -46,8 +50,7 @@ extension DashboardModel {
             return fastForward(to: end)
         }
 
-        let showsPacedNodesLive = clusters.first.isFollowingNodes
-        if showsPacedNodesLive {
+        if clusters.first.isFollowingNodes {
             measureSpeedOfNodes(since: before, elapsed: elapsed)
         } else {
             play(for: elapsed)
@@ -84,8 +87,8 @@ extension DashboardModel {
             return
         }
 
-        // Measure how well the simulation keeps up with the chosen speed. Running real nodes are
-        // never slower than their own time.
+        // Measure how well the simulation keeps up with the chosen speed. With running real nodes,
+        // nothing is simulated here: playback only follows their recording, and cannot overtake it.
         guard !clusters.first.hasRunningNodes else { return }
         speedMeter.note(wanted: clusterTime(of: elapsed), got: clusters.now - start, in: elapsed)
         state.run.clock.actualSpeed = speedMeter.actualSpeed
@@ -156,10 +159,10 @@ extension DashboardModel {
     /// Runs towards `waypoint` for a part of a frame, and continues in the next frame if necessary.
     /// Returns a notice if the step has ended without the event that it waited for.
     mutating func head(for waypoint: Waypoint) -> Notice? {
-        // The result is nil while the step is under way.
+        // Both calls return nil while the step is under way, and false if it has missed its event.
         let hasArrived: Bool? =
             if clusters.first.isFollowingNodes {
-                // The screen shows the latest moment of real nodes, so they have to run.
+                // Nothing is recorded beyond this moment, so the paced nodes have to run.
                 clusters.first.runNodes(to: waypoint)
             } else {
                 simulate(to: waypoint, within: stepBudget)
@@ -171,11 +174,13 @@ extension DashboardModel {
         }
 
         state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
+        // A step looks for its event, the `milestone`, for 30 s (`StepUnit.maxSearchSpan`).
         guard !hasArrived, let event = waypoint.milestone?.eventName else { return nil }
         return Notice("no \(event) \(clusters.isOver ? "before the end" : "in the next 30 s")")
     }
 
-    /// Runs towards `waypoint` for about `budget` of wall time.
+    /// Runs towards `waypoint` for about `budget` of wall time. Returns nil if the budget ran out
+    /// first, false if the run has stopped without the event that `waypoint` names, and else true.
     private mutating func simulate(to waypoint: Waypoint, within budget: Duration) -> Bool? {
         let deadline = clock.now + budget
         return clusters.advance(to: waypoint) { [clock] in clock.now < deadline }

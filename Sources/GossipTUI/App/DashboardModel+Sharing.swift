@@ -10,7 +10,8 @@ extension DashboardModel {
     mutating func share(_ given: String?) -> Notice {
         if let given { return copyToClipboard(SharedCommand(given)) }
 
-        // The command may contain the present time, and a round time keeps it short.
+        // The command may contain the present time. To keep it short, a playing simulation first
+        // runs on to a round number, such as 1.2 s for 1.187 s. That is too little to be noticed.
         clusters.reachRoundTime(of: state)
         do {
             return copyToClipboard(try clusters.first.command(in: state.preferences.challenge))
@@ -39,7 +40,9 @@ extension DashboardModel {
         let names = state.run.mode.behavior.clusterNames
         if !names.isEmpty { table = MetricsTable(clusters.all.map(\.stretches), names: names) }
 
-        // `exportedFiles` were written by earlier exports of this session, and may be overwritten.
+        // The session and the report describe only the first cluster, so a race passes that
+        // cluster's name as the `contender`. The `store` is the folder in which real nodes' runs
+        // are kept, and nil for a simulation.
         let exports = Exports(
             screen: screen, session: run.session(in: state.preferences.challenge),
             report: run.report, table: table,
@@ -47,6 +50,9 @@ extension DashboardModel {
             contender: names.first, store: run.store, theme: state.shownTheme,
             cast: replayBuffer.cast, ownFiles: exportedFiles)
         let receipt = path.map(exports.write) ?? exports.writeAll()
+
+        // A later export may overwrite these files, its `ownFiles`. Each is remembered as a
+        // *version* (identity, size and modification time), so a file edited since then is spared.
         exportedFiles.formUnion(receipt.versions)
         return Notice(receipt.notice)
     }

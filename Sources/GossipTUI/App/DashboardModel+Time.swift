@@ -5,8 +5,12 @@ import Lessons
 /// Scheduling the model's next turn, and the updates that follow the wall clock: the animation of
 /// the map, the advice on speed, an autoplaying lesson and the load test of a race.
 ///
-/// A *turn* is one call of `update`. A race compares several clusters, and its *load test* is a
-/// hidden run of each, from which its statistics come.
+/// A *turn* is one call of `update`. Three kinds of simulation may go on out of sight:
+///
+/// * `search`, the Pareto search, tries settings for the best trade-off between cost and latency.
+/// * `shrinker` reduces a failing run to a minimal run that still fails.
+/// * A race compares several clusters. Its *load test*, a `RaceTrial`, runs each of them under
+///   load, to get the race's statistics.
 ///
 /// The clusters on the screen are advanced in `DashboardModel+Playback.swift`.
 extension DashboardModel {
@@ -20,7 +24,7 @@ extension DashboardModel {
     private static let lessonPollInterval = Duration.milliseconds(500)
     /// The polling interval for protocol files. A save should show within half a second.
     private static let protocolPollInterval = Duration.milliseconds(150)
-    /// The polling interval while shrinking. It is long, to leave the CPU to the search.
+    /// The polling interval for the result of `shrinker`. It is long, to leave that thread the CPU.
     private static let shrinkerPollInterval = Duration.milliseconds(200)
     /// The duration of the animation after a change of topology.
     private static let transitionDuration = Duration.milliseconds(700)
@@ -36,7 +40,9 @@ extension DashboardModel {
 
         // A run is idle if it plays in slow motion and no value is moving. Fewer frames then do.
         let needsFewerFrames = !hasWorkForEachFrame && state.run.isIdle
-        let frameInterval = needsFewerFrames ? max(frame, Self.idleFrameInterval) : frame
+        let usualInterval: Duration = frame
+        let frameInterval =
+            needsFewerFrames ? max(usualInterval, Self.idleFrameInterval) : usualInterval
         let needsFrame = hasWorkForEachFrame || state.run.isMoving || clusters.first.hasRunningNodes
         let watchesNodeProgram = clusters.first.canBeRebuilt
         let watchesProtocolFile = watchedProtocols.contains { $0 != nil }
@@ -61,9 +67,11 @@ extension DashboardModel {
     mutating func animateLayout(from previous: Overlay, nodeCount: Int) {
         let snapshot = state.run.cluster.snapshot
         // A topology is a base, such as a grid, and the user's edits of it. Edits keep the layout,
-        // so only another base moves nodes.
+        // so only another base moves nodes. `hasChanged` merely saves building the bases in each
+        // frame.
+        let hasChanged = snapshot.drawnOverlay != previous
         let movesNodes =
-            snapshot.drawnOverlay != previous && snapshot.drawnOverlay.base != previous.base
+            hasChanged && snapshot.drawnOverlay.base != previous.base
             && snapshot.scenario.nodeCount == nodeCount
 
         if movesNodes {
@@ -142,10 +150,12 @@ extension DashboardModel {
         guard var race = raceUnderLoadTest else { return }
 
         let deadline = clock.now + Self.loadTestBudget
-        // The load test is taken out of `clusters` while it runs, so that it is not copied.
+        // Between frames, the load test is kept in `clusters.trial`. It is taken out while it runs,
+        // so that it is not copied.
         var loadTest = clusters.trial.take() ?? RaceTrial(race.scenarios)
         loadTest.advance { [clock] in clock.now < deadline }
 
+        // The screen gets the results so far: one snapshot for each cluster of the race.
         race.loadTests = loadTest.snapshots
         state.run.mode = .race(RaceMode(race: race))
         clusters.trial = loadTest

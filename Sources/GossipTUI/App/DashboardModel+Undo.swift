@@ -1,8 +1,10 @@
 import Engine
 import Formats
 
-/// The advice for a user who wants to undo a change of the running cluster. The key that returns to
-/// the previous run cannot do that, because such a change begins no new run.
+/// The advice for a user who presses the undo key (`u`) when there is no previous run.
+///
+/// That key returns to the previous run. A change of the running cluster, such as a new topology,
+/// usually begins no new run, so the key cannot take it back. The advice says what can.
 extension DashboardModel {
     /// A sentence that names the key or command that takes back the latest change. If there is
     /// none, it names the command that discards all changes.
@@ -36,8 +38,12 @@ extension DashboardModel {
             case .change(let change):
                 let before = scenario
                 change.apply(to: &scenario)
-                // The inverse leads from `scenario` back to `before`. A change without an inverse
-                // is skipped, such as the new load that the dashboard adds to a new batch interval.
+                // `liveChanges` lists the changes that lead from `scenario` back to `before`, one
+                // for each setting. `change` has set one setting, so the first is its inverse.
+                //
+                // The list is nil if the clients' *pace*, their schedule for values, differs. The
+                // dashboard sets a pace by itself after a new batch interval. Skipping that change
+                // keeps the undo of the interval, which is what the user has changed.
                 if let inverse = before.liveChanges(from: scenario)?.first {
                     undo = .change(inverse)
                 }

@@ -29,8 +29,9 @@ extension DashboardState {
         let previousTime = run.cluster.snapshot.now
         let previousDemonstration = run.cluster.demonstration
 
-        // A snapshot has only the newest values: one for each column of the screen, or more if that
-        // is necessary to include the demonstration.
+        // A snapshot lists only the newest values. The pane of values draws one in each column, so
+        // the parameter for their number is called `columns`. The first cluster may need more, to
+        // include its demonstration. Rivals have no demonstration.
         let recentValueCount = max(columns, valueCountToIncludeDemonstration)
         run.cluster.snapshot = clusters.first.snapshot(
             columns: recentValueCount, including: run.selection.followedValue)
@@ -126,7 +127,7 @@ extension DashboardState {
 
     // MARK: The value on the map
 
-    /// Chooses the value that the map follows. The arguments are from the previous update.
+    /// Chooses the value on the map. The arguments are from the previous update.
     private mutating func updateFocus(previousTime: Instant, previousDemonstration: Demonstration?)
     {
         // 1. Move the focus, by rules that depend on the speed. A paused picture keeps its focus
@@ -137,17 +138,18 @@ extension DashboardState {
             run.selection.moveFocus(in: context, at: run.clock.speed, after: previousDemonstration)
         }
 
-        // 2. If the user follows a value, it moves on with the focus.
-        if run.selection.followedValue != nil {
-            if !run.selection.isPinned, let focus = run.selection.focus {
-                run.selection.followedValue = focus
-            }
+        // 2. The mode may overrule step 1, as a race does with its latest value. But it only
+        // chooses for a user who has not asked for the path of a value.
+        let showsPath = run.selection.followedValue != nil
+        if !showsPath {
+            run.selection.focus = run.mode.behavior.focus(in: run)
             return
         }
 
-        // 3. Otherwise the mode has the last word. By default it returns the focus from step 1, but
-        // a race, for example, returns its latest value.
-        run.selection.focus = run.mode.behavior.focus(in: run)
+        // 3. The path moves on to the value from step 1, unless the user has pinned it in place.
+        if !run.selection.isPinned, let focus = run.selection.focus {
+            run.selection.followedValue = focus
+        }
     }
 
     /// Fetches what the visible panes need about the selected node and value.
@@ -157,7 +159,8 @@ extension DashboardState {
         // `fileStatus` is a copy-on-write box, which even an equal assignment may copy.
         if printed != run.cluster.fileStatus.printed { run.cluster.fileStatus.printed = printed }
 
-        // A trail marks a message that was too quick to be seen in flight.
+        // A trail marks a message that took less than a frame, and so was never seen in flight.
+        // `times` says, in simulated time, how long a frame lasts and how long a trail stays.
         let times = run.clock.pictureSpeed.trailTimes
         let value = run.selection.value
         run.cluster.details.trails = clusters.all.map {
@@ -197,8 +200,10 @@ extension Exploration {
     /// Adds the topologies that a single cluster has had to those that the user has tried.
     mutating func noteTopologies(of clusters: Clusters) {
         guard clusters.rivals.isEmpty else { return }
-        topologies.update(
-            from: clusters.first.history, after: clusters.first.comparisons.facts.predecessor)
+
+        // If this run has replaced another to change the topology, the old one was tried first.
+        let scenarioOfReplacedRun = clusters.first.comparisons.facts.predecessor
+        topologies.update(from: clusters.first.history, after: scenarioOfReplacedRun)
     }
 }
 

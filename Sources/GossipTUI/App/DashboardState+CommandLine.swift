@@ -44,8 +44,9 @@ extension DashboardState {
         }
         let correction = CommandCorrection(of: line, in: context)
 
-        // A similar line is tested by running it. But a mere guess must not read a file or start a
-        // program.
+        // A similar line is tested by running it, but a mere guess must not read a file or start a
+        // program. Guesses reuse the typed arguments, so none is tried if one of those names a
+        // file.
         if namesFile { return correction.refusal(after: error, trying: { _ in false }) }
         return correction.refusal(after: error, trying: accepts)
     }
@@ -89,17 +90,18 @@ extension DashboardState {
         let hasRealNodes = run.cluster.realNodes != nil
         let nodes = hasRealNodes ? NodeResolver(scenario, realNodes: snapshot.names) : nil
 
-        // A line that tunes anti-entropy while it is still off also switches it on. Its settings
-        // then apply to another `base`: the present scenario with anti-entropy added.
+        // Anti-entropy, the periodic repair of losses, may still be off. A line such as
+        // `gossip-interval 200ms` would then do nothing, so it also switches anti-entropy on: its
+        // settings are applied to `base`, the present scenario with anti-entropy added. The action
+        // is whatever leads from the present `scenario` to that result.
         let antiEntropy = run.exploration.antiEntropy(tunedBy: words, in: context)
-        guard
-            let action = try TypedCommand.action(
-                in: line, over: scenario, nodes: nodes, base: antiEntropy?.scenario)
-        else {
-            return .done
-        }
+        let action = try TypedCommand.action(
+            in: line, over: scenario, nodes: nodes, base: antiEntropy?.scenario)
+        // An empty line has no action.
+        guard let action else { return .done }
 
         var result = try apply(action, typed: line)
+        // Append "anti-entropy is now on" to the notice. `add` ignores a refused action.
         if antiEntropy != nil { result.add(DeferredAntiEntropy.fact) }
         return result
     }
@@ -134,8 +136,9 @@ extension DashboardState {
     private mutating func requestNewRun(of scenario: Scenario, typed line: String) throws
         -> ActionResult
     {
-        // Another topology is refused where the set of nodes is fixed, as with real nodes. A new
-        // seed alone does not count as another topology.
+        // A topology may bring its own number of nodes, and that of real nodes is fixed. So it gets
+        // the refusal for `.nodeCount`, which says to quit and give `--topology`. A new seed alone
+        // does not count as another topology.
         let present = run.cluster.snapshot.scenario
         let changesTopology = scenario.overlay.unseeded != present.overlay.unseeded
         if changesTopology, let reason = context.refusal(of: .nodeCount) { return .notice(reason) }
@@ -210,7 +213,9 @@ extension DashboardState {
         // no scenario changes.
         let changed = scenarios.map { (try? $0.changed(by: arguments)) ?? $0 }
         guard changed != scenarios else {
-            // Repeat the change for one file, to throw its error if there was one.
+            // Repeat the change for one file, to throw its error if there was one. If not, the
+            // values were already set, and `parseAndApply` goes on to tell the user that nothing
+            // changes.
             _ = try firstWithFile.changed(by: arguments)
             return nil
         }

@@ -7,19 +7,26 @@ import Text
 
 /// Starting runs, which concerns all parts of the state at once.
 ///
-/// A new run has two halves. Here, `run.next(…)` resets the screen's state for it. The clusters are
-/// replaced by `DashboardModel`, usually when it performs the returned `Effect`. `isVariation` says
-/// that the user is still varying the same cluster. `run.exploration` is then kept, which has the
-/// user's choices about that cluster.
+/// A new run has two halves. Here, `run.next(…)` resets the screen's state for it. Then
+/// `DashboardModel` replaces the clusters, when it performs the returned `Effect`. The two `show`
+/// methods return no effect, because the model calls them, and replaces the clusters itself.
+///
+/// `run.exploration` has the user's choices so far, such as the topologies tried. A new run with
+/// `isVariation` continues the user's experiment, and so keeps them. One such choice is
+/// `defersAntiEntropy`: anti-entropy, the periodic repair of losses, stays off until a fault needs
+/// it.
 extension DashboardState {
     mutating func startRun(_ action: RunAction) -> ActionResult {
         switch action {
         case .again: return again(seed: run.cluster.snapshot.scenario.seed)
         case .newSeed: return again(seed: run.cluster.snapshot.scenario.seed &+ 1)
+        // The command line does not send this action here, but to `restart(as:typed:)`, which also
+        // resets the state.
         case .restart(let scenario): return .perform(.restart(scenario))
         // A race handles this action itself, and ends. Otherwise the user types the contenders.
         case .toggleRace: return apply(.input(.type("race ")))
         case .race(let scenarios, let names): return start(race: scenarios, names: names)
+        // The intro opens the program, so there is no earlier state to reset.
         case .intro:
             run.mode = .intro(IntroMode())
             return .perform(.start([Intro.scene]))
@@ -50,8 +57,10 @@ extension DashboardState {
 
     /// Starts the default cluster.
     mutating func play() -> ActionResult {
+        // The first hint for a new user is "t turns the grid into a heap".
+        let firstHint = TourStep.heap
         let notice =
-            "Your turn: \(keys.label(for: TourStep.heap.action)) \(TourStep.heap.words), "
+            "Your turn: \(keys.label(for: firstHint.action)) \(firstHint.words), "
             + "\(keys.label(for: .cluster(.toggleCut))) partitions, "
             + "\(keys.label(for: .lesson(.chapter(nil)))) is a lesson."
         return .perform(open(OpeningCluster()), notice: notice)
@@ -93,6 +102,9 @@ extension DashboardState {
         let pace = clusterCommands.pace(for: scenario)
         if let pace { scenario.workload.pace = pace }
 
+        // Parsing a line such as `node-count 3` has lowered any fan-out above the 2 other nodes,
+        // which the user should be told. A preset sets its own fan-outs, so there is nothing to
+        // tell.
         let reductions = isPreset ? "" : reducedFanouts(in: scenario)
         var result = ActionResult.perform(
             .restart(scenario),
@@ -184,6 +196,7 @@ extension DashboardState {
         let rate = scenario.workload.rate
         let size = scenario.nodeCount == present.nodeCount ? "" : ", \(scenario.nodeCount) nodes"
         let load = rate == present.workload.rate ? "" : ", at \(rate.grouped) requests/s"
+        // For this action, the model saves the user's run even if no new run starts.
         let back = "; \(keys.label(for: .run(.back))) brings yours back"
 
         // Use the combination's short label if its full name would make the notice too wide.
@@ -232,6 +245,7 @@ extension DashboardState {
             return scenario
         }
 
+        // A race is part of the user's experiment, so the choices in `run.exploration` outlast it.
         run = run.next(scenarios[0], rivals: Array(scenarios.dropFirst()), isVariation: true)
         input.popup = .closed
         run.views.current = .map
