@@ -8,7 +8,8 @@ import Formats
 ///     scenario = "--preset maelstrom-grid --topology heap"
 ///
 /// The options of the command line are applied on top of it, by `scenario(with:)`. So there are up
-/// to three layers: `standard`, the options in the file, and the options on the command line.
+/// to three layers: `standard`, the options in the file, and the options on the command line. Each
+/// layer of options is applied to the one below it, its base, by `interactiveScenario(base:)`.
 struct DefaultScenario: Hashable {
     let scenario: Scenario
     /// The playback speed, unless the user chooses another.
@@ -44,30 +45,29 @@ extension DefaultScenario {
             throw ValidationError(ScenarioOptions.message(for: error))
         }
 
-        // `typed(false)` marks the settings as read from a file. Such settings may not start a
-        // protocol file, which is a program.
-        let settings = options.given.typed(false)
-        scenario = try settings.interactiveScenario(base: Self.standard.scenario)
+        scenario = try options.asReadFromFile.interactiveScenario(base: Self.standard.scenario)
         // A preset plays in real time, and the opening scenario in slow motion.
         speed = options.presetWasGiven ? .real : .opening
         fileChoosesAntiEntropy = options.choosesAntiEntropy
     }
 
-    /// Returns true if the dashboard should start `scenario` without anti-entropy, and switch
-    /// anti-entropy on at the first fault. It does so if neither the user nor the protocol has made
-    /// a choice about anti-entropy, and the scenario does not need it from the start.
+    /// Returns true if the dashboard should start `scenario` without *anti-entropy*, the periodic
+    /// gossip that repairs lost values, and switch it on at the first fault. It does so if neither
+    /// the user nor the protocol has made a choice about it, and it is not needed from the start.
     ///
     /// `scenario` is the result of `scenario(with:)` for the command line's `options`.
     func defersAntiEntropy(in scenario: Scenario, with options: ScenarioOptions) -> Bool {
         if fileChoosesAntiEntropy || options.choosesAntiEntropy { return false }
 
-        // A protocol may have its own default for anti-entropy, or may not rely on it at all.
         let traits = scenario.broadcastProtocol.traits
-        let isChosenByProtocol = traits.tuning.hasOwnDefaults || traits.recovery.isBuiltIn
-        if isChosenByProtocol || scenario.needsAntiEntropy { return false }
+        let hasOwnAntiEntropyDefault = traits.tuning.hasOwnDefaults
+        let recoversWithoutAntiEntropy = traits.recovery.isBuiltIn
+        if hasOwnAntiEntropyDefault || recoversWithoutAntiEntropy { return false }
+        if scenario.needsAntiEntropy { return false }
 
-        // `--fanout` sets the protocol's own fan-out. If the protocol has none, it may mean the
-        // fan-out of anti-entropy, and so counts as the user's choice.
+        // `--fanout` sets the number of peers for whichever mechanism in use has such a number. If
+        // the protocol's rule has one, the option says nothing about anti-entropy. Otherwise, as
+        // with flooding, take it to be meant for anti-entropy, which the user then wants to be on.
         let isChosenByFanout =
             options.given.contains(Setting.fanout.name)
             && scenario.broadcastProtocol.rule.fanout == nil
@@ -82,7 +82,9 @@ extension DefaultScenario {
         do {
             return try options.given.interactiveScenario(base: scenario)
         } catch {
-            try Self.checkWithoutFile(options)
+            // Try again without the configuration file. If there is no file, or the options are
+            // wrong in themselves, this fails too, and throws their own error.
+            _ = try options.given.interactiveScenario(base: Self.standard.scenario)
 
             // The options are valid by themselves, so they conflict with the configuration file.
             throw ValidationError(
@@ -90,14 +92,13 @@ extension DefaultScenario {
                     + "'--preset' leave it out.")
         }
     }
-
-    /// Throws the error that `options` would cause even without a configuration file, if any.
-    private static func checkWithoutFile(_ options: ScenarioOptions) throws {
-        _ = try options.scenario(base: standard.scenario)
-    }
 }
 
 extension ScenarioOptions {
+    /// The settings, marked as not typed in by the user. Such settings may not start a protocol
+    /// file, which is a Python program.
+    fileprivate var asReadFromFile: GivenSettings { given.typed(false) }
+
     /// True if one of the options makes a choice about anti-entropy.
     fileprivate var choosesAntiEntropy: Bool {
         Setting.antiEntropyNames.contains(where: given.contains)

@@ -2,15 +2,14 @@ import Engine
 import Files
 import Formats
 
-/// The opening of a *session*: a scenario with the commands that a user gave, from a file
-/// (`--scenario`) or from the command line (`--do`).
+/// The opening of a *session*, which comes from a file (`--scenario`) or from the command line
+/// (`--do`). A session is a scenario, with two optional parts that decide how it opens:
 ///
-/// Two independent facts decide how it opens:
-///
-/// - An *exported* session has a digest, a checksum of its events. It is checked against the
-///   digest, and opens paused at its end. Any other session plays from the start.
-/// - A *recorded* session has more than a scenario, such as commands, and is restored from its
-///   history. Any other session starts as a new run of its scenario, which may broadcast a value.
+/// - A *recording* of what happened in a run, such as the user's commands and their times. A
+///   session that has one (`isRecorded`) is repeated from it. A bare scenario starts as a new run.
+/// - A *digest*, the checksum of the events, which the dashboard adds when it exports a session.
+///   Such a session is checked against its digest, and opens paused at its end. Any other session
+///   plays from the start.
 extension GossipTUI {
     /// Shows `session` in the dashboard, or prints it if `--print` was given.
     func openSession(_ session: Session, _ configuration: Configuration) throws {
@@ -29,8 +28,10 @@ extension GossipTUI {
         // `ClusterRun(session)` simulates the session up to its end.
         let run = session.isRecorded ? ClusterRun(session) : ClusterRun(session.scenario)
 
-        // A run that ends with another digest is an error, unless another version of the program
-        // may be the cause. In that case there may be a similar session to open instead.
+        // If the run ends with another digest than the session's, `substitute` throws, because the
+        // file must have been edited. The exception is a file from another version of the program,
+        // whose protocol may have behaved differently. Its substitute has the same commands at the
+        // same times, but no digest.
         let digest = run.session.digest
         if let substitute = try sessionOptions.substitute(for: session, endingWith: digest) {
             return try openSession(substitute, configuration)
@@ -55,8 +56,7 @@ extension GossipTUI {
         let withoutEnd = Session(scenario: session.scenario, entries: session.entries)
         var run = session.isRecorded ? ClusterRun(withoutEnd) : ClusterRun(session.scenario)
 
-        let playsSlowly = session.isRecorded && !options.presetWasGiven
-        let speed: Speed = playsSlowly ? .opening : .real
+        let speed = playbackSpeed(for: session)
         let end = session.end?.instant
         let moment = end ?? defaultPrintMoment(of: session)
         if try printIfRequested(session, in: run, at: moment, speed: speed, configuration) {
@@ -69,6 +69,16 @@ extension GossipTUI {
             model.state.run.clock.sessionEnd = end
             finishOpening(session, in: &model)
         }
+    }
+
+    /// Returns the speed at which `session` plays from its start.
+    ///
+    /// The dashboard plays its own opening scenario in slow motion, and a scenario that the user
+    /// has picked, as a preset or a file, in real time. Recorded commands without a preset are
+    /// taken to come from the opening scenario, and so get its speed.
+    private func playbackSpeed(for session: Session) -> Speed {
+        let isPickedScenario = !session.isRecorded || options.presetWasGiven
+        return isPickedScenario ? .real : .opening
     }
 
     /// Returns the time that `--print` shows by default. It is nil for a recorded session, which is
@@ -93,8 +103,9 @@ extension GossipTUI {
     /// Remembers the opening settings for `:reset`, and shows the session's notes.
     private func finishOpening(_ session: Session, in model: inout DashboardModel) {
         // The dashboard may change how often clients broadcast, unless the user has chosen that
-        // pace. Only a value interval counts as a choice here, because the built-in scenario has
-        // none. Other options for the pace may come from a command line that the dashboard printed.
+        // *pace*, with `--value-interval` or `--rest`. Here `--rest` is no proof of a choice: when
+        // the dashboard prints the command line that repeats a session, it spells out its own
+        // default pace as `--rest`. The default has no value interval, so that does count.
         let hasValueInterval = session.scenario.workload.valueInterval != nil
         model.state.run.exploration.hasChosenPace = hasValueInterval
 

@@ -7,14 +7,13 @@ import Engine
 ///
 /// A *delivery* is the arrival of one value at one node. Each delivery is in one of these groups:
 ///
-///     it has happened   timely             no fault has delayed it
-///                       late               a fault has delayed it
-///     it has not        backlog.pending    it is under way
-///                       backlog.heldUp     a fault holds it up, so it will be late
-///                       backlog.missing    it will never happen
+///     timely    it has happened, and no fault has delayed it
+///     late      it has happened, but a fault has delayed it
+///     pending   it is under way                       (`backlog.pending`)
+///     stalled   it has to wait, and so will be late   (`backlog.heldUp`)
+///     missing   it will never happen                  (`backlog.missing`)
 ///
-/// The screen says "held up" for more than `backlog.heldUp`: it includes the late and the missing
-/// deliveries. `isHeldUp` and `heldUpCount` use the word in that wider sense.
+/// The screen sums up the late, stalled and missing deliveries as *held up*.
 ///
 /// A `LatencyMeasure` chooses the samples of a histogram. `.delivery` has one for each delivery.
 /// `.lastNode` (the period's `propagation`) has one for each value, the time until every live node
@@ -42,14 +41,15 @@ struct ComparedValues: Hashable {
     let origin: NodeID?
     /// The latencies of the timely deliveries of the selected values.
     let deliveries: LatencyHistogram
-    /// The deliveries that have not happened yet.
+    /// The pending, stalled and missing deliveries of the selected values.
     var backlog: Backlog
-    /// True if we can tell that the deliveries that are held up will still happen. We cannot with
-    /// real nodes, for example, whose next steps are unknown.
+    /// True if we can tell that the pending and stalled deliveries will still happen. We cannot
+    /// with real nodes, for example, whose next steps are unknown.
     let isForeseeable: Bool
-    /// True if a fault that holds deliveries up still lasts.
+    /// True if a fault that stalls deliveries still lasts.
     let isBlocked: Bool
-    /// True if some deliveries that are held up belong to values from before the period.
+    /// True if this side begins with a cut, and also counts the deliveries that the cut has delayed
+    /// of values from before the period.
     var includesEarlierValues = false
 
     var scenario: Scenario { period.scenario }
@@ -60,15 +60,16 @@ struct ComparedValues: Hashable {
     /// True if enough values have finished spreading for a maximum latency to be shown. While the
     /// first value is still on its way, the longest latency so far would be too low.
     ///
-    /// `backlog.spreadingCount` counts the values that are still on their way to some node.
+    /// A value is *spreading* while it is on its way to some node without being delayed by a fault.
+    /// `backlog.spreadingCount` counts those values.
     var hasFinishedValue: Bool {
         switch selection {
         case .paired:
             // The two sides of a pair must cover the same values, so none may still be spreading.
             return valueCount > 0 && backlog.spreadingCount == 0
         case .all where isHeldUp:
-            // A value that a fault has stopped is no longer spreading, but has not finished either.
-            // So look for a value that has reached every node in time.
+            // A value whose remaining deliveries are all stalled does not count as spreading, yet
+            // it has not finished. So look for a value that has reached every node in time.
             return period.timely.propagation.count > 0
         case .all, .undisturbed:
             // One value that is no longer spreading is enough.
@@ -76,7 +77,7 @@ struct ComparedValues: Hashable {
         }
     }
 
-    /// The word for the deliveries that a fault has held up, and that have not happened.
+    /// The screen's word for the stalled deliveries.
     var heldUpWord: String {
         if isBlocked { return "blocked" }
         return isForeseeable ? "overdue" : "unfinished"
@@ -101,7 +102,7 @@ struct ComparedValues: Hashable {
 
     /// Returns the number of late samples: deliveries for `.delivery`, and otherwise values.
     func lateCount(_ measure: LatencyMeasure) -> Int {
-        // The other selections leave out the values that have met a fault.
+        // Only a fault makes a sample late, and only `.all` has the values that have met a fault.
         guard selection == .all else { return 0 }
         if measure == .delivery { return period.lateCount }
 
@@ -109,7 +110,10 @@ struct ComparedValues: Hashable {
         return completeValueCount - period.timely.propagation.count
     }
 
-    /// Returns the number of samples that are late, held up or missing.
+    /// Returns the number of samples that are late, stalled or missing.
+    ///
+    /// The backlog counts for every `selection`, since a value can miss nodes without any fault,
+    /// for example if random gossip dies out.
     func heldUpCount(_ measure: LatencyMeasure) -> Int {
         lateCount(measure) + backlog.heldUp[measure] + backlog.missing[measure]
     }

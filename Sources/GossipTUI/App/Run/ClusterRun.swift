@@ -16,8 +16,7 @@ struct ClusterRun: Sendable {
     private static let minRecentValueCount = 64
 
     private(set) var history: RunHistory
-    /// The real nodes, which are programs under test; nil for a simulated cluster. The file of
-    /// `RealCluster` adds shorthands for them, such as `nodes` and `isPaced`.
+    /// The real nodes, which are programs under test; nil for a simulated cluster.
     @Indirect var realCluster: RealCluster?
     /// The commands of a lesson or a race.
     private var script = ScriptedCommands()
@@ -33,8 +32,11 @@ struct ClusterRun: Sendable {
     /// True if a lesson gives the run commands at set times.
     private var isScene: Bool { !script.cues.isEmpty }
 
+    /// The settings with which the run began. Commands may have changed them since.
+    private var initialScenario: Scenario { history.run.scenario }
+
     /// True if the scenario calls for a broadcast at its start.
-    private var opensWithBroadcast: Bool { history.run.scenario.firstBroadcast != nil }
+    private var opensWithBroadcast: Bool { initialScenario.firstBroadcast != nil }
 
     // MARK: Starting
 
@@ -71,7 +73,7 @@ struct ClusterRun: Sendable {
     /// the use of TCP differ, the new run keeps this run's scenario as its `predecessor`, to be
     /// compared with it. TCP counts because opening its connections adds to the latency.
     func restarted(as scenario: Scenario) -> ClusterRun {
-        if let nodes { return ClusterRun(nodes.restarted(as: scenario)) }
+        if let realCluster { return ClusterRun(realCluster.nodes.restarted(as: scenario)) }
 
         // The seed is not a difference to compare.
         let previous = self.scenario.seeded(scenario.seed)
@@ -93,13 +95,14 @@ struct ClusterRun: Sendable {
     mutating func moveFirstValue(to origin: NodeID) -> Bool {
         guard isSimulated, !isScene, opensWithBroadcast else { return false }
 
-        history = RunHistory(history.run.scenario)
+        history = RunHistory(initialScenario)
         history.apply(.broadcast(at: origin))
         return true
     }
 
     // MARK: The moment shown
 
+    /// The settings at the moment shown: `initialScenario`, as commands have changed it.
     var scenario: Scenario { history.run.currentScenario }
 
     var now: Instant { history.run.now }
@@ -108,7 +111,7 @@ struct ClusterRun: Sendable {
     var isOver: Bool { history.isOver }
 
     /// The file that defines the protocol at the start; nil for a built-in protocol.
-    var protocolFile: ProtocolFile? { history.run.scenario.protocolFile }
+    var protocolFile: ProtocolFile? { initialScenario.protocolFile }
 
     /// The mistake in that file that has stopped the run at the moment shown; nil if none has.
     var failure: ProtocolFailure? { history.run.failure }
@@ -130,7 +133,7 @@ struct ClusterRun: Sendable {
         // The stable latency is the time after which no read misses a value. Real nodes report it
         // once, for their whole run, so it fits only statistics of the whole run.
         let coversWholeRun = isOver && snapshot.statistics.since == .zero
-        if coversWholeRun, let latencies = nodes?.stableLatencies {
+        if coversWholeRun, let latencies = realCluster?.nodes.stableLatencies {
             snapshot.statistics.stable = latencies
         }
         return snapshot
@@ -148,7 +151,7 @@ struct ClusterRun: Sendable {
     /// The session, from which the whole run can be repeated.
     var session: Session {
         var session = Session(
-            scenario: history.run.scenario, entries: history.entries, end: history.end,
+            scenario: initialScenario, entries: history.entries, end: history.end,
             digest: history.live.digest)
         session.comparisonFacts = comparisons.facts
         return session
@@ -165,24 +168,30 @@ struct ClusterRun: Sendable {
     /// Runs to `instant`, or to the end if that comes first.
     mutating func advance(to instant: Instant) { script.advance(&history, to: instant) }
 
-    /// Runs towards `waypoint` while `shouldContinue` returns true. A waypoint is a time limit, and
-    /// may have a *milestone*: an event that ends the step earlier.
-    ///
-    /// Returns nil while the step is under way; then false if it has missed its milestone, and
-    /// otherwise true.
+    // A *step* is the way to a `Waypoint`, which is a time limit and perhaps an event to stop at
+    // before it, the *milestone*. A step may take several frames. In each frame, the model calls
+    // one of the next two methods, which both answer whether the step has arrived:
+    //
+    //     nil     not yet, so call again in the next frame
+    //     true    yes: the milestone has occurred, or the step had none and is over
+    //     false   no: the step is over, and its milestone has not occurred
+
+    /// Continues a step in the history, while `shouldContinue` returns true. This simulates a
+    /// simulated cluster. For real nodes, it only plays what they have recorded already.
     mutating func advance(to waypoint: Waypoint, while shouldContinue: (_ now: Instant) -> Bool)
         -> Bool?
     {
         var progress = stepper.advance(
             &history, to: waypoint, following: script, while: shouldContinue)
 
-        // The stepper stops at the end of what real nodes have recorded. *Paced* nodes, which step
-        // with the screen, can run the remaining time themselves, so their step is not over.
+        // The recording may end before the limit. If the real nodes are *paced*, which means that
+        // they pause and step with the screen, the next frame does the rest with `runNodes(to:)`.
         if progress == .ranOut, isPaced, now < waypoint.limit { progress = .underWay }
         return progress.hasReached(waypoint)
     }
 
-    /// Makes real nodes run to `waypoint`. The result is that of `advance(to:while:)`.
+    /// Continues a step beyond the end of the recording, by making paced real nodes run. It must
+    /// not be called for a simulated cluster, whose step would never arrive.
     mutating func runNodes(to waypoint: Waypoint) -> Bool? {
         // After the milestone, the nodes run on for the time in which one wave of messages arrives.
         let rest = history.waveSpan
@@ -195,6 +204,8 @@ struct ClusterRun: Sendable {
     /// Adds the new events of real nodes to the history, and returns descriptions of their new
     /// mistakes. If `isFollowing` is true, a screen at the latest moment moves on with the events.
     mutating func refresh(isFollowing: Bool) -> [String] {
+        // Move the cluster out while it changes. That leaves only one reference to its recording,
+        // which can then grow without being copied.
         guard var real = realCluster.take() else { return [] }
         defer { realCluster = real }
         return real.refresh(&history, isFollowing: isFollowing)
@@ -250,9 +261,9 @@ struct ClusterRun: Sendable {
 
     // MARK: Commands to a message
 
-    /// Applies a command to a message. If the command names a message that is no longer in flight,
-    /// the run goes back to its sending and branches there. Returns false if there is no moment
-    /// before its arrival.
+    /// Applies a command to a message, such as dropping it. If the message is no longer in flight,
+    /// the run goes back to its sending, and the command replaces the rest of the run from there.
+    /// Returns false if there is no moment to go back to, because the message arrived at time zero.
     mutating func alter(_ command: MessageCommand) -> Bool {
         // Process the events that are due now, so that the message's fate is up to date.
         advance(to: now)

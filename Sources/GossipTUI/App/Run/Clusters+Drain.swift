@@ -1,66 +1,16 @@
 import Drawing
 import Engine
 
-/// A copy of the clusters in which no value is spreading any more.
+/// *Draining*: running on until no value is spreading, so that a change of the topology or of the
+/// batch interval meets no value midway. `DrainedClusters` does this to a copy of the clusters.
 ///
-/// If the topology changes while a value is being flooded, the value can miss nodes. And a value
-/// that meets two topologies, or two batch intervals, measures neither of them. So before such a
-/// change, the cluster is *drained*: it runs on without new values until those in flight arrive.
+/// Such a moment comes only if the clients leave a gap between their values. That depends on their
+/// `Workload`:
 ///
-///     ────┬──────────────────────────┬────▶ simulated time
-///       rate 0                  the change, and the commands
-///     (clients stop)            that restart the clients
-///
-/// Clients that leave gaps between their values need not be stopped. The others get an ordinary
-/// recorded command, `rate 0`, so that repeating the run needs no special case for a drain.
-struct DrainedClusters {
-    @Indirect private(set) var clusters: Clusters
-    /// True if the clients were stopped, and need commands to continue.
-    private let hasStoppedClients: Bool
-    /// True if the clients were stopped at a past moment, which has replaced the rest of the run.
-    let isFork: Bool
-
-    /// Nil if `original` cannot be drained.
-    init?(_ original: Clusters) {
-        var copy = original
-        guard let result = copy.drain() else { return nil }
-        clusters = copy
-        hasStoppedClients = result.hasStoppedClients
-        isFork = result.isFork
-    }
-
-    /// Returns `commands`, followed by those that restart stopped clients with `workload`. These
-    /// take the place of any of the `commands` that change the load.
-    func resuming(_ workload: Workload, after commands: [LiveCommand]) -> [LiveCommand] {
-        guard hasStoppedClients else { return commands }
-
-        var result = commands.filter { !$0.changesLoad }
-        // `rate 0` has also removed the clients' pace, their schedule for single values.
-        if let pace = workload.pace { result.append(.change(.pace(pace))) }
-        result.append(.change(.rate(workload.rate)))
-        return result
-    }
-}
-
-extension ClusterSnapshot {
-    /// True if some value is still on its way by ordinary dissemination. A drain waits for such
-    /// values, but not for *stranded* values, which have stopped, are blocked, or await a repair.
-    var isSpreading: Bool {
-        valueStates.incomplete.contains { $0.state.isUnderWay && !$0.state.isStranded }
-    }
-
-    /// True if a node is paused while a running node lacks a recent value. The paused node might
-    /// pass that value on when it resumes; this does not check whether it has the value.
-    fileprivate var waitsForPausedNode: Bool {
-        guard nodeStates.contains(.paused) else { return false }
-
-        return nodeStates.indices.contains { index in
-            nodeStates[index] == .running
-                && recentValues.contains { !$0.holders.contains(NodeID(index)) }
-        }
-    }
-}
-
+///     they are silent (`rate` is 0)        just wait
+///     they `rest` after each value         just wait, since a rest begins when a value has spread
+///     they send at most a value a second   wait briefly for a gap, and else stop them
+///     they send more                       stop them with the command `rate 0`, and wait
 extension Clusters {
     /// The things that draining has done, apart from advancing the time.
     struct DrainResult {
@@ -90,7 +40,9 @@ extension Clusters {
     /// Returns nil if the cluster cannot be drained: if values are spreading in too large a
     /// cluster, if they have not arrived within `maxDrainSteps`, or if they wait for a paused node.
     mutating func drain() -> DrainResult? {
+        // Process the events that are due at this very instant, which may start one more value.
         settle()
+
         let snapshot = first.snapshot(columns: 0)
         let workload = snapshot.scenario.workload
         if hasNothingToDrain(snapshot) { return .withoutCommands }
@@ -123,12 +75,12 @@ extension Clusters {
     /// Runs to the next gap between the values of a light load. Returns false and changes nothing
     /// if the load is not light, if a past moment is shown, or if no gap comes soon.
     ///
-    /// Using a gap saves the commands that stop and restart the clients, which would lengthen the
-    /// shell command that repeats the run.
+    /// On exit, the dashboard prints a shell command that repeats the run with all its commands.
+    /// Using a gap keeps that short, because the clients need not be stopped and restarted.
     private mutating func advanceToGap(in workload: Workload) -> Bool {
-        guard workload.valueRate <= Self.maxLightValueRate, first.history.isLive else {
-            return false
-        }
+        let valuesPerSecond = workload.valueRate
+        let isLightLoad = valuesPerSecond <= Self.maxLightValueRate
+        guard isLightLoad, first.history.isLive else { return false }
 
         var copy = self
         guard copy.waitForValues(stepLimit: Self.maxStepsUntilGap) else { return false }
@@ -162,27 +114,21 @@ extension Clusters {
     }
 }
 
-extension RunHistory {
-    /// The recorded commands that restart the clients, if the user has rewound into a drain;
-    /// otherwise empty. A new command there replaces the rest of the run, so these commands must be
-    /// repeated, or the clients would stay silent.
-    ///
-    ///     ────┬────────────┬─────────────┬────▶ simulated time
-    ///       rate 0    moment shown    `nextCommands`: topology heap, rate 100
-    var pendingResumption: [LiveCommand] {
-        let hasStoppedClients = appliedEntries.last?.liveCommand == .change(.rate(0))
-        let later = entries.dropFirst(appliedEntries.count)
-        guard hasStoppedClients, let next = later.first else { return [] }
-
-        // A drain ends with its change first. If a new load comes first, the clients were simply
-        // stopped and started again, and this is no drain.
-        guard !next.liveCommand.changesLoad else { return [] }
-
-        let nextCommands = later.prefix { $0.moment.instant == next.moment.instant }
-        return nextCommands.map(\.liveCommand).filter(\.changesLoad)
+extension ClusterSnapshot {
+    /// True if some value is still on its way by ordinary dissemination. A drain waits for such
+    /// values, but not for *stranded* values, which have stopped, are blocked, or await a repair.
+    var isSpreading: Bool {
+        valueStates.incomplete.contains { $0.state.isUnderWay && !$0.state.isStranded }
     }
-}
 
-extension LiveCommand {
-    fileprivate var changesLoad: Bool { change?.changesLoad ?? false }
+    /// True if a node is paused while a running node lacks a recent value. The paused node might
+    /// pass that value on when it resumes, so the value cannot count as finished.
+    fileprivate var waitsForPausedNode: Bool {
+        guard nodeStates.contains(.paused) else { return false }
+
+        return nodeStates.indices.contains { index in
+            nodeStates[index] == .running
+                && recentValues.contains { !$0.holders.contains(NodeID(index)) }
+        }
+    }
 }

@@ -52,11 +52,13 @@ struct Clusters: Sendable {
 
     // MARK: Time
 
-    /// Runs towards `waypoint` while `shouldContinue` returns true. A waypoint is a time limit, and
-    /// may have a *milestone*: an event that ends the step earlier.
+    /// Continues a *step* while `shouldContinue` returns true. A step is the whole way to
+    /// `waypoint`, which is a time limit and perhaps an event to stop at before it, the
+    /// *milestone*. It may take several frames. The result tells the caller what to do next:
     ///
-    /// Returns nil while the step is under way; then false if it has missed its milestone, and
-    /// otherwise true. After a failure of a protocol file, it returns true.
+    ///     nil     call again in the next frame
+    ///     true    stop
+    ///     false   stop, and tell the user that the milestone has not occurred
     ///
     /// The first cluster that is still running is the *leader*, whose events end a step. The other
     /// clusters follow it to the same time.
@@ -73,6 +75,7 @@ struct Clusters: Sendable {
             rivals.insert(leader, at: index)
         }
 
+        // The screen shows a failure anyway, so it needs no notice about a missed milestone.
         if failure != nil { return true }
         return outcome
     }
@@ -99,6 +102,7 @@ struct Clusters: Sendable {
 
     mutating func advance(to instant: Instant) { changeAll { $0.advance(to: instant) } }
 
+    /// Shows another moment of the part recorded so far.
     mutating func seek(to instant: Instant) { changeAll { $0.seek(to: instant) } }
 
     /// Takes the cluster that is ahead back by a step, and the other clusters to the same time.
@@ -132,7 +136,7 @@ struct Clusters: Sendable {
             rivals[index].apply(translated)
         }
 
-        hideEarlierRunsInRace()
+        discardReplacedRunsInRace()
         return isFork
     }
 
@@ -146,11 +150,14 @@ struct Clusters: Sendable {
     mutating func endRace() {
         rivals = []
         trial = nil
+
+        // Go to the latest recorded moment, in case the user has rewound. A seek stops there.
         first.seek(to: .distantFuture)
 
-        // The clients of a race are silent, but already have the schedule of one value at a time.
-        // Any rate above zero starts them.
-        first.apply(.change(.rate(Scenario.opening.workload.rate)))
+        // The clients of a race are set to send each value after the previous one has spread. For
+        // such clients the rate is only a switch: 0 during the race, and any other number for on.
+        let rateForOn = Scenario.opening.workload.rate
+        first.apply(.change(.rate(rateForOn)))
     }
 
     // MARK: Replaying
@@ -176,7 +183,7 @@ struct Clusters: Sendable {
             unreachedMoment = nil
         }
         trial = nil
-        hideEarlierRunsInRace()
+        discardReplacedRunsInRace()
     }
 
     /// Repeats each run that has a new version in `files`. Returns the times of their failures.
@@ -195,9 +202,10 @@ struct Clusters: Sendable {
         return failureTimes
     }
 
-    /// Discards the runs that a rewrite of the past has replaced, if this is a race. Its charts
-    /// show the rivals instead of an earlier run.
-    private mutating func hideEarlierRunsInRace() {
+    /// Discards the replaced runs, if this is a race. When a command in the past replaces the rest
+    /// of a run, the cluster keeps the old run for the charts to show beside the new one. The
+    /// charts of a race show the rivals instead, and so have no use for it.
+    private mutating func discardReplacedRunsInRace() {
         if !rivals.isEmpty { changeAll { $0.hideEarlierRun() } }
     }
 }

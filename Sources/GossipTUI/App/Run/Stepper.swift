@@ -4,8 +4,14 @@ import Lessons
 /// Moves a run forward to a `Waypoint`, and back by steps, for `ClusterRun`.
 ///
 /// A waypoint is a time limit, and may have a *milestone*: a kind of event that ends the step
-/// earlier. One such kind is the *wave*: the next message from which a node learns a value, with
-/// all messages that arrive at nearly the same time. The history calls such a message *news*.
+/// earlier. Milestones are given as a `StepUnit`:
+///
+///     .wave     the next *news*, a message from which a node learns a value, together with all
+///               messages that arrive at nearly the same time
+///     .single   the next event of any kind, the next delivery, or the next batch
+///     .upload   the next value that a certain node queues for sending
+///
+/// The fourth unit, `.time`, is no milestone. A step by a fixed time has only a limit.
 ///
 /// The run advances in short *slices* of simulated time, so that the caller can stop it in time for
 /// the next frame.
@@ -24,6 +30,9 @@ struct Stepper: Sendable {
     // MARK: Forward
 
     /// Runs `history` towards `waypoint`, while `shouldContinue` returns true.
+    ///
+    /// Returns `.ranOut` at the time limit or the end of the run. For a waypoint without a
+    /// milestone, that is the normal end of the step.
     mutating func advance(
         _ history: inout RunHistory, to waypoint: Waypoint, following script: ScriptedCommands,
         while shouldContinue: (_ now: Instant) -> Bool
@@ -84,7 +93,7 @@ struct Stepper: Sendable {
             if history.step(to: event, until: end) { return true }
         case .upload(let node):
             if history.stepToUpload(by: node, until: end) { return true }
-        case .time: break
+        case .time: break  // Not a milestone.
         }
 
         // No event has occurred. Run to `end`, which applies the cue if there is one.
@@ -93,12 +102,16 @@ struct Stepper: Sendable {
         return hasAppliedCue && doesCueEndStep(to: milestone)
     }
 
-    /// Returns true if a cue's command counts as the `milestone`. It does not if the step waits for
-    /// a delivery, a batch or an upload.
+    /// Returns true if a step to `milestone` also ends at a cue.
+    ///
+    /// A cue, such as the cutting of a link, is an event too. The two general steps, by wave and by
+    /// any event, stop there, so that the user sees it happen. A user who has asked for one
+    /// specific kind of event is taken past the cue to that event.
     private static func doesCueEndStep(to milestone: StepUnit) -> Bool {
         switch milestone {
-        case .wave, .single(.event), .time: true
+        case .wave, .single(.event): true
         case .single(.delivery), .single(.batch), .upload: false
+        case .time: true  // Not a milestone.
         }
     }
 
@@ -108,7 +121,10 @@ struct Stepper: Sendable {
     /// event within `StepUnit.maxSearchSpan`.
     mutating func stepBack(_ history: inout RunHistory, by unit: StepUnit) -> Bool {
         switch unit {
-        case .wave, .upload: return stepBackOneWave(&history)
+        case .wave: return stepBackOneWave(&history)
+        case .upload:
+            // No key asks for this: `PlaybackClock` goes back through uploads by seeking.
+            return stepBackOneWave(&history)
         case .single(let event):
             return history.stepBack(to: event, since: history.run.now - StepUnit.maxSearchSpan)
         case .time(let span):
@@ -117,11 +133,13 @@ struct Stepper: Sendable {
         }
     }
 
-    /// Goes back to the start of the latest step, or else to the end of the previous wave:
+    /// Undoes the latest wave step, if it has ended at the moment shown. Otherwise goes back to
+    /// the end of the previous wave. For example, if the screen shows wave B:
     ///
-    ///     ────┬──────────┬──────────────┬──────────┬────▶ simulated time
-    ///       news    + `waveSpan`      news        here
-    ///               (the result)   (the wave on the screen, which is skipped)
+    ///         ├── wave A ──┤            ├── wave B ──┤
+    ///     ─────────────────┬─────────────────────────┬────▶ simulated time
+    ///                  after the                 before the
+    ///                  step back                 step back
     private mutating func stepBackOneWave(_ history: inout RunHistory) -> Bool {
         let here = history.run.now
 

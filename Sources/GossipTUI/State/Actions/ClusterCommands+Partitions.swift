@@ -8,8 +8,9 @@ import Formats
 /// between them (`Fault.cut`). A `PartitionKind` has random sides (`Fault.partition`). In the
 /// partition menu, the digits 1 to 5 choose a partition, and 0 heals.
 ///
-/// There are also two ways to heal. `.healLinks` ends the fault of certain links, whereas `.heal`
-/// ends all faults of links that the user has caused, such as cuts and losses.
+/// There are also two ways to heal. `.healLinks` ends the user's fault on certain links, whereas
+/// `.heal` ends all the user's faults of links, such as cuts and losses. Neither ends a fault that
+/// the scenario has scheduled, which ends by itself.
 extension ClusterCommands {
     func partition(_ kind: PartitionKind) -> ActionResult {
         guard snapshot.scenario.nodeCount <= kind.largestNodeCount else {
@@ -57,15 +58,22 @@ extension ClusterCommands {
     private var toggleKey: String { context.keys.label(for: .cluster(.toggleCut)) }
     private static let digitsHint = "1-5 pick another partition"
 
-    /// True if `toggleCut` would heal: some links are cut, and there is a fault that it can end.
-    /// That is a fault that `.heal` ends (`isHealable`), or else a partition.
+    /// True if `toggleCut` would try to heal, and false if it would partition the cluster.
     var toggleHeals: Bool {
         let hasCutLinks = !snapshot.blockedLinks.isEmpty
-        return hasCutLinks && (snapshot.isHealable || !commandsToHealPartitions.isEmpty)
+        guard hasCutLinks else { return false }
+        if snapshot.isHealable { return true }
+
+        // `.heal` would end nothing, as when the scenario has scheduled the cut. If that cut is a
+        // partition, the key still means "heal", though in vain, and adds no second partition.
+        let isPartitioned = !commandsToHealPartitions.isEmpty
+        return isPartitioned
     }
 
-    /// Heals if `toggleHeals` is true, and otherwise partitions the cluster in halves. While the
-    /// notice is shown, the digits of the partition menu work too, as released manuals promise.
+    /// Heals if `toggleHeals` is true, and otherwise partitions the cluster in halves.
+    ///
+    /// The notice offers the digits of the partition menu, which work for as long as it is shown.
+    /// So the user can pick another partition without opening the menu.
     func toggleCut() -> ActionResult {
         if toggleHeals { return healByToggle() }
 
@@ -76,7 +84,6 @@ extension ClusterCommands {
     /// Heals the partitions or, if the cut links form no partition, everything.
     private func healByToggle() -> ActionResult {
         let commands = commandsToHealPartitions.isEmpty ? [.heal] : commandsToHealPartitions
-
         let leavesFaults = leavesLinkFaults(commands)
 
         let words =

@@ -4,9 +4,15 @@ import Formats
 
 /// The commands and notices for the keys that step through topologies and batch intervals.
 ///
-/// `request` refuses commands once the run is over. For these two settings, however, the model can
-/// start a new run instead (see `DashboardModel.chooseRun`). Where that is wanted, the methods
-/// below bypass `request`, and return the commands directly.
+/// These methods only return commands. `DashboardModel.chooseRun` then decides whether they change
+/// the present run, or start a new run with the new setting. It usually starts a new run
+///
+/// - for either setting, if the run is *judged* (`hasOutcome`): it gets a verdict at its end, which
+///   is valid for only one setting;
+/// - for a topology, also if the present run cannot show it, for example because it is over.
+///
+/// Commands normally pass through `request`, but that refuses them once the run is over. So where a
+/// run is over and a new one should follow, the methods bypass it, and return `.perform` directly.
 extension ClusterCommands {
     /// True if the mode lets the model start a new run to demonstrate a change.
     private var modeAllowsNewRun: Bool { context.mode.traits.demonstratesCommands }
@@ -15,9 +21,9 @@ extension ClusterCommands {
 
     /// Switches to the next (`offset` 1) or the previous (-1) topology that allows this many nodes.
     func switchTopology(by offset: Int, in exploration: Exploration) -> ActionResult {
-        // If the run gets a verdict or is over, another topology usually means a new run. With
-        // nodes that ignore the topology, that run would only repeat this one.
-        if snapshot.isTopologyUnused, hasOutcome || cluster.isOver {
+        // If the nodes ignore the topology, a new run would only repeat this one, so refuse.
+        let wouldStartNewRun = hasOutcome || cluster.isOver
+        if snapshot.isTopologyUnused, wouldStartNewRun {
             return .notice("the topology has no effect: the nodes do not use its links")
         }
 
@@ -26,8 +32,8 @@ extension ClusterCommands {
         let commands: [LiveCommand] = [.change(.overlay(next))]
         let words = "topology \(next.title)"
 
-        let wantsNewRun = cluster.isOver && cluster.realNodes == nil && modeAllowsNewRun
-        if wantsNewRun { return .perform(.commands(commands), notice: words) }
+        let restartsEndedRun = cluster.isOver && cluster.realNodes == nil && modeAllowsNewRun
+        if restartsEndedRun { return .perform(.commands(commands), notice: words) }
 
         let remark = snapshot.isTopologyUnused ? ": the nodes do not use its links" : ""
         return request(commands, notice: words + remark + snapshot.renamingNote(for: next))
@@ -65,13 +71,13 @@ extension ClusterCommands {
             words = "no batching: values are sent at once"
         }
         let commands: [LiveCommand] = [.change(.broadcastProtocol(next))]
-        if wantsNewVerdict { return .perform(.commands(commands), notice: words) }
+        if batchesRestartEndedRun { return .perform(.commands(commands), notice: words) }
         return request(commands, notice: words)
     }
 
     /// True if the run has finished with a verdict, and another batch interval should get its own
-    /// in a new run. False while faults are active.
-    private var wantsNewVerdict: Bool {
+    /// in a new run. False while faults are active, since a new run would drop the user's faults.
+    private var batchesRestartEndedRun: Bool {
         let hasVerdict = cluster.phase == .finished && hasOutcome
         return hasVerdict && snapshot.faults.isEmpty && cluster.isSingleSimulation
             && modeAllowsNewRun
@@ -81,8 +87,9 @@ extension ClusterCommands {
     ///
     ///     none ─▶ 50 ms ─▶ 100 ms ─▶ 200 ms ─▶ 500 ms ─▶ 20 ms ─▶ none
     ///
-    /// The cycle begins with the 50 ms of the article that the project follows, so the shortest
-    /// interval comes last. A protocol that always batches skips "none".
+    /// The first press gives 50 ms, the interval in "Efficient Gossip in Distributed Systems", the
+    /// article that this project implements. That is why the shortest interval comes last. A
+    /// protocol that always batches skips "none".
     private static func nextBatchInterval(of broadcastProtocol: BroadcastProtocol) -> TimeSpan? {
         let ascending: [TimeSpan] = [50, 100, 200, 500].map { .milliseconds($0) }
         let shortest = TimeSpan.milliseconds(20)

@@ -10,8 +10,8 @@ import Formats
 /// n3", or only the notice "n3 is down: it cannot broadcast".
 struct ClusterCommands {
     let context: ActionContext
-    /// True if the run gets a *verdict* at its end: it has real nodes (the user's own programs), or
-    /// a challenge applies to it.
+    /// True if the run will be judged at its end, or has been. The keys for the topology and the
+    /// batch interval need this (see `ClusterCommands+Settings.swift`).
     let hasOutcome: Bool
     /// True if the user has chosen the *pace*, the rule by which clients send new values.
     let hasChosenPace: Bool
@@ -19,13 +19,23 @@ struct ClusterCommands {
     var snapshot: ClusterSnapshot { cluster.snapshot }
     var cluster: ClusterState { context.cluster }
 
-    /// Returns `commands` with their `notice`, or a refusal if they are impossible or useless.
+    /// Returns `commands` with their `notice`, or a refusal if they are useless or impossible.
+    ///
+    /// A list that is only partly useless is not refused. For example, if the user restarts n1 and
+    /// n2 while only n1 is down, the result has the restart of n1 alone.
     func request(_ commands: [LiveCommand], notice: String) -> ActionResult {
+        func refusal(_ reason: String) -> ActionResult {
+            ActionResult(notice: reason, advice: adviceOnUselessRestart(commands))
+        }
+
+        // Refuse a list that would change nothing at all, with a reason such as "n2 is not down".
+        if let reason = noOpReason(of: commands) { return refusal(reason) }
+
         // Leave out the restarts of nodes that are not down, and resumptions of those not paused.
+        // The remaining commands must be possible in this mode, and with these nodes.
         let effective = commands.filter { unmetRequirement(of: $0) == nil }
-        let reason = noOpReason(of: commands) ?? context.refusal(of: .cluster(.commands(effective)))
-        if let reason {
-            return ActionResult(notice: reason, advice: adviceOnUselessRestart(commands))
+        if let reason = context.refusal(of: .cluster(.commands(effective))) {
+            return refusal(reason)
         }
 
         // New settings may call for another pace of the clients, which is one more command.
@@ -37,7 +47,10 @@ struct ClusterCommands {
     }
 
     /// Returns the pace that goes with the `next` settings; nil if the clients go on as they are.
-    /// Batches save messages only if values keep coming, so they get a `SteadyLoad`.
+    ///
+    /// Batching saves messages only if values keep coming. So when the user switches batching on,
+    /// `SteadyLoad` may have the clients send a steady stream of values. It returns them to their
+    /// opening pace when batching is switched off.
     func pace(for next: Scenario) -> Workload.Pace? {
         // Leave alone a pace that the user has chosen, and that of a prepared run such as a lesson.
         let mayChangePace =
@@ -83,7 +96,10 @@ struct ClusterCommands {
     }
 
     /// Returns `node` as the target of a fault. The command `.strike` starts such a fault.
-    private static func target(_ node: NodeID) -> NodeTarget { .nodes(.nodes(NodeSet([node]))) }
+    private static func target(_ node: NodeID) -> NodeTarget {
+        let groupOfOne = NodeGroup.nodes(NodeSet([node]))
+        return NodeTarget.nodes(groupOfOne)
+    }
 
     /// The words after a node's name in the notices of a kill and of a restart.
     private var crashWords: (kill: String, restart: String) {

@@ -1,0 +1,71 @@
+import Drawing
+import Engine
+
+/// A copy of the clusters in which no value is spreading any more.
+///
+/// If the topology changes while a value is being flooded, the value can miss nodes. And a value
+/// that meets two topologies, or two batch intervals, measures neither of them. So before such a
+/// change, the cluster is *drained*: it runs on without new values until those in flight arrive.
+///
+///     ────┬──────────────────────────┬────▶ simulated time
+///       rate 0                  the change, and the commands
+///     (clients stop)            that restart the clients
+///
+/// If the clients have to be stopped for this, they get an ordinary recorded command, `rate 0`, so
+/// that repeating the run needs no special case for a drain. `Clusters.drain` does the work.
+struct DrainedClusters {
+    @Indirect private(set) var clusters: Clusters
+    /// True if the clients were stopped, and need commands to continue.
+    private let hasStoppedClients: Bool
+    /// True if the clients were stopped at a past moment, which has replaced the rest of the run.
+    let isFork: Bool
+
+    /// Nil if `original` cannot be drained.
+    init?(_ original: Clusters) {
+        var copy = original
+        guard let result = copy.drain() else { return nil }
+        clusters = copy
+        hasStoppedClients = result.hasStoppedClients
+        isFork = result.isFork
+    }
+
+    /// Returns the user's `commands`, followed by those that restart the clients if they were
+    /// stopped. `workload` is the load that the user wants, with `commands` already applied to it.
+    func resuming(_ workload: Workload, after commands: [LiveCommand]) -> [LiveCommand] {
+        guard hasStoppedClients else { return commands }
+
+        // Any change of the load among the commands is part of `workload`, which is set below.
+        var result = commands.filter { !$0.changesLoad }
+
+        // Clients may send by a schedule, their *pace*, such as a value every 20 ms. `rate 0` has
+        // removed that schedule, so restore it before the rate switches the clients on again.
+        if let pace = workload.pace { result.append(.change(.pace(pace))) }
+        result.append(.change(.rate(workload.rate)))
+        return result
+    }
+}
+
+extension RunHistory {
+    /// The recorded commands that restart the clients, if the user has rewound into a drain;
+    /// otherwise empty. A new command there replaces the rest of the run, so these commands must be
+    /// repeated, or the clients would stay silent.
+    ///
+    ///     ────┬────────────┬─────────────┬────▶ simulated time
+    ///       rate 0    moment shown    `nextCommands`: topology heap, rate 100
+    var pendingResumption: [LiveCommand] {
+        let hasStoppedClients = appliedEntries.last?.liveCommand == .change(.rate(0))
+        let later = entries.dropFirst(appliedEntries.count)
+        guard hasStoppedClients, let next = later.first else { return [] }
+
+        // A drain ends with its change first. If a new load comes first, the clients were simply
+        // stopped and started again, and this is no drain.
+        guard !next.liveCommand.changesLoad else { return [] }
+
+        let nextCommands = later.prefix { $0.moment.instant == next.moment.instant }
+        return nextCommands.map(\.liveCommand).filter(\.changesLoad)
+    }
+}
+
+extension LiveCommand {
+    fileprivate var changesLoad: Bool { change?.changesLoad ?? false }
+}
