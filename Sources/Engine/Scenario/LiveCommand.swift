@@ -33,9 +33,11 @@ package enum LiveChange: Hashable, Sendable {
     case broadcastProtocol(BroadcastProtocol)
     /// The latency and loss of messages.
     case network(NetworkModel)
-    /// The number of requests that clients send per second, at random times.
+    /// The number of requests that clients send per second, at random times. Zero silences the
+    /// clients.
     case rate(Double)
-    /// A schedule by which clients broadcast, in place of requests at random times.
+    /// A schedule by which clients broadcast, in place of requests at random times. While there is
+    /// a pace, the rate is only a switch: zero is off, and any positive rate is on.
     case pace(Workload.Pace)
     /// The faults that occur at random.
     case nemesis(Nemesis)
@@ -60,9 +62,9 @@ package enum LiveChange: Hashable, Sendable {
         case .broadcastProtocol(let newProtocol): scenario.broadcastProtocol = newProtocol
         case .network(let network): scenario.network = network
         case .rate(let rate):
-            // Clients that are sending switch from their pace to requests at the new rate. Clients
-            // that are silent (rate 0) keep their pace, and the new rate only switches them on.
-            // The clusters of the dashboard's race begin silent in this way.
+            // A new rate for clients that are sending asks for requests at random times, so it
+            // removes their pace. For silent clients, it only switches them on, and they follow
+            // their pace if they have one. The clusters of the dashboard's race begin in this way.
             let areClientsSending = scenario.workload.rate > 0
             if areClientsSending { scenario.workload.pace = nil }
             scenario.workload.rate = rate
@@ -80,8 +82,9 @@ extension Scenario {
     /// version vectors and the clients' turns all assume a fixed size. A new node would also need a
     /// join protocol to get the earlier values, which a flood does not have.
     ///
-    /// A different `Workload.pace` needs a restart too, because the public `ScenarioChange` cannot
-    /// express it.
+    /// The result never contains `.pace`, because the public `changes(from:)` converts it to
+    /// `ScenarioChange`s, which have no such case. A different pace therefore needs a restart too,
+    /// unless a new rate simply removes the pace (see `LiveChange.apply`).
     package func liveChanges(from previous: Scenario) -> [LiveChange]? {
         // Collect the differences that a running cluster can adopt. The overlay is passed without
         // its seed, because a scenario puts its own seed into any overlay that it gets.

@@ -1,15 +1,14 @@
-/// Speeds up a protocol file (a protocol written in Python) by finding the next events that cannot
-/// affect each other, so that its `ProtocolRunner` can compute them together. A round trip to
-/// Python costs more than most handlers.
+/// Speeds up a protocol file (a protocol written in Python). A round trip to Python costs more than
+/// most handlers, so this type finds coming events that the `ProtocolRunner` can compute in a
+/// single round trip.
 ///
-/// This is the lookahead of conservative parallel simulation. No message arrives sooner than the
-/// latency, so nothing that a handler sends can change the events within that time. To find those
-/// events, we run a copy of the simulation in which the handlers do nothing.
+/// It is the lookahead of conservative parallel simulation. With a latency of 100 ms, nothing that
+/// a handler sends now can change the events of the next 99 ms. One search for such events is an
+/// *attempt*: `requestAttempt` says when to make one, and `prefetch` makes it. An attempt copies
+/// the whole run, so attempts that find few events become rarer.
 ///
-/// After a step, `SimulatedCluster` calls `requestAttempt`, and then makes an *attempt* with
-/// `prefetch`. Each attempt copies the run, so attempts that find few events become rarer. Progress
-/// is measured in `Simulation.eventCount`. The numbers below are tuned for speed, and do not change
-/// the result of a run.
+/// Progress is measured in `Simulation.eventCount`. The numbers below are tuned for speed, and do
+/// not change the result of a run.
 struct Lookahead: Sendable {
     /// The most events that one attempt looks for.
     private static let maxWantedCount = 4_096
@@ -31,7 +30,10 @@ struct Lookahead: Sendable {
     mutating func requestAttempt(in simulation: inout Simulation) -> Bool {
         guard simulation.eventCount >= nextAttempt else { return false }
 
-        // On Maelstrom's network, `lookaheadSpan` holds only while all inboxes are busy.
+        // Maelstrom's network has an `Inbox` for each node, which is busy while a message is on its
+        // way to that node. An idle inbox would react at once to a newly sent message, by drawing
+        // random delays, and that would shift the delays of other events. An ideal network has no
+        // inboxes, so it always passes that part of the test.
         let isSpanKnown = simulation.lookaheadSpan != nil
         isAttemptPending = isSpanKnown && simulation.inboxes.allSatisfy { $0.isBusy }
         if !isAttemptPending {
@@ -46,8 +48,8 @@ struct Lookahead: Sendable {
     mutating func prefetch(
         for cluster: SimulatedCluster, by runner: any ProtocolRunner, until limit: Instant
     ) {
-        let (events, eventCounts) = cluster.certainEvents(atMost: wantedCount, until: limit)
-        let computedCount = runner.prefetch(events)
+        let certain = cluster.certainEvents(atMost: wantedCount, until: limit)
+        let computedCount = runner.prefetch(certain.events)
         isAttemptPending = false
 
         // An attempt must yield `worthwhileCount` events to pay for the copy, which costs more in
@@ -58,31 +60,36 @@ struct Lookahead: Sendable {
 
         // The runner stops early if a handler sets a timer or changes links. If it computed all
         // events, look twice as far next time; otherwise, about twice as far as it got.
-        let hasComputedAll = computedCount == events.count
+        let hasComputedAll = computedCount == certain.events.count
         let baseCount = hasComputedAll ? wantedCount : max(computedCount, worthwhileCount)
         wantedCount = min(Self.maxWantedCount, 2 * baseCount)
 
+        // The next attempt comes after the simulation has passed the last computed event.
         prefetchedEventCount =
-            computedCount > 0 ? eventCounts[computedCount - 1] : cluster.eventCount
+            computedCount > 0 ? certain.eventCountAfter[computedCount - 1] : cluster.eventCount
         nextAttempt = prefetchedEventCount + backoff
     }
 }
 
 extension Simulation {
-    /// The time within which no newly sent message has an effect; nil if that is not known.
-    ///
-    /// On Maelstrom's network (not `isIdeal`), each node has an `Inbox` with a simulated thread
-    /// that delivers its messages. There, the span holds only while all threads are busy. A message
-    /// wakes an idle thread at once, and the random delays that it draws would change other events.
+    /// The time within which no newly sent message can arrive; nil if `Lookahead` should not try.
+    /// With a latency of zero it is negative, and an attempt finds no events.
     var lookaheadSpan: TimeSpan? {
-        if !isIdeal && outages.areAnyStopped { return nil }
+        // A message on Maelstrom's network may arrive up to a millisecond early. On an ideal
+        // network, the same margin keeps the end of the span before the first new arrival.
+        let margin = TimeSpan.milliseconds(1)
 
-        // `constantLatency` is nil if latencies vary. `uniformLatency` is nil then too, and also
-        // with loss, faults of links or a bandwidth limit.
-        let fixedLatency = isIdeal ? network.constantLatency : network.uniformLatency
-        guard let latency = fixedLatency else { return nil }
+        // On an ideal network, messages travel independently. Losses and faults make none of them
+        // arrive sooner, so it is enough that the configured latency is a constant.
+        if isIdeal {
+            guard let latency = network.constantLatency else { return nil }
+            return latency - margin
+        }
 
-        // A thread may deliver up to a millisecond early.
-        return latency - .milliseconds(1)
+        // On Maelstrom's network, messages wait for each other in the inboxes. As a precaution, we
+        // try only in the simplest case, and leave the others to `NodeLookahead`: all nodes run,
+        // and all messages fare alike, without loss, faulty links or a bandwidth limit.
+        guard !outages.areAnyStopped, let latency = network.uniformLatency else { return nil }
+        return latency - margin
     }
 }

@@ -1,40 +1,47 @@
-/// Speeds up a protocol file (a protocol written in Python) on Maelstrom's network by announcing
-/// the next event of each node in advance. The announced events join the next request to Python,
-/// which saves round trips. `SimulatedCluster` uses this where `Lookahead` cannot work: with random
-/// latencies, faults or idle nodes.
+/// Speeds up a protocol file (a protocol written in Python) by predicting the next event of each
+/// node, and *announcing* it to the `ProtocolRunner`. The runner adds the announced events to its
+/// next request to Python, and keeps the results until the events happen. That saves round trips. A
+/// wrong prediction only costs time, because its result is not used.
 ///
-/// The thread of a node's `Inbox` sleeps until the message that it has taken is due, and no other
-/// message can overtake that message. So the next event of a node with a busy thread is certain,
-/// whatever other nodes do. The methods take the simulation as `inout` only to avoid copying it.
+/// It works on the imitation of Maelstrom's network, where the messages to a node queue in its
+/// `Inbox`. A *busy* inbox has taken one message, which it will deliver at its `wakeTime`, and
+/// which no other can overtake. So that node's next message is known, whatever other nodes do.
+///
+/// The methods take the simulation as `inout` only to avoid copying it.
 struct NodeLookahead: Sendable {
     /// The time of the latest event that the runner has been told about.
     private(set) var latestAnnouncedTime = Instant.zero
     /// Entry i is the time of the latest event that was found for node i.
     private var announcedTimes: [Instant] = []
-    /// The time of the next command or other event that may change any node, such as a fault. From
-    /// then on, nothing is certain.
+    /// The time of the next command or other event that may change any node, such as a fault. Only
+    /// earlier events are announced.
     private var horizon = Instant.zero
     /// The simulation's `eventCount` at which all nodes are looked at again.
     private var nextSweep = 0
 
-    /// Announces the events that have become certain with the latest step. No command comes before
+    /// Announces the events that the latest step has made predictable. No command comes before
     /// `nextCommandTime`.
     mutating func update(
         _ simulation: inout Simulation, _ nodes: inout SimulatedNodes, nextCommandTime: Instant
     ) {
-        // Announce nothing while any reply may end the run, or at the very instant of `horizon`.
-        guard !simulation.awaitsLastReplies, simulation.now != horizon else { return }
+        // The run is about to end with its last reply, so further events may never happen.
+        guard !simulation.awaitsLastReplies else { return }
+        // Several events can share an instant, so the one that set `horizon` may still be to come.
+        // The next horizon is found once the clock has moved on.
+        guard simulation.now != horizon else { return }
 
         if announcedTimes.isEmpty {
             announcedTimes = Array(repeating: .zero, count: nodes.all.count)
         }
         if simulation.now > horizon { horizon = min(nextCommandTime, simulation.nextDisturbance) }
 
-        // Nothing reaches an idle node before `idleUntil`. It may get a request as soon as a client
-        // operates, and a message after the latency, less the millisecond by which a thread may
-        // deliver early.
-        let latency = (simulation.network.constantLatency ?? .zero) - .milliseconds(1)
-        let idleUntil = min(simulation.now + latency, simulation.nextOperation ?? .distantFuture)
+        // A node with an idle inbox is left alone until `idleUntil`: the earliest arrival of a
+        // message that is sent now, or the next request of a client. This network may deliver a
+        // millisecond early, as Maelstrom does. With random latencies there is no such guarantee:
+        // `idleUntil` is then in the past, and nothing is announced for idle nodes.
+        let shortestTrip = (simulation.network.constantLatency ?? .zero) - .milliseconds(1)
+        let idleUntil = min(
+            simulation.now + shortestTrip, simulation.nextOperation ?? .distantFuture)
 
         // Look at the node that has just acted and, now and then, at all nodes. Such a sweep takes
         // O(nodes), so a larger cluster waits longer for the next.
@@ -50,17 +57,19 @@ struct NodeLookahead: Sendable {
             if announcedTimes[index] > simulation.now { continue }
 
             // The next event is the protocol's timer or the taken message, whichever is strictly
-            // earlier. For an idle node, only a timer before `idleUntil` is certain.
+            // earlier. For an idle node, only a timer before `idleUntil` is predictable.
             let isBusy = simulation.inboxes[index].isBusy
             let arrival = isBusy ? simulation.inboxes[index].wakeTime : idleUntil
-            // `firstStrategyTimer` is the number of the protocol's first own timer.
+            // All timers that the Python code sets share the number `firstStrategyTimer`. If
+            // another timer of the node comes first, the prediction may be wrong, which is
+            // harmless.
             let timer = simulation.timers[firstStrategyTimer, of: NodeID(index)] ?? .distantFuture
             let isTimerNext = timer < arrival
             let isMessageNext = isBusy && arrival < timer
             let instant = min(arrival, timer)
-            let isCertain = (isTimerNext || isMessageNext) && instant < horizon
+            let isPredictable = (isTimerNext || isMessageNext) && instant < horizon
             let isAlreadyAnnounced = instant == announcedTimes[index]
-            guard isCertain, !isAlreadyAnnounced else { continue }
+            guard isPredictable, !isAlreadyAnnounced else { continue }
 
             announcedTimes[index] = instant
             latestAnnouncedTime = max(latestAnnouncedTime, instant)
@@ -99,7 +108,7 @@ extension Simulation {
     }
 
     /// Tells the protocol of `node` about its next event: its timer if `isTimer`, and otherwise the
-    /// message that its thread has taken.
+    /// message that its inbox has taken.
     fileprivate mutating func announceEvent(
         of node: NodeID, at instant: Instant, isTimer: Bool, _ nodes: inout SimulatedNodes
     ) {
@@ -109,19 +118,21 @@ extension Simulation {
         if !isTimer {
             guard let queued = inboxes[node.index].taken?.message, !queued.isRequest else { return }
             let content = messages.content(queued.content)
-            // Announce only a message that calls exactly one handler of the file: a single value
-            // that is new to the node, or a control message. Any other message calls a handler for
-            // each of its new values.
-            let isOneEvent =
+            // A message calls a handler once for each value that is new to the node, but a forecast
+            // describes exactly one call. So announce only a single new value, or a control message
+            // (a message of the protocol's own, such as a request).
+            let callsOneHandler =
                 if let value = queued.content.value {
                     !holdings.contains(value, at: node)
                 } else {
                     content.controlMessage != nil
                 }
-            guard isOneEvent else { return }
+            guard callsOneHandler else { return }
             message = Message(queued, content)
         }
 
+        // `connectionVersion` rises when links or the states of nodes change. The node ignores the
+        // forecast if it has not seen this version yet, since its view of its peers is then stale.
         let forecast = NodeForecast(
             instant: instant, message: message, held: holdings.values(at: node),
             connectionVersion: connectionVersion)

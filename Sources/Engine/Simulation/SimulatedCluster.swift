@@ -20,9 +20,8 @@ struct SimulatedCluster: Sendable {
     private var scriptProgress = ScriptResult()
     /// The time of the script's next command, or of its end; `.distantFuture` if there is neither.
     private var nextCommandTime = Instant.distantFuture
-    /// The two ways to find the coming events of a protocol file; see `runWithLookahead`.
-    private var lookahead = Lookahead()
-    private var nodeLookahead = NodeLookahead()
+    /// The state of the search for the coming events of a protocol file.
+    private var lookahead = CombinedLookahead()
 
     /// Creates a cluster at time zero, with all nodes started and nothing sent yet.
     init(_ scenario: Scenario, isMeasured: Bool, isObserved: Bool = false) {
@@ -38,7 +37,9 @@ struct SimulatedCluster: Sendable {
     mutating func recordLateDeliveries() {
         let nodeCount = simulation.scenario.nodeCount
         simulation.measurements.deliveryLog = DeliveryLog(nodeCount: nodeCount)
-        // A run until convergence may already have broadcast its value, so add that value now.
+        // Late deliveries are judged from the log, and the latencies of the other deliveries are
+        // collected for each value. A value that was broadcast at time zero, before the log
+        // existed, has no such collection yet.
         for spread in simulation.measurements.ledger.incompleteSpreads() {
             simulation.measurements.undisturbedLatencies.begin(spread.value, nodeCount: nodeCount)
         }
@@ -74,7 +75,9 @@ struct SimulatedCluster: Sendable {
             // A fault or the end of a round may visit all nodes, so it counts as many events.
             let sweepCount = simulation.effort.faultCount + simulation.effort.roundCount
             let eventsPerSweep = 256
-            return simulation.eventCount + simulation.messageCount + simulation.effort.listedCount
+            // A message that lists many values costs more than a message with one.
+            let itemsInMessages = simulation.effort.listedCount
+            return simulation.eventCount + simulation.messageCount + itemsInMessages
                 + eventsPerSweep * sweepCount
         }
     }
@@ -182,6 +185,12 @@ struct SimulatedCluster: Sendable {
 
     // MARK: The script
 
+    /// Sets `nextCommandTime` to the time of the next command or, after the last, to the script's
+    /// end.
+    ///
+    /// A stored session of the dashboard may have ended between two events of one instant. Its
+    /// `lastWholeInstant` is then a microsecond before its `end`, so that `followScript` takes over
+    /// in time to run only some of that instant's events.
     private mutating func scheduleNextCommand() {
         let givenCount = scriptProgress.eventCounts.count
         let next = scriptedCommands.dropFirst(givenCount).first?.instant
@@ -201,9 +210,9 @@ struct SimulatedCluster: Sendable {
             return
         }
 
-        // All commands are given, so this is the end of the script. A stored session of the
-        // dashboard may have ended between two events of one instant: run exactly as many events as
-        // it had. Clearing `nextCommandTime` keeps `step` from coming back here.
+        // All commands are given, so this is the end of the script. For a stored session, run
+        // exactly as many events as it had. Clearing `nextCommandTime` keeps `step` from coming
+        // back here.
         if let end = script.end, let lastEventCount = script.lastEventCount {
             nextCommandTime = .distantFuture
             run(to: end, eventCount: lastEventCount)
@@ -217,63 +226,26 @@ struct SimulatedCluster: Sendable {
 
     // MARK: Protocol files
 
-    /// Handles the events of a protocol file, and lets its runner compute several at a time.
-    ///
-    /// `lookahead` finds all events of the next stretch of time, and is preferred. When it cannot,
-    /// `nodeLookahead` announces just the next event of each node.
+    /// Handles the events of a protocol file. A round trip to Python is slow, so between the steps
+    /// `lookahead` tells the `runner` of coming events, which it can compute several at a time.
     private mutating func runWithLookahead(by runner: any ProtocolRunner, until instant: Instant) {
         let allowsNodeLookahead = simulation.allowsNodeLookahead
         while step(until: instant) {
-            // An *attempt* of `lookahead` needs all nodes in their present states. Once due, it
-            // therefore waits until the events that `nodeLookahead` has announced are over.
-            let areNodesAhead = simulation.now <= nodeLookahead.latestAnnouncedTime
-            if areNodesAhead && lookahead.isAttemptPending { continue }
-
-            if lookahead.requestAttempt(in: &simulation) {
-                if areNodesAhead { continue }
+            let shouldPrefetch = lookahead.update(
+                &simulation, &nodes, nextCommandTime: nextCommandTime,
+                allowsNodeLookahead: allowsNodeLookahead)
+            if shouldPrefetch {
                 let beforeNextCommand = nextCommandTime - .microseconds(1)
                 lookahead.prefetch(for: self, by: runner, until: beforeNextCommand)
-            } else if allowsNodeLookahead, simulation.eventCount >= lookahead.prefetchedEventCount {
-                // There is no attempt now, and the results of the last attempt are used up.
-                nodeLookahead.update(&simulation, &nodes, nextCommandTime: nextCommandTime)
             }
         }
     }
 
-    /// Returns the next events of a protocol file, as far as no message that their handlers send
-    /// can change them. `eventCounts[i]` is the simulation's `eventCount` after `events[i]`. The
-    /// threads of all inboxes must be busy. See `Lookahead`.
-    func certainEvents(atMost count: Int, until limit: Instant) -> (
-        events: [ExpectedEvent], eventCounts: [Int]
-    ) {
-        guard let span = simulation.lookaheadSpan, let start = nextInstant else { return ([], []) }
-
-        // Run a copy whose nodes only list their events in `expectedEvents`, without handling them.
-        var future = self
-        future.simulation.isMeasured = false
-        future.simulation.expectedEvents = []
-
-        var eventCounts: [Int] = []
-        while eventCounts.count < count, future.step(until: min(limit, start + span)) {
-            // A new phase, a fault or the end of a round may change any node, so stop there.
-            guard future.simulation.phase == phase,
-                future.simulation.effort.faultCount == simulation.effort.faultCount,
-                future.simulation.effort.roundCount == simulation.effort.roundCount
-            else { break }
-
-            // One step may have listed any number of events.
-            let listedCount = future.simulation.expectedEvents?.count ?? 0
-            while eventCounts.count < listedCount {
-                eventCounts.append(future.simulation.eventCount)
-            }
-
-            // The lookahead holds only while the threads of all inboxes are busy.
-            let node = future.simulation.actingNode
-            if !simulation.isIdeal, !future.simulation.inboxes[node.index].isBusy { break }
-        }
-
-        let events = (future.simulation.expectedEvents ?? []).prefix(eventCounts.count)
-        return (Array(events), eventCounts)
+    /// Makes the nodes of a protocol file only list their events in `simulation.expectedEvents`,
+    /// without handling them. Call this on a copy of the run, to find out what will happen next.
+    mutating func beginDryRun() {
+        simulation.isMeasured = false
+        simulation.expectedEvents = []
     }
 
     /// Tells the nodes of a protocol file that the run is over. A second call does nothing.
@@ -311,8 +283,9 @@ extension SimulatedCluster {
         simulation.invoke(operation, &nodes)
     }
 
-    /// Gives each running node the random numbers of the same node in `twin`, and the same timing
-    /// of its batches.
+    /// Gives each running node the random numbers and the batch timing of the same node in `twin`,
+    /// the run with the new settings. This is called right after the change. Otherwise chance, such
+    /// as a lucky choice of gossip peers, could decide which of the two runs looks better.
     mutating func synchronizeNodes(with twin: SimulatedCluster) {
         for node in twin.nodes.all where !simulation.outages.isStopped(node.id) {
             simulation.actingNode = node.id

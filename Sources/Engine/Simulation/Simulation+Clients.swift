@@ -19,6 +19,7 @@ extension Simulation {
     /// Queues the next operation, if there is one before the time limit. Any operation that was
     /// queued for another time is then outdated.
     mutating func scheduleOperation() {
+        // The only operation of such a run is arranged at the start, by `startRounds`.
         if sendsSingleValue { return }
 
         let limit = scenario.workload.timeLimit
@@ -31,7 +32,7 @@ extension Simulation {
         if let nextOperation { queue.insert(.operation, at: nextOperation) }
     }
 
-    /// True if the run has no stream of operations. `startRounds` schedules its value instead.
+    /// True if the run broadcasts one value, and has no stream of operations.
     ///
     /// The getter is mutating, because the compiler would otherwise copy the simulation for it.
     private var sendsSingleValue: Bool {
@@ -43,6 +44,7 @@ extension Simulation {
     mutating func operate(_ nodes: inout some ClusterNodes) {
         guard phase == .operating, nextOperation == now else { return }
 
+        // `startRounds` has queued this event for the end of the warm-up. No other follows it.
         if sendsSingleValue {
             nextOperation = nil
             return broadcastAtRunningNode(&nodes)
@@ -72,7 +74,7 @@ extension Simulation {
         }
         let node = pacer?.nextNode ?? NodeID(clients.choose(among: running))
         broadcastFromExtraClient(node, &nodes)
-        scheduleBurst(at: node)
+        updateBurst(at: node)
     }
 
     /// Broadcasts the only value of a run, after its warm-up. If no node is running, n0 gets it.
@@ -87,9 +89,10 @@ extension Simulation {
         outages.states.indices.filter { outages.states[$0] == .running }
     }
 
-    /// Schedules the next value of a burst at `node`. Bursts are sent only if nodes batch their
-    /// values, because single values would leave them nothing to batch.
-    private mutating func scheduleBurst(at node: NodeID) {
+    /// Tells the pacer, after a value was sent to `node`, whether more may follow there in a burst.
+    /// Bursts are sent only if nodes batch their values, because single values would leave them
+    /// nothing to batch. The caller then queues the next value with `scheduleOperation`.
+    private mutating func updateBurst(at node: NodeID) {
         if current.broadcastProtocol.batching == .eager {
             pacer?.endBurst()
         } else {
@@ -107,7 +110,7 @@ extension Simulation {
         guard isPaced, phase == .operating else { return }
         // It replaces a burst that is under way, and may begin a new burst.
         pacer?.endBurst()
-        scheduleBurst(at: node)
+        updateBurst(at: node)
         scheduleOperation()
     }
 
@@ -126,6 +129,7 @@ extension Simulation {
         // On an ideal network, a running simulated node is sure to reply. `handleAtStoppedNode`
         // schedules the time-out if the node turns out to be stopped.
         let needsTimeout = !isIdeal || hasRealNodes
+        // `areClientsTimed` is false for the tester of real nodes, which calls `giveUp` itself.
         if areClientsTimed && needsTimeout {
             queue.insert(.timeout(operation), at: now + Self.clientTimeout)
         }
@@ -205,14 +209,19 @@ extension Simulation {
     /// overdue operation, or the end of the run.
     private mutating func continueAfterOperation() {
         if isEndOfOperationsOverdue {
+            // The time limit has passed. With real nodes, as in Maelstrom, the recovery before the
+            // final reads begins only when no client waits for a reply any more.
             if clients.openCount == 0 { queue.insert(.endOfOperations, at: now) }
         } else if isOperationOverdue {
+            // An operation was due while all clients were busy. It starts now, and the random gap
+            // until the following operation counts from now.
             isOperationOverdue = false
             clients.beginGap(at: now)
             nextOperation = now
             queue.insert(.operation, at: now)
         }
 
+        // Once clients begin no further operations, the last reply or time-out finishes the run.
         if awaitsLastReplies && clients.areDone { enter(.finished) }
     }
 }

@@ -9,7 +9,8 @@ extension Simulation {
     /// The value has died out if no node holds it. The ending is `.unreachable` if its holders
     /// cannot pass it on. The numbered steps are the ways in which the value may still spread.
     func deadEnd() -> RunEnding? {
-        // Until the broadcast has its reply, the value may not have reached its first node.
+        // The value is broadcast by an *extra* client, one that is created for a single request.
+        // Until that client has its reply, the value may not have reached its first node.
         let isBroadcastOpen = clients.extraOperationCount > 0
         let hasHadFault = effort.faultCount > 0
         guard scenario.judgesLiveNodes, hasHadFault, !isBroadcastOpen else { return nil }
@@ -49,15 +50,19 @@ extension Simulation {
         let broadcastProtocol = current.broadcastProtocol
         let antiEntropyMode = broadcastProtocol.antiEntropy?.mode
 
+        // Holders push, unless the protocol consists of nothing but anti-entropy by pull.
         let onlyPulls = antiEntropyMode == .pull && broadcastProtocol.rule.sendsNothing
         let holdersPush = !onlyPulls
 
+        // Nodes ask for what they lack only as part of a repair, such as anti-entropy.
         let repairOnlyPushes = antiEntropyMode == .push
         let othersPull = broadcastProtocol.repairsLosses && !repairOnlyPushes
 
-        // A pull needs the link in both directions: for the request, and for the reply.
-        return hasContact(across: holders) { isSenderHolder, canReply in
-            isSenderHolder ? holdersPush : (othersPull && canReply)
+        // `hasContact` tries the pairs of running nodes of which just one is a holder, and in which
+        // the first, the initiator, can send to the second. If the initiator is the holder, it must
+        // push the value. Otherwise it must pull it, which also needs the link back for the reply.
+        return hasContact(across: holders) { isInitiatorHolder, canReply in
+            isInitiatorHolder ? holdersPush : (othersPull && canReply)
         }
     }
 }

@@ -1,14 +1,13 @@
 /// Fault injection: the start and end of faults, and the combined effect of the active faults.
 ///
 /// A fault comes from the scenario's schedule, from a command, or from the nemesis, which begins
-/// and ends faults at random. Faults may overlap, so ending a fault does not simply undo it.
-/// Instead, `begin` and `endFaults` edit the list `faults`, and `applyFaults` derives from the
-/// whole list the blocked links, the impaired links (loss, duplication, delay) and the states of
-/// the nodes (in `Simulation+NodeFaults.swift`).
+/// and ends faults at random. The nemesis has several independent *timelines*, such as one for
+/// partitions and one for crashes and pauses. At each *turn* of a timeline, a fault begins or ends.
 ///
-/// Three commands in `Simulation+Commands.swift` edit the list themselves. `partition` removes the
-/// cuts that it replaces, and then calls `begin`. `restart` and `resume` take one node out of its
-/// faults, and then call `applyNodeFaults` directly.
+/// Faults may overlap, so ending a fault does not simply undo it. Instead, `begin` and `endFaults`
+/// edit the list `faults`, and `applyFaults` derives from the whole list the blocked links, the
+/// impaired links (loss, duplication, delay) and the states of the nodes (in
+/// `Simulation+NodeFaults.swift`).
 extension Simulation {
     /// Schedules the faults of the scenario. All starts are queued before all ends. If one fault
     /// ends at the instant when another begins, the two then overlap, and leave no gap.
@@ -24,7 +23,8 @@ extension Simulation {
     /// Begins or ends a fault of the schedule or the nemesis, unless the time for operations is
     /// over.
     mutating func handle(_ event: FaultEvent, _ nodes: inout some ClusterNodes) {
-        // With real nodes, the phase lasts beyond the time limit while clients wait for replies.
+        // Faults come and go only until the time limit. The phase can last a little longer, while
+        // clients wait for their last replies; `isEndOfOperationsOverdue` is true during that wait.
         guard phase == .operating, !isEndOfOperationsOverdue else { return }
         switch event {
         case .beginning(let number):
@@ -32,6 +32,8 @@ extension Simulation {
         case .end(let number):
             endFaults(&nodes) { $0.cause == .schedule(number) }
         case .turn(let timeline):
+            // When the user replaces the nemesis, the old timelines stay at the front of
+            // `timelines`. Their turns cannot be taken out of the queue, so ignore them.
             let isRetired = timeline < retiredTimelineCount
             if !isRetired { takeTurn(on: timeline, &nodes) }
         }
@@ -116,10 +118,11 @@ extension Simulation {
     mutating func endOperations(_ nodes: inout some ClusterNodes) {
         guard scenario.workload.hasFinalReads else { return awaitLastReplies() }
 
+        // For simulated nodes, `start` has queued the final reads in advance. Real nodes are actual
+        // processes, for which we do as Maelstrom does: the recovery begins only when every client
+        // has its reply or has timed out.
         if hasRealNodes {
-            // As in Maelstrom, faults end and recovery begins when the last client has its reply or
-            // has timed out. Until then we return; `continueAfterOperation` queues this event
-            // again.
+            // If a client still waits, this method is called again when the last one is done.
             isEndOfOperationsOverdue = clients.openCount > 0
             if isEndOfOperationsOverdue { return }
             queue.insert(.finalReads, at: now + scenario.recovery)

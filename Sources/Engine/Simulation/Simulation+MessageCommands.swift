@@ -97,19 +97,22 @@ extension Simulation {
 
     /// Removes one copy of a message in flight from the place where it waits.
     private mutating func withdraw(_ message: QueuedMessage, due: Instant) {
+        // 1. It has reached a paused node, and waits in `outages` for the node to resume.
         if outages.withdraw(message) { return }
 
+        // 2. On Maelstrom's network, it may be in the `Inbox` of its receiver. An inbox takes one
+        //    message at a time from its queue, and delivers it at a `.waking` event.
         if !isIdeal {
             let receiver = message.destination
             if inboxes[receiver.index].taken?.message == message {
-                // The delivering thread sleeps for this message. Cancel that, and let it take the
-                // next.
+                // Cancel the delivery. `wakeThread` makes the inbox take its next message instead.
                 removeFirstEvent { event, _ in event == .waking(receiver) }
                 return wakeThread(receiver)
             }
             if inboxes[receiver.index].withdraw(message) { return }
         }
 
+        // 3. Otherwise, it is in the event queue.
         removeFirstEvent { event, instant in event == .arrival(message) && instant == due }
     }
 
@@ -117,6 +120,8 @@ extension Simulation {
     /// events move to a new queue, in their order. A relay batch, which is one event for many
     /// messages of a flood, is replaced by its messages, so that each of them can match.
     private mutating func removeFirstEvent(where isMatch: (PendingEvent, Instant) -> Bool) {
+        // The newest batch is still open for further messages. Its event is about to leave the
+        // queue, so close it: later messages must begin a new batch.
         relayBatches.close()
         var previous = queue
         queue = EventQueue()
@@ -141,6 +146,7 @@ extension Simulation {
 
             guard let (instant, event) = previous.popNext(until: .distantFuture) else { return }
             if case .relayBatch(let slot) = event {
+                // This makes the batch the `arriving` one, which the next pass of the loop unpacks.
                 relayBatches.receive(slot)
             } else {
                 requeueUnlessMatch(event, at: instant, in: &queue)

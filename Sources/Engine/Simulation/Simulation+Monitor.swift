@@ -10,10 +10,12 @@ extension Simulation {
             hasRealNodes ? nil : current.broadcastProtocol.traits.reporting.monitor
         convergence.monitor?.restart(at: now)
 
-        // Samples are taken for the dashboard. They are also taken for a buffered trace if the
-        // protocol is a Python file that declares `records`, quantities of its own.
+        // Samples are taken only if someone will see them. The dashboard (`isObserved`) does. A run
+        // that is not measured instead keeps its events as a trace for its owner, and is sampled if
+        // the protocol is a Python file that declares `records`, quantities of its own.
         let records = current.broadcastProtocol.traits.file?.declarations?.records ?? []
-        let tracesRecords = !isMeasured && !records.isEmpty
+        let keepsTrace = !isMeasured
+        let tracesRecords = keepsTrace && !records.isEmpty
         let first = (isObserved || tracesRecords) ? convergence.monitor?.nextSample : nil
         convergence.nextSample = first ?? .distantFuture
     }
@@ -39,8 +41,11 @@ extension Simulation {
         return ending
     }
 
-    /// Tells `node` and the monitor of a broadcast by the user. A broadcast at time zero is the one
-    /// that opens the run, and is not reported.
+    /// Tells `node` and the monitor of a broadcast by the user, which may move the protocol's goal.
+    /// In push-sum, it raises the node's input and so the average, and the monitor must count the
+    /// rounds until convergence anew.
+    ///
+    /// A broadcast at time zero is the one that opens the run, and is not reported.
     mutating func reportManualBroadcast(at node: NodeID, _ nodes: inout some ClusterNodes) {
         let isAfterStart = now > .zero
         guard isAfterStart, !outages.isStopped(node) else { return }
@@ -50,17 +55,26 @@ extension Simulation {
 
     /// Returns the cluster as a monitor sees it.
     func monitored(_ nodes: some ClusterNodes) -> MonitoredCluster {
+        // A restarted node is dormant until its first input, so the monitor cannot count on it to
+        // send. Durable nodes, which have a disk, soon start by themselves, and are not listed.
         let areNodesDurable = !stores.isEmpty
+        let nodesAwaitingInput = areNodesDurable ? NodeSet() : dormantNodes
+
+        // These nodes were down until the end, and have restarted only to answer the final reads.
+        let restartedForFinalReads = convergence.lateRestarts
+
         return MonitoredCluster(
             now: now, broadcastProtocol: current.broadcastProtocol, nodes: nodes.all,
             nodeStates: outages.states, roundLength: roundLength, isWatched: isObserved,
             messagesInFlight: { messagesInFlight().messages.map(\.message) },
+            // Runs stored by older versions wait even for the nodes that are down.
             countsDownNodes: scenario.workload.hasLegacyConvergence,
-            dormantNodes: areNodesDurable ? NodeSet() : dormantNodes,
+            dormantNodes: nodesAwaitingInput,
+            // Once no fault is due to end: the groups of nodes that can still reach each other.
             finalParts: { areFaultsFinal ? liveParts() : nil },
             hasValues: current.hasClients || measurements.traffic.broadcastCount > 0,
             inFlightCount: max(0, measurements.traffic.inFlightCount),
-            hasTimeLimit: scenario.workload.timeLimit != nil, lateRestarts: convergence.lateRestarts
+            hasTimeLimit: scenario.workload.timeLimit != nil, lateRestarts: restartedForFinalReads
         )
     }
 }

@@ -10,16 +10,22 @@ extension Simulation {
     /// node, its stored values would not spread, and it would not rejoin the cluster.
     static var dormancy: TimeSpan { .seconds(2) }
 
-    /// Makes `node` the acting node. Call this before anything reaches the node. A node that has
-    /// been dormant since its restart starts now.
+    /// Makes `node` the acting node, and starts it if it is dormant. Call this before anything
+    /// reaches the node.
+    ///
+    /// The simulation is the host of all nodes, and a node does not name itself when it sends a
+    /// message or sets a timer. The simulation does these things on behalf of the acting node.
     @inline(__always)
     mutating func prepare(_ node: NodeID, of nodes: inout some ClusterNodes) {
-        if hasDormantNodes { awaken(node, of: &nodes) }
+        if hasDormantNodes { startIfDormant(node, of: &nodes) }
         actingNode = node
     }
 
-    /// Returns `spread` with its origin as a holder, if that is a dormant durable node. Such a node
-    /// has yet to load its values, but would return them to the first read.
+    /// Returns `spread`, the record of which nodes hold a value, with a copy on disk counted too.
+    ///
+    /// A durable node stores only the values of its own clients, so the copy is at the value's
+    /// origin. While that node is dormant, it has not loaded the value, but any read would start it
+    /// and return the value.
     func includingStoredCopy(_ spread: ValueSpread) -> ValueSpread {
         let areNodesDurable = !stores.isEmpty
         guard areNodesDurable, dormantNodes.contains(spread.origin) else { return spread }
@@ -29,18 +35,26 @@ extension Simulation {
         return spread
     }
 
-    /// True if a node tells the others when it has restarted.
+    /// True if a node tells the others when it has restarted. That depends on the `current`
+    /// protocol, which the user may have changed since the start. Nodes of version 0.9.0 never did,
+    /// and `hasLegacyRestarts` keeps it so when a run of that version is replayed.
     var announcesRestarts: Bool {
         current.broadcastProtocol.announcesRestarts && !scenario.hasLegacyRestarts
     }
 
+    /// Arranges for `endDormancy` to be called after `dormancy`.
     mutating func scheduleAwakening(of node: NodeID) {
         queue.insert(.lateStart(node), at: now + Self.dormancy)
     }
 
-    /// Starts a restarted node. A paused node is retried later; a node that is down will be
-    /// scheduled again by its next restart.
-    mutating func awakenUnlessStopped(_ node: NodeID, of nodes: inout some ClusterNodes) {
+    /// Starts a restarted node, unless an input has already done so, and lets it announce its
+    /// restart. A paused node is retried later; a node that is down will be scheduled again by its
+    /// next restart.
+    ///
+    /// Even a node that has started earlier announces its restart only now. This imitates the real
+    /// node program, which knows that it has restarted only when no `topology` request has come for
+    /// 2 s.
+    mutating func endDormancy(_ node: NodeID, of nodes: inout some ClusterNodes) {
         switch outages.states[node.index] {
         case .running:
             prepare(node, of: &nodes)
@@ -51,7 +65,7 @@ extension Simulation {
     }
 
     /// Starts `node` if it is dormant.
-    private mutating func awaken(_ node: NodeID, of nodes: inout some ClusterNodes) {
+    private mutating func startIfDormant(_ node: NodeID, of nodes: inout some ClusterNodes) {
         guard dormantNodes.contains(node) else { return }
         dormantNodes.remove(node)
         let isDurable = !stores.isEmpty

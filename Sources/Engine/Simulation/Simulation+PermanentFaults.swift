@@ -24,15 +24,21 @@ extension Simulation {
         }
     }
 
-    /// True if no further command can end a fault: the script is past its final command, or the
-    /// last round before the time limit has begun. Until then, a user may still give a command.
+    /// True if the run no longer waits for a command that might end a fault. That is so in two
+    /// cases:
+    ///
+    /// - The script is past its final command.
+    /// - At most one round is left until the time limit. A user could still give a command, but no
+    ///   later test for convergence would come in time to see its effect.
     private var areCommandsOver: Bool {
         if let last = scenario.script?.finalCommandTime, now > last { return true }
         guard let limit = scenario.workload.timeLimit else { return false }
         return (now + roundLength).sinceStart >= limit
     }
 
-    /// Returns the nodes that the faults at time zero will crash, or pause for good.
+    /// Returns the nodes that should not get the run's value, because of the faults at time zero.
+    /// Even a short crash would lose the value. A paused node keeps it and goes on later, so a
+    /// pause counts only if it is permanent.
     ///
     /// These faults are still in the queue and may choose nodes at random, so a copy of the
     /// simulation carries them out.
@@ -47,7 +53,7 @@ extension Simulation {
 
         var failing = NodeSet()
         for fault in ahead.faults {
-            let pausedForGood = isPermanent(fault) ? fault.paused : nil
+            let pausedForGood = ahead.isPermanent(fault) ? fault.paused : nil
             guard let group = fault.killed ?? pausedForGood else { continue }
             failing = failing.union(group.nodes(nodeCount: scenario.nodeCount))
         }
@@ -64,6 +70,8 @@ extension Simulation {
     var keepsFaults: Bool {
         guard scenario.judgesLiveNodes else { return false }
         if outages.states.contains(.down) || convergence.ending == .unreachable { return true }
+
+        // A stopped node is down or paused, and here none is down.
         return convergence.ending == .diedOut && areFaultsFinal && outages.areAnyStopped
     }
 }

@@ -2,8 +2,11 @@
 /// value to its neighbours. On an ideal network where all messages take the same time and none is
 /// lost, relays travel in batches (`RelayBatch`), each of which is a single event in the queue.
 ///
-/// There are then fewer events, but the messages arrive in exactly the same order. Maelstrom's
-/// network cannot use batches, because its receivers wake after random delays.
+/// There are then fewer events, but the messages arrive in exactly the same order.
+///
+/// The other kind of network imitates Maelstrom's. There, the messages to a node queue in its
+/// `Inbox`, which delivers them one by one, with small random delays. The messages of a relay then
+/// arrive at different times, so they cannot share an event.
 ///
 /// Nearly every event of a flood is a node receiving and relaying a single value. That path is
 /// therefore written to avoid allocations and reference counting.
@@ -25,7 +28,8 @@ extension Simulation {
         guard let latency = network.uniformLatency else { return sendSeparately(relay, count) }
 
         // No message is lost, and all are due at the same time, so they are queued together. The
-        // dashboard and a buffered trace still need a record of each.
+        // totals above are enough for measurements. But the dashboard (`isObserved`) shows each
+        // message, and a run that is not measured keeps a trace of each instead.
         let needsEachMessage = isObserved || !isMeasured
         if needsEachMessage {
             forEachMessage(of: relay) { simulation, message in
@@ -79,7 +83,7 @@ extension Simulation {
         messageCount += count
     }
 
-    /// Wakes the receivers whose simulated delivering threads are idle, to take a message.
+    /// Makes each receiver's inbox begin its next delivery, unless it is already busy with one.
     private mutating func wakeReceivers(of relay: Relay) {
         for index in links.indices(of: relay.node) where links[index] != relay.source {
             if !inboxes[links[index].index].isBusy { wakeThread(links[index]) }
@@ -98,8 +102,10 @@ extension Simulation {
     /// Begins a new batch with `relay`, and queues the event for its arrival.
     @inline(never)
     private mutating func beginRelayBatch(_ relay: Relay, _ count: Int, due: Instant) {
-        // The batch remembers the queue's `insertionCount` from just after its own event. That
-        // event needs the slot, and is queued only below, so add one for it.
+        // A later relay may join the batch only if no other event has been queued since, or it
+        // could overtake that event. To detect this, the batch remembers the queue's
+        // `insertionCount`. The one that we add stands for the batch's own event, which is queued
+        // below.
         let insertionCount = queue.insertionCount + 1
         let slot = relayBatches.begin(
             sentAt: now, due: due, number: messageCount, links: links,
@@ -120,11 +126,13 @@ extension Simulation {
     }
 
     /// True if `flood` may deliver the arriving batch. That method does nothing but let each
-    /// receiver learn and relay the value, and add up counts. So the protocol must be a simple
-    /// flood, all nodes must be running normally, and nothing may need to see single messages:
-    /// neither a buffered trace, the dashboard, a pacer, nor the tracking of duplicated messages.
-    /// (A pacer sends values one at a time. Dormant and outdated nodes have yet to start, or to
-    /// hear of a change of settings.)
+    /// receiver learn and relay the value, and add up counts. So all of these must hold:
+    ///
+    /// - The protocol is a simple flood.
+    /// - Every node is ready for a message. None is down or paused, has yet to start after a
+    ///   restart (dormant), or has missed a change of settings (outdated).
+    /// - Nothing needs to see single messages: a trace, the dashboard, a pacer (which follows
+    ///   the spread of the latest value), or the tracking of duplicated messages.
     var isPlainFlood: Bool {
         isMeasured && !isObserved && pacer == nil && !outages.areAnyStopped && dormantNodes.isEmpty
             && outdatedNodes.isEmpty && current.broadcastProtocol.floodsAtOnce

@@ -21,18 +21,23 @@ extension Simulation {
         scheduleEndOfRound()
         guard scenario.endsAtConvergence, !hasOwnGoal, !hasRealNodes else { return }
 
-        // After a warm-up, it is `operate` that broadcasts the value.
+        // With a warm-up, the value is due at its end. `operate` then draws the origin among the
+        // nodes that are running at that time.
         let start = Instant.zero + scenario.workload.warmUp
         if start > now {
             nextOperation = start
             return queue.insert(.operation, at: start)
         }
 
+        // Without one, it is broadcast now, by a client that is created for this one request.
         broadcastFromExtraClient(drawOrigin(nodes), &nodes)
     }
 
-    /// Draws the node for a value at time zero. It draws again if a fault is about to crash that
-    /// node or pause it for good, unless that holds for all nodes.
+    /// Draws the node for a value at time zero. The faults of that instant have yet to happen, so
+    /// it avoids the nodes that they will crash or pause for good, unless that leaves none.
+    ///
+    /// The first draw is among all nodes. A seed thus gives the same origin with and without
+    /// faults, unless that very node fails.
     private mutating func drawOrigin(_ nodes: some ClusterNodes) -> NodeID {
         let all = Array(0..<scenario.nodeCount)
         var origin = clients.choose(among: all)
@@ -74,7 +79,8 @@ extension Simulation {
 
         convergence.ending = ending
         endOperations(&nodes)
-        // The final reads that were queued at the start come only after the time limit.
+        // Make the final reads now, instead of waiting for the time limit. They finish the run, so
+        // the `.finalReads` event that `start` has queued for later is normally never reached.
         if scenario.workload.hasFinalReads { queue.insert(.finalReads, at: now) }
     }
 

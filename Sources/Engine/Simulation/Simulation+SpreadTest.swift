@@ -15,9 +15,10 @@ extension Simulation {
         if scenario.judgesLiveNodes && live.isEmpty { return nil }
         let isComplete = live.allSatisfy { holdings.contains(value, at: NodeID($0)) }
 
-        // 1. A repair or a batch may still bring the value to a node after a silence, so only
-        //    completeness counts.
-        if broadcastProtocol.repairsLosses || broadcastProtocol.batching != .eager {
+        // 1. A full repair, such as anti-entropy, or a batch may still bring the value to a node
+        //    after a silence, so only completeness counts.
+        let hasFullRepair = broadcastProtocol.repairsLosses
+        if hasFullRepair || broadcastProtocol.batching != .eager {
             return isComplete ? .converged : nil
         }
 
@@ -32,7 +33,8 @@ extension Simulation {
             return isComplete && isFile ? .converged : nil
         }
 
-        // 3. A node may still retransmit an incomplete value.
+        // 3. A protocol such as `acked-flood` has only a partial repair: it sends a message again
+        //    until it is acknowledged. Wait while a node may still do that for an incomplete value.
         let retransmits = broadcastProtocol.repair?.scope == .lostMessages
         if retransmits, !isComplete,
             live.contains(where: { nodes.all[$0].unsent.contains(value) })
@@ -51,7 +53,9 @@ extension Simulation {
     private func isQuiet(
         about value: ValueID, among live: some Sequence<Int>, of nodes: some ClusterNodes
     ) -> Bool {
-        guard clients.extraOperationCount == 0 else { return false }
+        // The value is broadcast by an *extra* client, one that is created for a single request.
+        let isBroadcastAwaitingReply = clients.extraOperationCount != 0
+        if isBroadcastAwaitingReply { return false }
 
         // Only rounds of the dissemination rule itself count here, not those of anti-entropy.
         let hasRounds = current.broadcastProtocol.rule.roundInterval != nil
@@ -69,6 +73,7 @@ extension Simulation {
 
         let inFlight = messagesInFlight().messages
         guard ignoresFailedPeers else { return inFlight.isEmpty }
+        // An isolated node goes on sending to its failed peers, so those messages do not count.
         return inFlight.allSatisfy { outages.isStopped($0.message.destination) }
     }
 }

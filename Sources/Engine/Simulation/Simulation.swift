@@ -5,8 +5,8 @@
 /// It is the host of the nodes: it stores their values and links, and performs their effects
 /// immediately. The nodes themselves are a separate value, a `ClusterNodes`, which the methods take
 /// as an argument. `SimulatedCluster` pairs the simulation with simulated nodes, and
-/// `LiveSimulation` with real programs. This file has the state and the event loop; the handlers
-/// are in the extensions, such as `Simulation+Delivery.swift`.
+/// `LiveSimulation` with real programs. This file has the state. The event loop is in
+/// `Simulation+EventLoop.swift`, and the handlers are in the other extensions.
 ///
 /// The network, the workload, the choice of faults and their effects on messages each have their
 /// own random stream, so that changing one does not shift the random numbers of the others.
@@ -57,7 +57,8 @@ struct Simulation: Sendable {
     var requests = Slots<ClientOperation>()
     /// The number of messages sent so far, which is also the number of the next message.
     var messageCount = 0
-    /// The messages of floods that share one entry of `queue`, on an ideal network.
+    /// The messages of floods on an ideal network. For speed, many of them share one entry of
+    /// `queue`.
     var relayBatches = RelayBatches()
     /// The user's commands to drop, delay or duplicate messages that have not been sent yet.
     var pendingCommands: [MessageCommand] = [] {
@@ -84,9 +85,10 @@ struct Simulation: Sendable {
     var stores: [SimulatedStore]
     /// The nodes that are down or paused.
     var outages: Outages
-    /// The nodes that have restarted, but whose code has not started yet; see `prepare`. This
-    /// imitates the real node program, which at first waits for input, because under Maelstrom the
-    /// other nodes may not be running yet.
+    /// The nodes that have restarted after a crash, but whose code has not started yet. It starts
+    /// with the node's first input or, in some protocols, after 2 s. This imitates the real node
+    /// program, which waits because under Maelstrom its peers may not be running yet. (At time
+    /// zero, the simulation starts all nodes itself.)
     var dormantNodes = NodeSet() {
         didSet { hasDormantNodes = !dormantNodes.isEmpty }
     }
@@ -94,7 +96,7 @@ struct Simulation: Sendable {
     private(set) var hasDormantNodes = false
     /// Paused nodes that have missed a change of topology or protocol.
     var outdatedNodes = NodeSet()
-    /// The node whose code runs now. The `NodeHost` methods act on its behalf; see `prepare`.
+    /// The node whose code runs now. Messages are sent and timers are set on its behalf.
     var actingNode = NodeID(0)
 
     /// The state of the tests that end a run once its gossip is over.
@@ -210,85 +212,6 @@ struct Simulation: Sendable {
         neighborLists =
             current.overlay.isImplicitCompleteGraph(nodeCount: current.nodeCount)
             ? Array(repeating: [], count: current.nodeCount) : links.lists
-    }
-
-    /// Starts the nodes, and schedules everything that the scenario determines in advance.
-    mutating func start(_ nodes: inout some ClusterNodes) {
-        for node in (0..<scenario.nodeCount).lazy.map(NodeID.init) {
-            prepare(node, of: &nodes)
-            nodes.start(node, at: now, on: &self)
-        }
-
-        // Events at the same instant are handled in the order in which they are queued here.
-        scheduleOperation()
-        for timeline in timelines.indices { queue.insert(.fault(.turn(timeline)), at: .zero) }
-        if let timeLimit = scenario.workload.timeLimit {
-            queue.insert(.endOfOperations, at: .zero + timeLimit)
-            // With real nodes, `endOperations` queues the final reads, once all replies are in.
-            if scenario.workload.hasFinalReads && !hasRealNodes {
-                queue.insert(.finalReads, at: .zero + timeLimit + scenario.recovery)
-            }
-        }
-        scheduleFaults()
-        startRounds(&nodes)
-    }
-
-    /// The time of the next event; nil if there is none.
-    var nextInstant: Instant? {
-        relayBatches.arriving.remainingCount > 0 ? relayBatches.arriving.due : queue.nextInstant
-    }
-
-    /// Handles the next event if it is due at `limit` or before. Returns false if there is none.
-    ///
-    /// A `RelayBatch` is one entry of the queue, but holds many messages. It becomes the arriving
-    /// batch, whose messages are delivered one per step before the queue is read again. With
-    /// `allowsFastFlood`, a single step may deliver them all, provided that nothing needs to see
-    /// single messages (`isPlainFlood`). Each message still adds one to `eventCount`.
-    @inline(__always)
-    mutating func step(
-        until limit: Instant, allowsFastFlood: Bool = false, _ nodes: inout some ClusterNodes
-    ) -> Bool {
-        let isBatchArriving = relayBatches.arriving.remainingCount != 0
-        if !isBatchArriving {
-            guard let (instant, event) = queue.popNext(until: limit) else { return false }
-            guard case .relayBatch(let slot) = event else {
-                now = instant
-                eventCount += 1
-                handle(event, &nodes)
-                return true
-            }
-            relayBatches.receive(slot)
-        }
-
-        // A batch is arriving, since this step or since an earlier step.
-        guard relayBatches.arriving.due <= limit else { return false }
-        now = relayBatches.arriving.due
-        if allowsFastFlood, isPlainFlood, let latency = network.uniformLatency {
-            flood(after: latency)
-        } else {
-            deliverNext(to: &nodes)
-        }
-        return true
-    }
-
-    /// Passes `event` to its handler. A relay batch never gets here, because `step` unpacks it.
-    @inline(__always)
-    private mutating func handle(_ event: PendingEvent, _ nodes: inout some ClusterNodes) {
-        switch event {
-        case .arrival(let message): arrive(message, at: &nodes)
-        case .relayBatch: preconditionFailure("a batch is not one event, but one for each message")
-        case .waking(let node): wake(node, of: &nodes)
-        case .timer(let node, let timer): fire(timer, of: node, of: &nodes)
-        case .operation: operate(&nodes)
-        case .timeout(let operation): giveUp(operation)
-        case .lateStart(let node): awakenUnlessStopped(node, of: &nodes)
-        case .storing(let operation): finishStoring(operation, &nodes)
-        case .fault(let event): handle(event, &nodes)
-        case .endOfRound: endRound(&nodes)
-        case .endOfOperations: endOperations(&nodes)
-        case .finalReads: beginFinalReads(&nodes)
-        case .anotherFinalRead(let client): invoke(clients.repeatFinalRead(of: client), &nodes)
-        }
     }
 
     /// Begins `phase`, unless a mistake in a protocol file has already ended the run.
