@@ -72,16 +72,14 @@ struct DashboardState: Hashable {
     var challenges: [BroadcastChallenge] { challenges(for: run.cluster.snapshot.scenario) }
 
     private func challenges(for scenario: Scenario) -> [BroadcastChallenge] {
-        let chosen = preferences.challenge
+        // Only 3d and 3e have limits for latency and messages. Both prescribe the same cluster and
+        // load, so a scenario that suits one suits the other, and the screen shows both verdicts.
+        let suits3dAnd3e = ChallengeLimits.areMeant(for: scenario)
+        let both3dAnd3e = BroadcastChallenge.withLimits
 
-        // The challenges 3d and 3e differ only in their limits for latency and messages. If the
-        // user has chosen either, and the scenario has their cluster and load, show both. `judging`
-        // returns both for such a scenario when it is given no choice.
-        let choseChallengeWithLimits = chosen?.limits != nil
-        if choseChallengeWithLimits, ChallengeLimits.areMeant(for: scenario) {
-            return BroadcastChallenge.judging(scenario, chosen: nil)
-        }
-        return BroadcastChallenge.judging(scenario, chosen: chosen)
+        guard let chosen = preferences.challenge else { return suits3dAnd3e ? both3dAnd3e : [] }
+        let chose3dOr3e = chosen.limits != nil
+        return chose3dOr3e && suits3dAnd3e ? both3dAnd3e : [chosen]
     }
 
     /// True if the run is judged: the mode judges runs, and either the nodes are real programs or a
@@ -95,12 +93,12 @@ struct DashboardState: Hashable {
         return hasRealNodes || !challenges(for: scenario).isEmpty
     }
 
-    /// The results so far.
+    /// The verdicts so far: those on the real programs, or else one for each of the `challenges`.
     var outcomes: [Outcome] {
         guard hasOutcome else { return [] }
         if let realNodes = run.cluster.realNodes { return realNodes.outcomes }
 
-        // A protocol file that the user has written has stopped the run with a mistake.
+        // If a mistake in the user's own protocol file has stopped the run, show only that.
         if let failure = run.cluster.fileStatus.failure {
             return [Outcome("ERROR", failure.place, .broken)]
         }

@@ -5,8 +5,13 @@ import Formats
 ///
 /// `ChangeDetector` derives it from the history, so a rewound or replayed run finds the same
 /// change. `ComparisonRunner` then measures it, which gives a `Comparison`.
+///
+/// A change of settings is measured against a *control run*, a second simulation that repeats the
+/// same values with the old settings. Real programs and very large clusters have no control run.
+/// For them, the values from before the change are compared with the values since.
 struct LatestChange: Hashable {
-    /// The subject of the change.
+    /// The subject of the change. A *cut* blocks links, and so partitions the cluster until it is
+    /// *healed*.
     enum Kind: Hashable {
         /// Another topology, which is compared with the previous topology.
         case topology(TopologyComparison)
@@ -37,15 +42,19 @@ struct LatestChange: Hashable {
     /// The identity of the change: its time, and its position among the user's commands.
     let id: ChangeID
     @Indirect private(set) var kind: Kind
-    /// The settings without the change and with it. For a partition, they differ only if a setting
-    /// has changed since the cut.
+    /// The settings without the change and with it. For a cut or a healing, they are the settings
+    /// before the cut and now. Those are usually equal, but differ if the user has cut the links,
+    /// changed a setting, and then healed the cut.
     let difference: ScenarioDifference
-    /// The commands that changed the settings; nil for a cut or a healing. The *control run* leaves
-    /// these commands out, and so repeats the same values with the old settings.
+    /// The commands that changed the settings, which the control run leaves out; nil for a cut or a
+    /// healing.
     var setting: SettingChange?
-    /// The latest time at which a command switched anti-entropy on; zero if none has. Without a
-    /// control run, the values from before and after that time cannot be compared, because they
-    /// differ in more than this change.
+    /// The latest time at which a command switched on anti-entropy, the periodic repair of lost
+    /// values; zero if none has.
+    ///
+    /// The run's statistics start afresh when a setting changes, but not when anti-entropy is
+    /// switched on. A comparison of before and after could thus credit this change with the effect
+    /// of anti-entropy. So it is not shown if any of the compared time lies before this instant.
     var antiEntropyStart = Instant.zero
 
     /// True if the change is a cut or a healing, which are the changes without a `setting`.

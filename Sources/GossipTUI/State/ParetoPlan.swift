@@ -11,8 +11,9 @@ import Text
 ///
 /// - `challenge` is for the cluster of the Gossip Glomers challenges, the exercises that set limits
 ///   for latency and messages. It combines each topology with each batch interval.
-/// - Any other cluster gets a plan of its own from `init(for:)`. Its `axes` are the settings
-///   that `gossip-lab advise` would change, such as the interval and the fan-out.
+/// - Any other cluster gets a plan of its own, which `ParetoPlan+Tuning.swift` builds. It keeps the
+///   user's protocol, and combines values of its `axes`: the interval between a node's messages
+///   and, where the protocol has them, the topology and settings such as the fan-out.
 struct ParetoPlan: Hashable {
     /// A setting in which combinations differ.
     struct Axis: Hashable {
@@ -63,13 +64,14 @@ struct ParetoPlan: Hashable {
         if isForChallenge { return needsChallengePlan }
         if needsChallengePlan { return false }
 
-        // An option has only the name of a latency map, and two maps with the same name may differ.
-        // So compare the networks as well as the options.
+        // The list of options does not describe the network fully: a table of latencies between
+        // the nodes appears there only by its name. So compare the networks themselves too.
         return scenario.network == subject.network
             && fixedOptions(of: Self.subject(of: scenario)) == fixedOptions(of: subject)
     }
 
-    /// Returns the values of the options that the search does not vary.
+    /// Returns the values of the command-line options that describe `scenario`, without those that
+    /// the search varies.
     private func fixedOptions(of scenario: Scenario) -> [SettingValue] {
         scenario.options.filter { option in !axes.contains { $0.name == option.name } }
             .map(\.value)
@@ -89,46 +91,22 @@ struct ParetoPlan: Hashable {
 
     /// Returns true if `scenario` gets the `challenge` plan.
     ///
-    /// That plan tries sending without batches, so the protocol must be able to do that. It also
-    /// runs on the default network and with the default value size of 0. On another network, other
-    /// combinations would be best.
+    /// That plan is fixed: it runs its own two protocols, on the default network and with the
+    /// default value size of 0. Its results are of no use for another network or value size.
+    ///
+    /// Both its protocols can send a value at once. If the user's protocol is of the other kind,
+    /// which sends only on a timer, the search tunes that protocol instead of replacing it.
     static func isChallenge(_ scenario: Scenario) -> Bool {
-        if scenario.broadcastProtocol.traits.sending.alwaysBatches { return false }
-        guard ChallengeLimits.areMeant(for: scenario) else { return false }
+        let sendsOnlyOnTimer = scenario.broadcastProtocol.traits.sending.alwaysBatches
+        if sendsOnlyOnTimer { return false }
+
+        let hasClusterAndLoadOfChallenges = ChallengeLimits.areMeant(for: scenario)
+        guard hasClusterAndLoadOfChallenges else { return false }
 
         let defaults = Scenario()
         return scenario.network == defaults.network && scenario.workload.valueSize == 0
     }
 
-    // MARK: Names
-
-    /// Returns the settings of a combination by name: `gossip_interval 100ms, gossip_nodes 3`.
-    func name(of scenario: Scenario) -> String {
-        words(for: scenario) { axis, value in "\(axis.title) \(value)" }
-    }
-
-    /// Returns the same settings without their names, to label a point in a chart: `100ms, 3 nodes,
-    /// x4` for memberlist's `gossip_interval`, `gossip_nodes` and `retransmit_mult`.
-    func label(of scenario: Scenario) -> String {
-        words(for: scenario) { axis, value in
-            if axis.name.hasSuffix("-fanout") { return Int(value)?.of("node") ?? value }
-            return axis.name == "retransmit-mult" ? "x\(value)" : value
-        }
-    }
-
-    /// Returns the `phrase` for each axis and its value in `scenario`, joined by commas. If only
-    /// the topology and the batch interval vary, they need no phrases: `tree4, 50 ms`.
-    private func words(for scenario: Scenario, _ phrase: (Axis, String) -> String) -> String {
-        let traits = scenario.broadcastProtocol.traits
-        let usesGivenTopology = traits.routing == .given
-        let hasOwnSettingsToTune = !traits.tuning.settings.isEmpty
-        let variesOnlyTopologyAndTime = usesGivenTopology && !hasOwnSettingsToTune
-        if isForChallenge || variesOnlyTopologyAndTime { return scenario.combinationName }
-
-        return axes.compactMap { axis in
-            Setting.named(axis.name).map { phrase(axis, $0.value(scenario).text) }
-        }.joined(separator: ", ")
-    }
 }
 
 // MARK: The challenge
@@ -163,16 +141,5 @@ extension ParetoPlan {
             return flood
         }
         return floods + [direct]
-    }
-}
-
-extension Scenario {
-    /// The topology and the time between batches: `tree4, 50 ms`. A protocol that does not use the
-    /// given topology has its own name in place of the topology: `direct, 50 ms`.
-    var combinationName: String {
-        let spreading = broadcastProtocol
-        let topologyOrProtocol =
-            spreading.traits.routing == .given ? overlay.title : spreading.rule.name
-        return "\(topologyOrProtocol), \(spreading.batching.interval?.spaced ?? "0 ms")"
     }
 }

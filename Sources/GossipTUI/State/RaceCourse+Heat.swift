@@ -50,6 +50,16 @@ extension RaceCourse {
 ///     a fault that begins in it            ├──────────────┤    interrupts at its start
 ///     a fault that ends in it   ├──────────┤                   interrupts at its end
 ///     a fault that outlasts it  ├─────────────────────────┤    does not interrupt
+///
+/// The heat's bar ends with its latest arrival if the value has finished in every cluster. If it
+/// has stopped somewhere, say at a partition, there is no natural end, and two rules apply:
+///
+/// - A fault that *begins* counts until the next heat starts, or as long as the value still reaches
+///   nodes. Without that limit, any later fault would interrupt the heat.
+/// - A fault that *ends* counts until the lap ends, because healing the partition may let the value
+///   go on.
+///
+/// After the end of the lap, nothing interrupts a heat.
 extension RaceCourse.Heat {
     /// The later events of the race that limit which faults can interrupt a heat. Each is
     /// `distantFuture` until it has happened.
@@ -72,8 +82,8 @@ extension RaceCourse.Heat {
         // Keep it, unless a rewind has gone back to before it.
         if let interruption, interruption <= clusters[0].now { return }
 
-        // A new fault does not take back a score. But the end of a fault does, because it may let
-        // a stopped value go on.
+        // A heat that had its result before this update ignores new faults. The end of an old fault
+        // still interrupts it, and so takes it out of the score.
         let byNewFault = wasAlreadyScored ? [] : interruptingStarts(of: faults, within: horizon)
         let byEndOfFault = interruptingEnds(of: faults, within: horizon)
         interruption = (byNewFault + byEndOfFault).min()
@@ -99,10 +109,9 @@ extension RaceCourse.Heat {
     private func interruptingStarts(
         of faults: [FaultLog.Period], within horizon: Horizon
     ) -> [Instant] {
-        // A value that has stopped may never finish, and any later fault would interrupt its heat.
-        // Count a new fault only until the latest arrival or the next heat, whichever is later.
+        // This limit is for an unfinished heat, which `isDuringHeat` extends to the lap's end.
         let deadline = max(latest, horizon.nextHeatStart)
-        return faults.map(\.start).filter { $0 < deadline && isOpen(at: $0, within: horizon) }
+        return faults.map(\.start).filter { $0 < deadline && isDuringHeat(at: $0, within: horizon) }
     }
 
     /// Returns the times during the heat at which faults ended that had begun by its start.
@@ -110,12 +119,12 @@ extension RaceCourse.Heat {
         of faults: [FaultLog.Period], within horizon: Horizon
     ) -> [Instant] {
         let faultsAtStart = faults.filter { $0.start <= start }
-        return faultsAtStart.map(\.end).filter { isOpen(at: $0, within: horizon) }
+        return faultsAtStart.map(\.end).filter { isDuringHeat(at: $0, within: horizon) }
     }
 
-    /// Returns true if `time` is after the start of the heat, and not after its last arrival. A
-    /// heat that is not over stays open until its lap ends, when all results become final.
-    private func isOpen(at time: Instant, within horizon: Horizon) -> Bool {
+    /// Returns true if `time` lies between the start of the heat and its latest arrival or, if the
+    /// heat is not over, the end of its lap.
+    private func isDuringHeat(at time: Instant, within horizon: Horizon) -> Bool {
         guard start < time, time < horizon.lapEnd else { return false }
         return !isOver || time <= latest
     }
@@ -127,12 +136,14 @@ extension RaceCourse.Heat {
     /// Returns the clusters that were first, within the margin of a tie; empty if that is not
     /// decided yet, or if the heat was interrupted.
     func leaders(at now: Instant) -> [Int] {
+        // A run has a `time` only once it has finished.
         guard !isInterrupted, let best = runs.compactMap(\.time).min() else { return [] }
 
         // A cluster that has not finished will need at least the time that has passed so far.
         let candidates = runs.indices.filter { side in
             guard !runs[side].hasStopped else { return false }
-            let time = runs[side].time ?? max(now - start, runs[side].timeToLatestArrival)
+            let timeSoFar = max(now - start, runs[side].timeToLatestArrival)
+            let time = runs[side].time ?? timeSoFar
             return time <= best || RaceCourse.areTied(time, best)
         }
 

@@ -17,11 +17,14 @@ extension RaceCourse {
 
     /// The position of the latest heat in its lap, from 0: the number of other origins that have
     /// already had their turn in that lap.
+    ///
+    /// For example, after heats from A, B, C, A and B, the counts are A: 2, B: 2 and C: 1. The
+    /// latest heat is B's second, so it is in lap 2. Of the others only A has had two turns, so the
+    /// place is 1. If a fault has interrupted that heat, B's count is 1, but the lap is still 2.
     var placeInLap: Int {
         guard let heat = heats.last else { return 0 }
         let counts = turnCounts
 
-        // Find the lap of the heat, from 1. The counts leave out an interrupted heat, so add it.
         let countedTurns = counts[heat.origin] ?? 0
         let lap = heat.isInterrupted ? countedTurns + 1 : countedTurns
         return counts.count { origin, turns in origin != heat.origin && turns >= lap }
@@ -29,9 +32,10 @@ extension RaceCourse {
 
     /// Returns the first running node with the fewest turns.
     ///
-    /// The order begins with the origin of the `worstCase`, or with n1 if there is none. It then
-    /// advances by a fixed stride, and wraps around. With 25 nodes the stride is 11, which gives
-    /// n1, n12, n23, n9 and so on.
+    /// The order begins with the `worstCase`: the origin from which a value has the longest way in
+    /// the slowest topology. If that is not known, it begins with n1, though any node would do.
+    /// It then advances by a fixed stride, and wraps around. With 25 nodes the stride is 11, which
+    /// gives n1, n12, n23, n9 and so on.
     func nextOrigin(in cluster: ClusterSnapshot) -> NodeID {
         let nodeCount = cluster.neighbors.count
         let stride = Self.stride(nodeCount: nodeCount)
@@ -43,16 +47,20 @@ extension RaceCourse {
         let counts = turnCounts
         // A node without a turn has the fewest, so the rest of the order need not be computed.
         if let withoutTurn = order.first(where: { counts[$0] == nil }) { return withoutTurn }
-        return order.min { counts[$0, default: 0] < counts[$1, default: 0] } ?? NodeID(0)
+
+        let withFewestTurns = order.min { counts[$0, default: 0] < counts[$1, default: 0] }
+        // The order is empty only if no node is running.
+        return withFewestTurns ?? NodeID(0)
     }
 
     /// Returns the distance between the numbers of successive origins.
     ///
-    /// The stride is over two fifths of the node count, so the order jumps back and forth across
-    /// the cluster. It is coprime to the node count, so it visits every node before it repeats any.
+    /// The stride is roughly two fifths of the node count, so the order jumps back and forth
+    /// across the cluster. The exact share is a matter of taste. The stride is then raised until it
+    /// is coprime to the node count, so that the order visits every node before it repeats any.
     private static func stride(nodeCount: Int) -> Int {
-        // With 25 nodes, 41.4 % are 10 nodes, so the search begins at 11.
-        var stride = nodeCount * 414 / 1_000 + 1
+        let shareInThousandths = 414
+        var stride = nodeCount * shareInThousandths / 1_000 + 1
         while stride > 1 && gcd(of: stride, nodeCount) > 1 { stride += 1 }
         return stride
     }

@@ -72,12 +72,14 @@ struct RumorView {
             }
             return .label("All know that ") + .metric(name) + .label(" is dead after ")
                 + .metric("\(time) s") + .label(".")
-        // The node is not down. `declaredDeadCount` counts all live nodes that are declared dead.
-        case .dead where snapshot.declaredDeadCount > 1:
-            return StyledText(
-                "\(snapshot.declaredDeadCount.grouped) live nodes are declared dead", .fail)
-                + .label(": ") + .metric(name) + .label(" by ") + share + .label(".")
         case .dead:
+            // The node is not down, so the verdict is false. If other live nodes share its fate,
+            // say so: "3 live nodes are declared dead: n3 by 12 of 24."
+            let falselyDeadCount = snapshot.declaredDeadCount
+            if falselyDeadCount > 1 {
+                return StyledText("\(falselyDeadCount.grouped) live nodes are declared dead", .fail)
+                    + .label(": ") + .metric(name) + .label(" by ") + share + .label(".")
+            }
             return share + .label(" nodes have declared ") + .metric(name) + .label(" dead. ")
                 + StyledText(trueState, .fail)
         case .alive:
@@ -91,16 +93,19 @@ struct RumorView {
     private var detectionTime: TimeSpan? {
         let informed = informed
         guard status == .dead, isDown, informed.count >= otherLiveCount else { return nil }
-        return informed.last.map { $0.at - rumor.start }
+        return informed.last.map { $0.at - failureTime }
     }
 
-    /// The placeholder for the headline above the map, until a time to detection is measured.
+    /// The time at which the node crashed or paused. For a node that was suspected without having
+    /// failed, it is the time of the first suspicion.
+    private var failureTime: Instant { rumor.start }
+
+    /// A headline without a number, for the time before the failure is detected. Afterwards the
+    /// protocol reports a headline of its own with the measured time, which `MapHeadline` prefers.
     var headline: ProtocolState.Headline {
         var notes = ["Shown once all nodes have declared a failed node dead."]
-        // `start` is the time of the node's failure, and `alarm` that of the first suspicion. The
-        // two are equal if the node was suspected without having failed.
-        if let alarm = rumor.alarm, alarm > rumor.start {
-            let delay = alarm - rumor.start
+        if let firstSuspicion = rumor.alarm, firstSuspicion > failureTime {
+            let delay = firstSuspicion - failureTime
             notes.append("first suspicion of \(name) after \(delay.inSeconds.fixed(1)) s")
         }
         return ProtocolState.Headline("time to detection", notes: notes)

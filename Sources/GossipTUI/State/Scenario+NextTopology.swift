@@ -18,19 +18,25 @@ extension Scenario {
     /// The cluster to race against if the user names none: its `word` for the command `:race`, and
     /// its `title` for the screen.
     ///
-    /// Grid and heap race each other, and any other topology races the next in `topologyOrder`. A
-    /// protocol that uses no topology races the article's setup with a heap and batches.
+    /// Grid and heap race each other, and any other topology races the next in `topologyOrder`.
     var usualRival: (word: String, title: String) {
         guard broadcastProtocol.usesTopology else {
-            // The preset has the cluster and the load of the Gossip Glomers challenges. If this
-            // scenario has others, the rival takes only the protocol of the preset.
-            let preset = NamedScenario.blogHeapBatched
-            let suitsPreset = ChallengeLimits.areMeant(for: self)
-            let name = suitsPreset ? preset.name : preset.scenario.protocolName
+            let name = rivalOfProtocolWithoutTopology
             return (name, name)
         }
         let rival = overlay == .heap ? .grid : topology(offset: 1)
         return (rival.name, rival.title)
+    }
+
+    /// The rival of a protocol that ignores the topology, and so would tie with any other topology.
+    ///
+    /// It is the article's setup with a heap and batches, a preset for the cluster and the load of
+    /// the Gossip Glomers exercises. With a different cluster or load, the rival is just the
+    /// protocol of that preset, without its heap and its batches.
+    private var rivalOfProtocolWithoutTopology: String {
+        let preset = NamedScenario.blogHeapBatched
+        let hasClusterAndLoadOfPreset = ChallengeLimits.areMeant(for: self)
+        return hasClusterAndLoadOfPreset ? preset.name : preset.scenario.protocolName
     }
 
     /// The name of this cluster in a race against its usual rival.
@@ -44,22 +50,26 @@ extension Scenario {
         BareWord.name(of: self) ?? broadcastProtocol.rule.name
     }
 
-    /// Returns the topology `offset` places from the current topology, skipping any that do not
-    /// allow this many nodes.
+    /// Returns the topology `offset` places from the current topology, wrapping around, and
+    /// skipping any that do not allow this many nodes. If the current topology has no place in the
+    /// order, returns the first.
     ///
     /// `own` is a graph that the user has loaded or edited. An edited grid takes the place of the
     /// grid in the order. A graph that is not based on any topology in the order comes first.
     func topology(offset: Int, own: Overlay? = nil) -> Overlay {
         var order = Self.topologyOrder.filter { $0.nodeCounts.contains(nodeCount) }
+        guard let own, own.nodeCounts.contains(nodeCount) else {
+            return order.element(offset, after: overlay.entryInOrder)
+        }
 
-        // The order lists plain topologies, without edits and without a seed. So `own` is listed in
-        // its plain form, and is substituted when the step lands there.
-        let usableOwn = own?.nodeCounts.contains(nodeCount) == true ? own : nil
-        let plainOwn = usableOwn?.base.unseeded
-        if let plainOwn, !order.contains(plainOwn) { order.insert(plainOwn, at: 0) }
-
-        let next = order.element(offset, after: overlay.base.unseeded)
-        if let usableOwn, next == plainOwn { return usableOwn }
-        return next
+        if !order.contains(own.entryInOrder) { order.insert(own.entryInOrder, at: 0) }
+        let next = order.element(offset, after: overlay.entryInOrder)
+        return next == own.entryInOrder ? own : next
     }
+}
+
+extension Overlay {
+    /// The entry that stands for this topology in the order: the topology without the user's edits
+    /// and without a seed of its own. For a grid with an added link, it is the plain grid.
+    fileprivate var entryInOrder: Overlay { base.unseeded }
 }

@@ -1,11 +1,8 @@
 import Engine
 import Lessons
 
-/// The keys of a chapter and of a puzzle.
-///
-/// A lesson has fixed keys of its own. The key for the *spread*, a value's broadcast tree, comes
-/// from the main screen's key bindings, `state.keys.mainScreen`. So do a puzzle's keys for moves,
-/// the selection, messages, the menu and the command line.
+/// The keys of a lesson's chapters, which are fixed rather than taken from the user's key bindings.
+/// A chapter that is a puzzle has further keys, which are in `LessonMode+PuzzleKeys.swift`.
 ///
 /// `shown` is the chapter on the screen. Its run stops at *still frames*, whose stages are
 /// `reading` for the text, `asking` for the question, and `answered` for the answer.
@@ -23,6 +20,10 @@ extension LessonMode {
         if let puzzle = shown.puzzle, let action = puzzleAction(for: key, at: puzzle, in: state) {
             return action
         }
+        // In a puzzle, Enter moves on only once the user's current attempt solves it.
+        if key == .enter, let puzzleAttempts = shown.attempts {
+            return puzzleAttempts.current.isSolved ? nextChapterAction : nil
+        }
         return chapterAction(for: key, in: state)
     }
 
@@ -31,7 +32,6 @@ extension LessonMode {
     /// Returns the action of `key` in a chapter, or in a puzzle if `puzzleAction` has none for it.
     private func chapterAction(for key: Key, in state: DashboardState) -> Action? {
         let stage = shown.stage(at: state.run.cluster.now)
-        let isPuzzle = shown.attempts != nil
 
         // A key may occur twice. Its case with a condition then comes first.
         switch key {
@@ -39,9 +39,6 @@ extension LessonMode {
         case .escape where shown.showsMore: return .lesson(.toggleMore)
 
         // Moving between the chapter's still frames: its text, its question and its answer.
-        case .enter where isPuzzle:
-            let isPuzzleSolved = shown.attempts?.current.isSolved ?? false
-            return isPuzzleSolved ? nextChapterAction : nil
         case " " where !stage.isStill: return .time(.togglePause)
         case .right, .enter, " ": return .lesson(.forward)
         case .left: return backwardAction
@@ -57,16 +54,20 @@ extension LessonMode {
         case "L": return .lesson(.chapter(nil))  // Leaves the lesson, and keeps its cluster.
         case "c": return .lesson(.showContents(selectionOfThisLesson(in: state)))
 
-        // `m` switches to the chapter's other text, and `y` to the other measure of its curves.
+        // During the question, `m` shows the chapter's text again. After the answer, it shows the
+        // further reading, `chapter.more`, which not every chapter has.
+        case "m" where stage == .asking: return .lesson(.toggleMore)
         case "m" where stage == .answered && !shown.chapter.more.isEmpty:
             return .lesson(.toggleMore)
-        case "m" where stage == .asking: return .lesson(.toggleMore)
+
+        // `y` changes the quantity that the chapter's curves plot.
         case "y" where shown.chapter.view.hasCurves: return .display(.nextLatencyScale)
 
         case .character(let digit)
         where digit.isWholeNumber && [.reading, .asking].contains(stage):
             return answerAction(for: digit, at: stage)
 
+        // One key of the main screen works here too: the one that shows a value's broadcast tree.
         default:
             let usual = KeyMap.action(for: key, in: state.keys.mainScreen)
             return usual == .view(.toggleSpread) ? usual : nil
@@ -96,68 +97,11 @@ extension LessonMode {
         return ContentsSelection(lesson: index ?? 0)
     }
 
-    /// The action that goes back by one still frame, from a chapter's first frame to the end of the
-    /// step before it; nil at the start of the lesson.
+    /// The action that goes back by one still frame. From the first frame, it goes to the end of
+    /// the preceding chapter or puzzle (either is a `step`). Nil at the start of the lesson.
     var backwardAction: Action? {
         if shown.previousFrame != nil { return .lesson(.back) }
         return shown.step.previous.map { .lesson(.returnTo($0)) }
-    }
-
-    // MARK: A puzzle
-
-    /// Returns the action of `key` in a puzzle; nil if it has the same meaning as in any chapter.
-    private func puzzleAction(for key: Key, at puzzle: Puzzle, in state: DashboardState) -> Action?
-    {
-        // ← and → turn pages, as in any chapter, unless they select nodes.
-        if key == .left || key == .right, !shown.selectsWithArrows { return nil }
-
-        let usual = KeyMap.action(for: key, in: state.keys.mainScreen)
-        if let usual, let action = meaning(of: usual, in: puzzle, state) { return action }
-
-        let hasSelection = isChoosingLink(in: state) || state.run.selectedMessage != nil
-        let hasProofOrHint = puzzle.proof != nil || !shown.chapter.more.isEmpty
-        switch key {
-        case .escape where hasSelection: return .close
-        case " ": return .puzzle(.replay)
-        case "u", .backspace: return .puzzle(.undo)
-        case "R": return .puzzle(.reset)
-        case "s": return .output(.share)
-        case "m" where hasProofOrHint: return .lesson(.toggleMore)
-        default: return nil
-        }
-    }
-
-    /// Returns true if the user has chosen the first node of a link, and not yet the second.
-    private func isChoosingLink(in state: DashboardState) -> Bool {
-        state.run.selection.linkStart != nil
-    }
-
-    /// Returns the meaning of an action of the main screen in a puzzle; nil if it has none.
-    private func meaning(of action: Action, in puzzle: Puzzle, _ state: DashboardState) -> Action? {
-        // `.toggleLink` picks the selected node as one of a pair. With the second node, it adds or
-        // removes their link or, if `puzzle.dragsDrop` is true, drops a message between them.
-        let pickNode = Action.cluster(.toggleLink)
-
-        switch action {
-        case .menu(.open):
-            // The menu's key, usually Enter, also confirms the second node of a pair.
-            if isChoosingLink(in: state) { return pickNode }
-            return state.menu.parameters.isEmpty ? nil : action
-        case .message(.alter(.drop, nil)):
-            // Without a selected message, the user can name one by its two nodes.
-            let dropsByPair = puzzle.dragsDrop && state.run.selectedMessage == nil
-            return dropsByPair ? pickNode : action
-        case .cluster(.toggleLink):
-            let allowsPairs = puzzle.dragsDrop || puzzle.changes.contains(.links)
-            return allowsPairs ? pickNode : .puzzle(.refuse)
-        // These actions keep their meaning.
-        case .cluster(.killOrRestart), .cluster(.nextTopology), .cluster(.previousTopology),
-            .cluster(.cycleBatchInterval), .selection(.move), .message, .input(.type):
-            return action
-        case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .time,
-            .cluster, .run, .lesson, .puzzle, .pareto, .output:
-            return nil
-        }
     }
 
     // MARK: Leaving a chapter

@@ -10,6 +10,10 @@ import Engine
 ///
 /// The first heats of a lap play in slow motion, and later heats faster and faster. *Wall time* is
 /// the time that passes for the user; `speed.clusterTime(of:)` converts it to simulated time.
+///
+/// Speeding up must not change the run itself, such as the simulated times at which values start.
+/// So with the automatic speed, every rest has the simulated length that it has in slow motion,
+/// `automaticRest`, and merely plays faster.
 extension RaceMode {
     // MARK: The speed
 
@@ -24,6 +28,9 @@ extension RaceMode {
     /// The slow motion that suits the expected length of a heat.
     private var slowMotion: Speed { .slowMotion(of: race.expectedTime) }
 
+    /// The simulated length of a rest, unless the user has chosen a speed.
+    private var automaticRest: TimeSpan { rest(at: slowMotion) }
+
     /// Returns the speed for the latest heat; nil if the user has chosen a speed.
     func speed(in state: DashboardState) -> Speed? {
         guard state.preferences.hasAutomaticSpeed else { return nil }
@@ -34,7 +41,7 @@ extension RaceMode {
         if isFirstWin(at: state.run.cluster.now) { return slowMotion }
 
         // Choose the slowest speed at which a heat and its rest fit into that wall time.
-        let simulatedTime = race.expectedTime + rest(at: slowMotion)
+        let simulatedTime = race.expectedTime + automaticRest
         return Speed.all.first { $0.clusterTime(of: wallTime) >= simulatedTime } ?? Speed.all.last
     }
 
@@ -52,6 +59,9 @@ extension RaceMode {
         // The next value replaces the picture of this one. A chart of the value's progress takes
         // longer to read than the maps alone, so it gets a longer rest.
         let readingWallTime: TimeSpan = race.hasChart ? .seconds(8) : .seconds(4)
+
+        // The caps are a matter of tuning: they shorten the wait at higher speeds. In real time,
+        // for example, the maps rest for 1 s instead of 4 s, while a chart keeps its 8 s.
         let maxSimulatedTime: TimeSpan = race.hasChart ? .seconds(60) : .seconds(1)
         return min(speed.clusterTime(of: readingWallTime), maxSimulatedTime)
     }
@@ -70,8 +80,7 @@ extension RaceMode {
             return nil
         }
 
-        // The length of a rest depends on the speed. The automatic speed rises during a lap, but
-        // that must not change the run, so the rests are always computed for slow motion.
+        // With the automatic speed, compute the start for slow motion, however fast the heat plays.
         let speed = state.preferences.hasAutomaticSpeed ? slowMotion : state.run.clock.speed
 
         // Round the time up to a number that is short to write in the command that repeats the run.
@@ -125,8 +134,9 @@ extension RaceMode {
 
         var next = self
         next.race.lapPauseTime = nil
-        // The command may be the broadcast of the next value. Treat it as one, or else the race
-        // would start a second value at the same time.
+        // The command may be a broadcast, and the race must not start a second value beside it. So
+        // make `awaitsValue` wait as if the race had asked for a value now. After any other command
+        // no value comes, and the race goes on once the `acceptanceTimeout` has passed.
         next.race.latestStart = state.run.cluster.now
         state.run.mode = .race(next)
         state.run.clock.playback = .playing

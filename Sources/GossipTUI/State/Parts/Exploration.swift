@@ -6,9 +6,9 @@ import Formats
 /// This is a part of `RunState`. The dashboard changes two settings by itself, until the user makes
 /// a choice about them:
 ///
-/// * *Anti-entropy*, the periodic exchange with random peers that repairs losses, is *deferred*: it
-///   is off at first, and the first fault that loses values switches it on. If it were on from the
-///   start, its short cuts between random nodes would hide how the topologies differ.
+/// * *Anti-entropy*, a periodic exchange with random peers that repairs losses, may be *deferred*:
+///   it is off at first, and the first fault that loses values switches it on. If it were on from
+///   the start, its short cuts between random nodes would hide how the topologies differ.
 /// * The *pace* at which clients send values changes from bursts to a steady flow (`SteadyLoad`)
 ///   when the user chooses a new batch interval, because batches pay only if values keep coming.
 ///
@@ -17,7 +17,9 @@ import Formats
 struct Exploration: Hashable {
     /// The topologies that the user has tried.
     @Indirect var topologies = TopologyTable()
-    /// True if anti-entropy is deferred. It becomes false once the user has made a choice about it.
+    /// True if anti-entropy is deferred. The code that opens a cluster to explore sets this, at the
+    /// start of the program or on `:reset`. It becomes false once the user has made a choice about
+    /// anti-entropy.
     var defersAntiEntropy = false
     /// True if nodes should send a batch even when it is empty. The scenario has no such option
     /// while batches are off, so it is kept here for when they are switched on again.
@@ -27,7 +29,8 @@ struct Exploration: Hashable {
     var hasChosenPace = false
 
     /// Returns the exploration for a new run that is no variation of this one. Such a run may still
-    /// inherit the user's pace and batches, so the choices about those stay.
+    /// inherit the user's pace and batches, so the choices about those stay. Anti-entropy is not
+    /// deferred in it, unless the caller sets `defersAntiEntropy` again.
     func next() -> Exploration {
         Exploration(sendsEmptyBatches: sendsEmptyBatches, hasChosenPace: hasChosenPace)
     }
@@ -45,6 +48,8 @@ struct Exploration: Hashable {
     /// Returns the present scenario with anti-entropy switched on, if it is still deferred and the
     /// `words` of a command set one of its details; otherwise nil. Without anti-entropy, a command
     /// such as `gossip-interval 200ms` would have no effect.
+    ///
+    /// Call this before `noteCommand`, which ends the deferral for the same words.
     func antiEntropy(tunedBy words: [String], in context: ActionContext) -> DeferredAntiEntropy? {
         guard Setting.isChoiceOfAntiEntropy(words) else { return nil }
 
@@ -55,14 +60,16 @@ struct Exploration: Hashable {
         return DeferredAntiEntropy(for: context.cluster.snapshot.scenario, isNeeded: true)
     }
 
-    /// Records the choices that the `words` of a command make about anti-entropy and the pace.
+    /// Records the choices that the `words` of an accepted command make about anti-entropy and the
+    /// pace. From then on, the dashboard leaves the chosen setting alone.
     mutating func noteCommand(_ words: [String]) {
         if Setting.isChoiceOfAntiEntropy(words) { defersAntiEntropy = false }
         if words.contains(where: Setting.paceNames.contains) { hasChosenPace = true }
     }
 }
 
-/// A scenario in which the dashboard has switched anti-entropy on, and the words that announce it.
+/// The late start of anti-entropy that was deferred until now: the scenario with it switched on,
+/// and the words that announce this to the user.
 struct DeferredAntiEntropy {
     /// The short announcement, for a notice that has no room or no need for the longer `clause`.
     static let fact = "anti-entropy is now on"

@@ -153,8 +153,9 @@ struct Selection: Hashable {
 
     /// Chooses the `focus` for this update.
     ///
-    /// A `Demonstration` is a value that is broadcast to show the effect of the user's latest
-    /// command. `previous` is the demonstration of the previous update.
+    /// A `Demonstration` names the value that shows the effect of the user's latest command, such
+    /// as a value broadcast after a change of topology. `previous` is the demonstration of the
+    /// previous update.
     mutating func moveFocus(
         in context: ActionContext, at speed: Speed, after previous: Demonstration?
     ) {
@@ -173,22 +174,33 @@ struct Selection: Hashable {
         if let demonstration = cluster.demonstration,
             let progress = cluster.snapshot.spread(of: demonstration.value)
         {
-            // It holds the focus for as long as the cluster repairs a partition.
-            if demonstration.isBeingRepaired {
+            // After a partition has healed, the map stays on this value while the nodes catch up.
+            let isClusterCatchingUp = demonstration.isBeingRepaired
+            if isClusterCatchingUp {
                 focus = progress.value
                 return
             }
 
-            // Otherwise it takes the focus only while it is recent. It displaces another value
-            // only when the demonstration has just changed, so that step 3 can later move on.
-            let begunAt = max(demonstration.start, progress.acceptedAt)
-            let isRecent = cluster.snapshot.now - begunAt < Demonstration.timeout
+            // Take the focus from another value only when the demonstration is new or has changed.
+            // Taking it on every update would undo step 3 each time that it moves on.
             let mayTakeFocus = focus == nil || demonstration != previous
-            if isRecent && mayTakeFocus { focus = progress.value }
+            let isRecent = Self.isRecent(
+                demonstration, acceptedAt: progress.acceptedAt, now: cluster.snapshot.now)
+            if mayTakeFocus && isRecent { focus = progress.value }
         }
 
         // 3. Whichever value is now in focus gives way to a newer one once it is complete or stuck.
         moveOnIfDue(in: cluster, at: speed)
+    }
+
+    /// Returns true if `demonstration` has only just begun. It begins once its command is given and
+    /// a node has accepted its value. Usually the value comes second, but the healing of a
+    /// partition is shown with an older value, which some nodes have missed.
+    private static func isRecent(_ demonstration: Demonstration, acceptedAt: Instant, now: Instant)
+        -> Bool
+    {
+        let commandTime = demonstration.start
+        return now - max(commandTime, acceptedAt) < Demonstration.timeout
     }
 
     /// Moves the focus on to a newer value once the present one has been shown for long enough.
@@ -200,10 +212,10 @@ struct Selection: Hashable {
 
         let readingTime = demonstration?.readingTime ?? Self.usualReadingTime
         let stayWhenComplete = speed.clusterTime(of: readingTime)
-        let timeOfCommand = demonstration?.start
         let rule = Focus(
             snapshot: cluster.snapshot, lastArrival: history?.arrivals.last?.at,
-            rest: stayWhenComplete, asked: timeOfCommand)
-        focus = rule.following(focus)
+            rest: stayWhenComplete, demonstrationStart: demonstration?.start)
+        let sameOrNewerValue = rule.following(focus)
+        focus = sameOrNewerValue
     }
 }
