@@ -10,8 +10,15 @@ import Text
 /// Both parts come in several lengths, longest first. The figures choose their length first, and
 /// the name takes what is left.
 ///
-/// A *sample* is one latency of the histogram. A sample that is still on its way is *pending*. A
-/// sample that a fault has affected is *held up*, and counts in an extra column instead of a bar.
+/// A *sample* is one latency of the histogram. It is in one of five states:
+///
+///     timely     arrived, and no fault has delayed it     in a bar
+///     pending    on its way                               not drawn yet
+///     late       arrived, after a fault delayed it        ┐
+///     waiting    stuck because of a fault                 ├ *held up*: in an extra column
+///     missing    will never arrive                        ┘
+///
+/// `compared.isHeldUp` and `heldUpCount` cover all of the last three states.
 ///
 /// The baseline may come from a *control run*, which repeats the same values with the old setting.
 /// `comparison.controlResult` is the result of that run.
@@ -34,17 +41,22 @@ struct ComparisonHeading {
         let figures = figures
         let shortestName = names.last ?? ""
 
-        // The changed side's name stands out from its figures by its colour. The baseline's name is
-        // grey, and needs a wider gap instead.
-        let gap = side == .changed ? 1 : 2
-        let figureColumns = columns - shortestName.columns - gap
+        // 1. The figures: the longest form that leaves room for the shortest name and a gap. The
+        //    changed side's name stands out by its colour, so one blank is enough. The baseline's
+        //    name is grey, and asks for two.
+        let leastGap = side == .changed ? 1 : 2
+        let figureColumns = columns - shortestName.columns - leastGap
         let figure = figures.first { $0.columns <= figureColumns } ?? figures.last ?? .empty
 
-        // A name is chosen if it leaves two blanks before the figures. If none does, the shortest
-        // name is cut to leave one.
-        let nameColumns = max(0, columns - figure.columns - 1)
-        let nameWithTwoBlanks = names.first { $0.columns + 2 + figure.columns <= columns }
-        let name = nameWithTwoBlanks ?? shortestName.shortened(to: nameColumns)
+        // 2. The name: a longer form is worth having only if it does not crowd the figures, so on
+        //    either side it must leave two blanks. The last resort is the shortest name, cut to
+        //    fit.
+        let columnsBeforeFigure = columns - figure.columns
+        let uncrowdedName = names.first { $0.columns + 2 <= columnsBeforeFigure }
+        let nameColumns = max(0, columnsBeforeFigure - 1)
+        let name = uncrowdedName ?? shortestName.shortened(to: nameColumns)
+
+        // 3. Blanks fill the rest of the line between the two.
         let style: Style = side == .changed ? .bar : .comparison
         return StyledText(name, style).padded(to: nameColumns + 1) + figure
     }
@@ -63,8 +75,8 @@ struct ComparisonHeading {
     private var partitionNames: [String] {
         let plain = namesAroundCut
 
-        // If some held up samples belong to earlier values, `valueCount` does not cover all the
-        // samples shown, and is left out.
+        // A cut can also hold up values that were broadcast just before it. Their samples are shown
+        // "since the cut", but `valueCount` does not count those values, so it is then left out.
         guard compared.valueCount > 0, !compared.includesEarlierValues else { return plain }
         let longest = plain[0]
         let values = countedValues
@@ -127,14 +139,16 @@ struct ComparisonHeading {
         // No times yet: only a note.
         guard let shortestTime = times.last else { return notes.isEmpty ? [pendingNote] : notes }
 
-        // Times, and nothing is held up. Pending samples are mentioned only if it is not
-        // foreseeable that they will arrive.
+        // Times, and nothing is held up: `max 400 ms`. Pending samples need no mention if they are
+        // sure to arrive (`isForeseeable`). Real programs, for example, may never send them, and
+        // the line then warns: `max 400 ms, 3 unfinished`.
         guard !notes.isEmpty else {
             let pending: StyledText = compared.isForeseeable ? .empty : pendingNote
             return times.map { .joining([$0, pending], by: ", ") }
         }
 
-        // Times with a note. A plus sign says that the held up samples are not part of the times.
+        // Times with a note. `max 400 ms + 2 late` says that the times leave the two samples out,
+        // and `max 900 ms, 2 late` that they include them.
         // The shortest form has only their number, which the label of the extra column explains.
         let separator = timesIncludeLateSamples ? ", " : " + "
         let bareCount = StyledText(compared.heldUpCount(measure).grouped, .lagging)
@@ -149,17 +163,18 @@ struct ComparisonHeading {
         isAboutPartition && side == .changed && compared.isHeldUp
     }
 
-    /// The latencies from which the times are taken; nil while their maximum would be too low, or
-    /// if there are none.
+    /// The latencies from which the times are taken; nil if there are none, or if it is too early.
+    /// If a value needs 800 ms to reach all nodes, its maximum after 300 ms would read `max 300
+    /// ms`, and pass for the result.
     private var finishedLatencies: LatencyHistogram? {
         let latencies: LatencyHistogram
         if timesIncludeLateSamples {
-            let awaitsAffectedSamples = compared.backlog.isDisturbed
-            guard !awaitsAffectedSamples else { return nil }
+            let lacksDelayedSamples = compared.backlog.isDisturbed
+            guard !lacksDelayedSamples else { return nil }
             latencies = compared.period.latencies(measure)
         } else {
             guard compared.hasFinishedValue else { return nil }
-            latencies = compared.timely(measure)  // Without the late samples.
+            latencies = compared.timely(measure)
         }
         return latencies.count > 0 ? latencies : nil
     }
@@ -203,14 +218,10 @@ struct ComparisonHeading {
     static func heldUpKinds(of values: ComparedValues, _ measure: LatencyMeasure)
         -> [(count: Int, word: String)]
     {
-        let kinds = [
-            // Arrived, after a delay.
-            (count: values.lateCount(measure), word: "late"),
-            // Delayed, and not arrived yet. The word is `blocked`, `overdue` or `unfinished`.
-            (count: values.backlog.heldUp[measure], word: values.heldUpWord),
-            // Never to arrive.
-            (count: values.backlog.missing[measure], word: "missing"),
-        ]
-        return kinds.filter { $0.count > 0 }
+        // The screen calls waiting samples `blocked`, `overdue` or `unfinished`.
+        let waiting = (count: values.backlog.heldUp[measure], word: values.heldUpWord)
+        let late = (count: values.lateCount(measure), word: "late")
+        let missing = (count: values.backlog.missing[measure], word: "missing")
+        return [late, waiting, missing].filter { $0.count > 0 }
     }
 }

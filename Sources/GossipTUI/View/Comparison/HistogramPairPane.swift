@@ -9,8 +9,10 @@ import Text
 /// If a setting has changed, the baseline may come from a *control run*, which repeats the same
 /// values with the old setting. `comparison.controlResult` is the result of that run.
 ///
-/// For a partition, the sides are the values before the cut and since the cut. An extra column
-/// beside the bars counts the samples that the cut has held up.
+/// For a partition, the sides are the values before the cut and since the cut.
+///
+/// The bars count the *timely* samples, which arrived without being delayed by a fault. An extra
+/// column counts the *held up* samples, which a fault has delayed or kept from arriving.
 struct HistogramPairPane: Pane {
     private let comparison: Comparison
     private let sides: Pair<ComparedValues>
@@ -20,15 +22,17 @@ struct HistogramPairPane: Pane {
     /// The percentiles beside each maximum, as far as there is room.
     private let percents: [Int]
 
-    /// Creates the pane; nil if there is no fair comparison.
-    ///
-    /// It is also nil if the user has rewound the run and cut the network in the past. That cut is
-    /// compared with the `earlierRun`, the run before the rewind, which `LatencyPane` shows. Any
-    /// other comparison takes the place of the earlier run: it `coversEarlierRun`.
+    /// Creates the pane; nil if there is no fair comparison, or if a rewind provides the baseline.
+    /// The screen then shows a `LatencyPane` instead.
     init?(_ cluster: ClusterState, _ mode: Mode, _ preferences: Preferences, in view: ViewKind) {
         guard let comparison = cluster.comparison, let sides = comparison.sides else { return nil }
-        let hasReplacedRun = cluster.details.earlierRun != nil
-        if hasReplacedRun && !comparison.coversEarlierRun { return nil }
+
+        // A user who rewinds and then acts differently has a second possible baseline: the run as
+        // it went before the rewind. `LatencyPane` draws that one. It is used after a cut or a
+        // healing, whereas a changed setting keeps this pane.
+        let hasRunBeforeRewind = cluster.details.earlierRun != nil
+        let outranksRunBeforeRewind = comparison.coversEarlierRun
+        if hasRunBeforeRewind && !outranksRunBeforeRewind { return nil }
 
         self.comparison = comparison
         self.sides = sides
@@ -36,16 +40,19 @@ struct HistogramPairPane: Pane {
         measure = preferences.measure(of: cluster, in: mode)
         scale = preferences.latencyScale
 
-        // Beside the map and in lessons, the point is the time to the last node: the maximum.
-        // Percentiles would blur it, since a heap beats a grid at the last node, but not at an
-        // average node. The stable latency, the time until no client's read misses a value, keeps
-        // its median, because the challenges of the Maelstrom test bench limit that.
-        let isDetailed = view != .map && !mode.traits.isNarrated
-        if isDetailed {
-            percents = [50, 95, 99]
-        } else {
-            percents = measure == .stable ? [50] : []
-        }
+        let isLesson = mode.traits.isNarrated
+        percents = Self.percents(for: measure, isBrief: view == .map || isLesson)
+    }
+
+    /// Returns the percentiles that the headings show before the maximum.
+    private static func percents(for measure: LatencyMeasure, isBrief: Bool) -> [Int] {
+        guard isBrief else { return [50, 95, 99] }
+
+        // A brief heading makes one point, the time to the last node. That is the maximum, and a
+        // percentile beside it could favour the other side. The exception is the stable latency
+        // (the time until no client's read misses a value): the *challenges*, the exercises of the
+        // Maelstrom test bench, set a limit on its median too.
+        return measure == .stable ? [50] : []
     }
 
     var title: String { title(within: .max) }
@@ -58,7 +65,8 @@ struct HistogramPairPane: Pane {
     /// True if the title must mention gossip (anti-entropy), because it has taken a *shortcut*: it
     /// has brought a node a value before the protocol's ordinary dissemination did.
     private var needsGossipNote: Bool {
-        // The pane with the change's summary would explain the shortcut already.
+        // Some kinds of change, such as a new topology, have a `ChangeSummary` in words. Remarks
+        // on gossip are left to that summary, whether or not it is on the screen at present.
         let change = comparison.change
         if change.hasSummary { return false }
 
@@ -154,11 +162,16 @@ struct HistogramPairPane: Pane {
         // given once, in the upper histogram.
         if let result = comparison.controlResult {
             guard side == .baseline else { return "" }
-            return result.isBehind ? "Simulating…" : "Waiting for a value."
+            let isControlRunCatchingUp = result.isBehind
+            return isControlRunCatchingUp ? "Simulating…" : "Waiting for a value."
         }
 
+        // A side that is to show the usual latency omits the values that have met a fault. If it
+        // is empty for that reason, say so.
         let hasOnlyOmittedValues = sides[side].omittedCount > 0
         if hasOnlyOmittedValues { return "No value had finished undisturbed." }
+
+        // Otherwise, no value was broadcast. The changed side may yet get one from the clients.
         if side == .baseline { return "No value had these settings." }
         let areClientsActive = snapshot.phase == .operating
         return areClientsActive ? "" : "The clients have stopped."

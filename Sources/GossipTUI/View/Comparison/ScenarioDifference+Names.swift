@@ -7,9 +7,9 @@ import Text
 /// and `heap, tcp on`. A label is a `SettingName`, joined from *parts*. It lists the topology, the
 /// *rule* by which nodes forward values, and the other settings, each if the sides differ in it.
 ///
-/// A *detail* is a setting that differs only as a part of a larger difference. For example, if only
-/// one side has gossip, the interval of that gossip is a detail. A label leaves out a detail that
-/// has its default value, so it says just `push gossip` unless the user has chosen an interval.
+/// One choice by the user can make several settings differ. Switching gossip on also gives it an
+/// interval, and choosing another rule brings that rule's own settings. Such a dependent setting is
+/// a *detail*. A label says `push gossip`, and adds the interval only if it is not the default.
 extension ScenarioDifference {
     private static let cache = Cache<ScenarioDifference, Pair<SettingName>>()
 
@@ -18,9 +18,7 @@ extension ScenarioDifference {
         Self.cache.value(for: self) {
             let differing = settings
             let parts = Pair { side in labelParts(for: differing, on: side) }
-            // A different rule counts once, because the settings that select it are details.
-            let independentCount = differing.count { !isDetail($0, among: differing) }
-            let differsInSeveralSettings = independentCount + (hasOtherRule ? 1 : 0) > 1
+            let differsInSeveralSettings = choiceCount(among: differing) > 1
 
             return Pair { side in
                 // The parts may fail to tell the sides apart, as with two versions of one file. The
@@ -36,6 +34,26 @@ extension ScenarioDifference {
 
     /// True if the sides have different dissemination rules.
     private var hasOtherRule: Bool { scenarios.differs { $0.broadcastProtocol.rule.name } }
+
+    /// Returns true if `setting` is a detail. Only a setting of the protocol can be one.
+    private func isDetail(_ setting: Setting, among differing: [Setting]) -> Bool {
+        guard setting.isOfProtocol else { return false }
+
+        // With another rule, all settings of the protocol count as parts of that one choice.
+        if hasOtherRule { return true }
+        // The interval of gossip, for example, has no effect on a side without gossip.
+        if scenarios.differs(in: setting.isActive) { return true }
+        // A setting may follow a `leader`. In GossipSub, setting the number of peers `d` also sets
+        // its lower bound `d-low`.
+        return differing.contains { $0.name == setting.leader }
+    }
+
+    /// Returns the number of independent choices in which the sides differ: one for another rule,
+    /// and one for each setting that is not a detail.
+    private func choiceCount(among differing: [Setting]) -> Int {
+        let settingCount = differing.count { !isDetail($0, among: differing) }
+        return settingCount + (hasOtherRule ? 1 : 0)
+    }
 
     /// Returns the parts of the label of `side`: its topology, its rule, and its values of the
     /// `differing` settings.
@@ -64,7 +82,9 @@ extension ScenarioDifference {
         if namesSingleSetting {
             return [SettingName(of: others[0], in: scenario, isOnlyPart: true)]
         }
-        // A setting without a value, as in `no bandwidth limit`, is named only in the case above.
+
+        // A label of one setting must say something even if the side lacks that setting: `no
+        // bandwidth limit`. A list stays shorter by naming only what the side has.
         let withValues = others.filter { $0.value(scenario) != .absent }
         return parts + withValues.map { SettingName(of: $0, in: scenario, isOnlyPart: false) }
     }
@@ -80,9 +100,12 @@ extension ScenarioDifference {
             long: overlay.title, short: overlay.title, phrase: "on \(overlay.nameInSentence)")
     }
 
-    /// Returns the settings that a label names after the rule, even if they have their defaults:
-    /// the side's batches and its gossip, unless the other side has the same. Nodes that only
-    /// gossip always have their gossip named, in place of a rule.
+    /// Returns the names of the settings for the side's batches and its gossip, each if the side
+    /// has it and the other side does not have the same.
+    ///
+    /// If the rules differ, the label describes each protocol by its rule and these two settings.
+    /// They are the exception among details: they are named even at their defaults. Nodes that only
+    /// gossip always have their gossip named, because their label has no rule.
     private func batchAndGossipSettings(on side: ComparisonSide) -> [String] {
         let protocols = scenarios.map(\.broadcastProtocol)
         let own = protocols[side]
@@ -99,7 +122,8 @@ extension ScenarioDifference {
         among differing: [Setting], on side: ComparisonSide, except alreadyNamed: [String]
     ) -> [Setting] {
         let scenario = scenarios[side]
-        // The implied settings are those of the protocol that have their defaults.
+        // A default may be implied by other settings: `gossip-mode push` implies an interval of 5
+        // s.
         let namesAtDefault = scenario.impliedSettings.map(\.name)
         return differing.filter { setting in
             let affectsOnlyOtherSide =
@@ -109,18 +133,6 @@ extension ScenarioDifference {
             return !alreadyNamed.contains(setting.name) && !affectsOnlyOtherSide
                 && !isDetailAtDefault
         }
-    }
-
-    /// Returns true if `setting` belongs to the protocol, and differs as a part of a larger
-    /// difference. That is so in three cases:
-    ///
-    /// - The sides have different rules.
-    /// - The setting has an effect on only one side.
-    /// - Its `leader` differs too. That is another setting, whose change also sets this one.
-    private func isDetail(_ setting: Setting, among differing: [Setting]) -> Bool {
-        guard setting.isOfProtocol else { return false }
-        return hasOtherRule || scenarios.differs(in: setting.isActive)
-            || differing.contains { $0.name == setting.leader }
     }
 }
 

@@ -4,6 +4,9 @@ import Text
 
 /// The sentences about faults that have disturbed a comparison of two topologies: nodes that were
 /// down, and lost messages. Each sentence is a list of wordings, longest first.
+///
+/// To compare the topologies, the dashboard simulates the same values on both, with the same nodes
+/// down. `comparison.controlResult` is the record of that experiment.
 extension TopologyExplanation {
     /// True if a node was down while the values spread, or if the network loses messages.
     var hasFault: Bool { faultClause != nil }
@@ -17,7 +20,9 @@ extension TopologyExplanation {
     /// `n3 is down`; nil unless a node was down while the values spread.
     private var downNodesClause: String? {
         guard comparison.controlResult?.hasDownNodes == true else { return nil }
-        // These are the nodes that are down now. There are none if all have restarted since.
+
+        // The record says that some node was down, but not which. So name the nodes that are down
+        // now. There are none if all have restarted since.
         let down = Array(snapshot.downNodes)
         return switch down.count {
         case 0: "a node was down"
@@ -27,7 +32,7 @@ extension TopologyExplanation {
     }
 
     /// A warning that values may not take the shortest paths, because a node was down.
-    var detour: [String] {
+    var detourWarning: [String] {
         guard let downNodesClause else { return [] }
         return [
             "Values may need a detour, because \(downNodesClause).", "Also, \(downNodesClause).",
@@ -37,13 +42,15 @@ extension TopologyExplanation {
     /// Returns the sentence for a comparison in which values have not reached every node, on one
     /// side or on both.
     func missedNodes(of values: Pair<ComparedValues>) -> [String] {
-        // A backlog is disturbed if a delivery will be late, or will never happen.
+        // A side's `backlog` has the deliveries that have not happened. It is disturbed if some are
+        // delayed or will never happen, rather than just being on their way.
         let sidesWithMisses = values.sides(where: \.backlog.isDisturbed)
         guard sidesWithMisses.count == 1, let side = sidesWithMisses.first else {
             return ["On both topologies, some nodes lack values.", "Some nodes lack values."]
         }
-        // The measure `lastNode` has one sample for each value, so this counts the values that
-        // a fault has delayed, or kept from some node.
+
+        // With `.lastNode`, the count is of values, not of single deliveries. All of these values
+        // are still lacking somewhere: a comparison of topologies does not count late arrivals.
         let count = values[side].heldUpCount(.lastNode)
         let fact = "\(count.grouped("value has", plural: "values have")) not reached every node."
         return ["On \(names[side]), \(fact)", "Some nodes lack values."]
@@ -51,11 +58,13 @@ extension TopologyExplanation {
 
     /// The reason why some nodes lack values; empty if it is not known.
     var causeOfMisses: [String] {
-        // A disconnected graph has no diameter. The verdict then says that it is disconnected.
+        // A disconnected graph, which has no diameter, is reason enough. `TopologyVerdict` has the
+        // sentence for it: "In …, some nodes cannot reach each other."
         let areBothConnected = graphs.both.allSatisfy { $0.profile.diameter != nil }
-        guard areBothConnected else { return verdict.mainSentence }
+        guard areBothConnected else { return graphVerdict.mainSentence }
 
-        // The sentence blames a fault only if the protocol has no gossip or other full repair.
+        // A protocol that repairs losses, for example by gossip, should make up for a fault. So the
+        // fault is blamed only if the protocol has no such repair.
         guard let faultClause, !scenario.broadcastProtocol.repairsLosses else { return [] }
         return [
             "That is because \(faultClause), and gossip is off.", "That is because \(faultClause).",

@@ -8,13 +8,16 @@ import Text
 /// made before the protocol's usual forwarding did. And after a fault, a value may be slower,
 /// because it has to wait for gossip.
 ///
-/// `maxima` are the times of the summary's two bars: the longest latency on each side.
+/// What a graph explains is computed as a *flood*, in which each node forwards a value to its
+/// neighbours. A flood has a `hopCount` to its last node, and a `length`: its time or, if links
+/// take no time, its hops. `maxima` are what was measured: the longest latency on each side.
 extension TopologyExplanation {
     /// For each side, how gossip has affected the measured values; nil if the same values were not
     /// run on both topologies.
     private var gossipEffects: Pair<ControlledResult.Figures>? { comparison.controlResult?.sides }
 
-    /// Returns true if the side with the longer paths has won or tied, and has had a shortcut.
+    /// Returns true if gossip has upset the result: a side that should have lost has won or tied,
+    /// and has had a shortcut.
     func isDecidedByGossip(_ maxima: Pair<TimeSpan>) -> Bool {
         guard let gossipEffects else { return false }
         return gossipEffects.sides(where: \.hasShortcut).contains {
@@ -22,17 +25,20 @@ extension TopologyExplanation {
         }
     }
 
-    /// Returns true if a `side` has the longer path, but a shorter time or one within 5 % of the
-    /// other. False if a fault, or anything but the links, could explain that.
+    /// Returns true if a `side` has the longer flood, and yet its measured time is shorter than the
+    /// other's, or within 5 % of it.
     private func shouldHaveLost(_ side: ComparisonSide, among maxima: Pair<TimeSpan>) -> Bool {
+        // Without a prediction there is no upset. A fault, too, could explain the result.
+        guard graphsPredictResult, !hasFault else { return false }
+
         let other = side.opposite
-        guard isDecidedByGraphs, !hasFault, let floods = graphs.mapBoth(slowestFlood),
-            floods[side].length > floods[other].length
+        guard let floods = graphs.mapBoth(slowestFlood), floods[side].length > floods[other].length
         else { return false }
         return maxima[side] < maxima[other] || RaceCourse.areTied(maxima[side], maxima[other])
     }
 
-    /// Returns a remark if gossip has made a side's time longer or shorter than its links explain.
+    /// Returns the wordings of one remark, longest first, of which the screen shows one that fits.
+    /// It is empty unless gossip has made a side's time longer or shorter than its links explain.
     /// `measure` is the kind of latency in `maxima`.
     func gossipRemark(on maxima: Pair<TimeSpan>, _ measure: LatencyMeasure) -> [String] {
         guard let gossipEffects else { return [] }
@@ -71,13 +77,14 @@ extension TopologyExplanation {
         _ side: ComparisonSide, among maxima: Pair<TimeSpan>, _ measure: LatencyMeasure
     ) -> Bool {
         if shouldHaveLost(side, among: maxima) { return true }
-        guard isDecidedByGraphs, let flood = slowestFlood(in: graphs[side]) else { return false }
+        guard graphsPredictResult, let flood = slowestFlood(in: graphs[side]) else { return false }
 
-        // The product of hops and latency is a lower bound only if each hop takes the same time. It
-        // does not bound a stable latency either, which is estimated from the clients' reads.
+        // 8 hops of 100 ms need 800 ms, so a maximum of 600 ms is too fast. That holds only if all
+        // links have the same, constant latency. Nor does it hold for the measure `.stable`, which
+        // is only estimated from the clients' reads.
         let latency = scenario.network.latency
-        let hasLowerBound =
-            verdict.countsHops && latency.distribution == .constant && measure != .stable
-        return hasLowerBound && maxima[side] < latency.mean * Int64(flood.hopCount)
+        let hasEqualHops = hasEqualLinks && latency.distribution == .constant
+        guard hasEqualHops, measure != .stable else { return false }
+        return maxima[side] < latency.mean * Int64(flood.hopCount)
     }
 }

@@ -12,34 +12,36 @@ import Text
 /// The heap's reach can double with each hop.           consequence
 /// ```
 ///
-/// Both usually state facts of the graphs; the bars give the times and decide which side was
-/// faster. If gossip or a fault has distorted the times, the summary uses the sentences in
-/// `TopologyExplanation+Gossip.swift` or `TopologyExplanation+Faults.swift`. Each sentence is a
-/// list of wordings, longest first, which is empty if the sentence does not apply.
+/// Each sentence is a list of wordings, longest first, which is empty if the sentence does not
+/// apply. Those about gossip and faults are in extensions.
 ///
-/// The *winner* and the *loser* in this file are those by the graphs alone, as `TopologyComparison`
-/// ranks them. An *origin* is the node at which a value starts.
+/// The sentences draw on two sources:
+///
+/// - Theory: `ranking` orders the two `graphs` by a computed *flood*, in which each node forwards a
+///   value to its neighbours. Its `winner` has the shorter paths, whatever the bars show.
+/// - Measurement: `comparison` has the values behind the bars. Its `controlResult` is the record of
+///   simulating the same values on both topologies.
+///
+/// An *origin* is the node at which a value starts.
 struct TopologyExplanation {
-    /// The two graphs, with the floods that were computed for them.
-    private let topologies: TopologyComparison
-    /// The change of settings, with the values that were measured on both sides.
+    private let ranking: TopologyComparison
     let comparison: Comparison
     @Indirect var snapshot: ClusterSnapshot
 
-    init(_ topologies: TopologyComparison, of comparison: Comparison, in snapshot: ClusterSnapshot)
-    {
-        self.topologies = topologies
+    init(_ ranking: TopologyComparison, of comparison: Comparison, in snapshot: ClusterSnapshot) {
+        self.ranking = ranking
         self.comparison = comparison
         self.snapshot = snapshot
     }
 
     var scenario: Scenario { snapshot.scenario }
-    var graphs: Pair<TopologyTable.Row> { topologies.graphs }
-    /// The verdict from the graphs alone. It `countsHops` if all links have the same latency, and
-    /// `isAboutFlood` if the protocol is a flood, in which nodes forward to their neighbours.
-    var verdict: TopologyVerdict {
-        TopologyVerdict(comparison: topologies, snapshot: snapshot)
-    }
+    var graphs: Pair<TopologyTable.Row> { ranking.graphs }
+    /// The ranking in words, from which some sentences are borrowed.
+    var graphVerdict: TopologyVerdict { TopologyVerdict(comparison: ranking, snapshot: snapshot) }
+    /// True if all links have the same latency, so that fewer hops mean less time.
+    var hasEqualLinks: Bool { graphVerdict.countsHops }
+    /// True if the nodes really flood, as the ranking assumes.
+    private var nodesFlood: Bool { graphVerdict.isAboutFlood }
 
     /// The names within a sentence: `the grid`.
     var names: Pair<String> { graphs.map(\.overlay.nameInSentence) }
@@ -51,8 +53,9 @@ struct TopologyExplanation {
         comparison.change.difference.names.changed.differsInSeveralSettings
     }
 
-    /// True if both sides flood and differ only in their links, so that the graphs decide.
-    var isDecidedByGraphs: Bool { verdict.isAboutFlood && !hasOtherSettings }
+    /// True if both sides flood and differ only in their links, so that the graphs predict
+    /// which side is faster.
+    var graphsPredictResult: Bool { nodesFlood && !hasOtherSettings }
 
     // MARK: The first sentence
 
@@ -83,11 +86,12 @@ struct TopologyExplanation {
     /// The only origin of the measured values, and the hops from there in each graph; nil if there
     /// is no single origin, or if those hops do not explain the times.
     private var hopsFromOrigin: (name: String, hops: Pair<Int>)? {
+        // If all measured values began at one node, `slowestFlood` is the flood from that node.
         guard let origin = comparison.sides?.changed.origin else { return nil }
 
         // An undisturbed flood takes the fastest paths, and over equal links those have the fewest
         // hops.
-        let takesFewestHops = verdict.countsHops && verdict.isAboutFlood && !hasFault
+        let takesFewestHops = hasEqualLinks && nodesFlood && !hasFault
         guard takesFewestHops, let hops = graphs.mapBoth({ slowestFlood(in: $0)?.hopCount }) else {
             return nil
         }
@@ -96,21 +100,23 @@ struct TopologyExplanation {
 
     /// The sentence about the longest distance in each graph, which is usually counted in hops.
     private var longestDistances: [String] {
-        // A disconnected graph has no diameter, which the verdict reports.
-        guard let hops = graphs.mapBoth(\.profile.diameter) else { return verdict.mainSentence }
+        // A disconnected graph has no diameter, and gets a sentence that says it is disconnected.
+        guard let hops = graphs.mapBoth(\.profile.diameter) else {
+            return graphVerdict.mainSentence
+        }
 
         // If some links are slower than others, times say more than hops. But the times of both
         // graphs are computed with the present latencies, so they do not describe the baseline if
         // the user has changed the latencies too.
-        let comparesTimes = !verdict.countsHops && !comparison.change.difference.changesLatencies
+        let comparesTimes = !hasEqualLinks && !comparison.change.difference.changesLatencies
         return comparesTimes ? slowestPaths : farthestNodes(hops: hops)
     }
 
     /// The sentence that compares the times of the slowest paths; empty if they are equal.
     private var slowestPaths: [String] {
-        guard !topologies.isTie else { return [] }
-        let winner = topologies.winner.overlay
-        let loser = topologies.loser.overlay
+        guard !ranking.isTie else { return [] }
+        let winner = ranking.winner.overlay
+        let loser = ranking.loser.overlay
         return [
             "The slowest path is shorter on \(winner.nameInSentence) than on "
                 + "\(loser.nameInSentence).", "\(winner.title) has shorter paths.",
@@ -145,8 +151,9 @@ struct TopologyExplanation {
     /// The second sentence: the first of these facts that applies.
     var consequence: [String] {
         let facts = [
-            verdict.farthestPairHint, detour, otherSettings, luckyOrigin, extraMessages,
-            heapDoubling,
+            graphVerdict.farthestPairHint,  // Where to add a link, if edits did not help.
+            detourWarning,  // A node is down, so values may need a detour.
+            otherSettings, luckyOrigin, extraMessages, heapDoubling,
         ]
         return facts.first { !$0.isEmpty } ?? []
     }
@@ -163,8 +170,8 @@ struct TopologyExplanation {
     /// A warning if the values started at a node from which the loser needs no more hops than the
     /// winner. The bars then do not show that the loser has longer paths from other nodes.
     private var luckyOrigin: [String] {
-        guard !topologies.isTie, let hops = hopsFromOrigin?.hops else { return [] }
-        let loser = topologies.winningSide.opposite
+        guard !ranking.isTie, let hops = hopsFromOrigin?.hops else { return [] }
+        let loser = ranking.winningSide.opposite
         guard hops[loser] <= hops[loser.opposite], let worst = graphs[loser].profile.diameter else {
             return []
         }
@@ -179,13 +186,13 @@ struct TopologyExplanation {
     /// The price of the shorter paths, if they take more messages. The counts are those of a flood
     /// that sends each value on its own, so they do not apply to batches.
     private var extraMessages: [String] {
-        guard isDecidedByGraphs, !snapshot.sendsBatches, !topologies.isTie,
-            let winnerCounts = topologies.winner.profile.hops?.floodMessageCounts,
-            let loserCounts = topologies.loser.profile.hops?.floodMessageCounts,
+        guard graphsPredictResult, !snapshot.sendsBatches, !ranking.isTie,
+            let winnerCounts = ranking.winner.profile.hops?.floodMessageCounts,
+            let loserCounts = ranking.loser.profile.hops?.floodMessageCounts,
             winnerCounts.lowerBound > loserCounts.upperBound
         else { return [] }
 
-        let winner = topologies.winner.overlay.nameInSentence
+        let winner = ranking.winner.overlay.nameInSentence
         return [
             "However, \(winner) sends \(winnerCounts.grouped) messages per value instead "
                 + "of \(loserCounts.grouped).", "But \(winner) sends more messages.",
@@ -194,15 +201,17 @@ struct TopologyExplanation {
 
     /// The reason for the heap's short paths.
     private var heapDoubling: [String] {
-        let heapWins = topologies.winner.overlay == .heap && !topologies.isTie
-        // There is no such origin if the graphs have different nodes, or the loser is disconnected.
-        let hasCommonOrigin = topologies.origin != nil
-        guard heapWins, hasCommonOrigin, verdict.countsHops else { return [] }
+        let heapWins = ranking.winner.overlay == .heap && !ranking.isTie
+        // The sentence credits the heap's shape, so it needs a fair contest. The ranking proposes
+        // no `origin` for one if, for example, the graphs differ in size or the loser is
+        // disconnected.
+        let isFairContest = ranking.origin != nil
+        guard heapWins, isFairContest, hasEqualLinks else { return [] }
 
         // The map of a large heap already shows how the reach doubles, so the sentence compares the
         // growth instead. With n nodes, the grid needs about 2√n hops, and the heap log₂ n from its
         // root.
-        if snapshot.isLargeTree, topologies.loser.overlay == .grid {
+        if snapshot.isLargeTree, ranking.loser.overlay == .grid {
             return [
                 "With 4 times the nodes, the heap needs 2 more hops, and the grid about twice as "
                     + "many.",
@@ -216,8 +225,8 @@ struct TopologyExplanation {
         ]
     }
 
-    /// Returns the slowest flood in `graph` from the origins of the measured values; nil if a large
-    /// graph was not searched from any of them.
+    /// Returns the slowest flood in `graph` from the origins of the measured values; nil if none
+    /// is known. In a large graph, floods are computed from only some origins.
     func slowestFlood(in graph: TopologyTable.Row) -> FloodProfile.Flood? {
         guard let origins = comparison.controlResult?.origins else { return nil }
         let floods = graph.profile.floods.filter { origins.contains($0.origin) }

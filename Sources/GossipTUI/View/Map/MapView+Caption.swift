@@ -99,19 +99,27 @@ extension MapView {
     /// is at a node that lost the value in a crash and got it again. The histogram counts only
     /// first arrivals, so such a time could exceed the histogram's maximum.
     private static func timeToLastNode(in pane: ClusterPane) -> TimeSpan? {
-        guard let path = pane.arrivals else { return nil }
-        let endsInFirstArrival =
-            pane.snapshot.firstArrivals(among: path).arrivals.last == path.arrivals.last
-        return endsInFirstArrival ? pane.snapshot.nominalDuration(of: path) : nil
+        // The log has an entry for each time that a node got the value, oldest first.
+        guard let log = pane.arrivals else { return nil }
+        let logWithoutRepeats = pane.snapshot.firstArrivals(among: log)
+        guard logWithoutRepeats.arrivals.last == log.arrivals.last else { return nil }
+
+        // The nominal time leaves out the jitter where it can: six hops of 100 ms show as 600 ms,
+        // even if they took 603 ms.
+        return pane.snapshot.nominalDuration(of: log)
     }
 
-    /// Returns true if the caption should add "before the last change", because the value in focus
-    /// finished before the statistics began anew at a change of settings.
+    /// Returns true if the caption should add "before the last change", so that a time from the old
+    /// settings is not taken for a result of the new ones.
     private static func mentionsLastChange(in pane: ClusterPane, _ state: DashboardState) -> Bool {
+        // The statistics begin anew at each change of settings.
         let statistics = pane.snapshot.statistics
-        guard let lastArrival = pane.arrivals?.arrivals.last, lastArrival.at < statistics.since
+        let lastChange = statistics.since
+        guard let lastArrival = pane.arrivals?.arrivals.last, lastArrival.at < lastChange
         else { return false }
 
+        // A value that the user has chosen stays in focus, and so keeps the remark. Otherwise the
+        // remark only bridges the wait for the first delivery under the new settings.
         let isChosenByUser = state.run.selection.followedValue != nil
         let hasNoDeliverySinceChange = statistics.deliveries.count == 0
         return isChosenByUser || hasNoDeliverySinceChange

@@ -4,9 +4,14 @@ import Engine
 /// Creates the pictures of the clusters from the dashboard's state. Races and lessons show them
 /// too.
 ///
-/// A *map* (`ClusterPane`) has the nodes, links and messages. A *spread* (`SpreadPane`) can take
-/// its place, and has the tree along which a value travelled. Both are about one value, the
-/// `ShownValue`, which a map calls its `focus`.
+/// A *map* (`ClusterPane`) has the nodes, links and messages. A `SpreadPane` can take its place,
+/// and draws the nodes as a tree, hop by hop. Both are about one value, the `ShownValue`. A map
+/// gets four things about that value:
+///
+///     focus        its progress: the nodes that hold it now
+///     arrivals     its log: which node got it when, and from whom
+///     arrivalMap   a colour for each node, from the times in the log
+///     followed     the links over which it travelled, from the senders in the log
 extension MapView {
     /// Returns a cluster's map, without the user's selection. Side 0 is the first cluster, and the
     /// sides from 1 are its rivals in a race or a lesson.
@@ -35,8 +40,8 @@ extension MapView {
         // The times would give away the answer to a lesson's open question.
         pane.arrivalMap?.namesTimes = !state.run.mode.traits.withholdsAnswer
         let colorsByHop = snapshot.isLargeTree && !pane.hasRivals && !state.run.views.showsSpread
-        if colorsByHop, let path = shown.arrivals[side] {
-            pane.arrivalMap?.colorByHop(path, in: snapshot)
+        if colorsByHop, let arrivals = shown.arrivals[side] {
+            pane.arrivalMap?.colorByHop(arrivals, in: snapshot)
         }
 
         // A message that arrives within one frame of the screen may never be seen in flight. The
@@ -74,7 +79,6 @@ extension MapView {
         pane.focus = run.cluster.awaitedValue ?? pane.focus
         let areArrivalsOfFocus = details.arrivals?.value == pane.focus?.value
         pane.arrivals = areArrivalsOfFocus ? details.arrivals : nil
-        // The map may draw the tree of links over which the value reached the nodes.
         pane.followed = run.shownValue.drawnPath
 
         // The marks for faults: messages that the network has just lost, messages that the moves of
@@ -95,17 +99,20 @@ extension MapView {
         pane.selectedMessage = run.selectedMessage?.number
 
         if let layout {
-            // The map counts the messages itself unless the panes' lower edge has a counter.
+            // The map shows the number of messages in flight, unless the layout has room for a
+            // `TrafficCounter` in the bottom border of the view.
             let hasTrafficCounter = layout.counterEdge != nil
             pane.countsMessages = !hasTrafficCounter
             pane.caption = caption(of: pane, state, in: layout)
         }
 
-        // The node of a protocol file may have chosen its own peers.
+        // In a protocol that the user has written in Python, a node may choose its own peers
+        // instead of its neighbours in the topology. `nodeReport` has those of the selected node.
         pane.chosenLinks = details.nodeReport?.links
 
-        // If the map is about the failure detector, that overrides parts of the above, so it comes
-        // last. Without the pane of statistics, its caption must give the main result.
+        // The map may be about the failure detector (who suspects whom) instead of a value. That
+        // overrides parts of the above, so it comes last. Without the pane of statistics, its
+        // caption must give the main result.
         let lacksStatistics = layout.map { !$0.hasFrame(for: .statistics) } ?? false
         run.suspicionView?.show(in: &pane, givesResult: lacksStatistics)
         return pane
@@ -118,7 +125,7 @@ extension MapView {
             measure: state.latencyMeasure)
     }
 
-    /// Returns a spread for each cluster; empty while the screen shows maps.
+    /// Returns a `SpreadPane` for each cluster; empty while the screen shows maps.
     static func spreads(of state: DashboardState) -> [SpreadPane] {
         guard state.run.views.showsSpread else { return [] }
         return SpreadPane.panes(state.run.shownValue, state.run.views.spread, in: state.context) {
@@ -126,11 +133,12 @@ extension MapView {
         }
     }
 
-    /// Returns the spreads with their `areas`, all on one scale; empty while the screen shows maps.
+    /// Returns each `SpreadPane` with its area; empty while the screen shows maps.
     static func spreads(of state: DashboardState, in areas: [Rect]) -> [(
         pane: SpreadPane, area: Rect
     )] {
-        // The hops of every spread must fit into the rows of the lowest area, the `commonLines`.
+        // The trees can be compared only if they have the same scale. So each spaces its hops as if
+        // it had the area with the fewest rows.
         let fewestRows = areas.map(\.rows).min() ?? .max
         return zip(spreads(of: state), areas).map { pane, area in
             var pane = pane

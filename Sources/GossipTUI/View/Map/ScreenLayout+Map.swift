@@ -13,8 +13,8 @@ import Drawing
 /// `content` has the facts about the run that decide which panes there are, and `body` is the area
 /// for them. `stack` places framed panes in a column, and `addLines` gives panes a line each.
 ///
-/// A judged run shows its *outcome* in a bar below the header. The *verdict* (the pane
-/// `.challenge`) gives the reasons, and perhaps *advice* on how to repair a program under test.
+/// Some runs are *judged*: they pass or fail a test. The *verdict* is the pane that explains the
+/// result. For a program under test, it may include advice on how to repair the program.
 ///
 /// The height of a pane excludes its frame. A column of panes needs `frameSize` more rows for its
 /// top and bottom, and one for each edge between two panes.
@@ -50,14 +50,15 @@ extension ScreenLayout {
         } else if fitsOneColumn {
             layOutOneColumn()
         } else {
-            addLines([.latency, .traffic, .values, lastSummaryPane, .cluster], row: body.row)
+            addLines([.latency, .traffic, .values, explainingPane, .cluster], row: body.row)
         }
     }
 
-    /// The pane in the last summary line: the first that exists of the advice, the effect of the
-    /// latest change, the path of a value to its last node, and the messages in flight.
-    private var lastSummaryPane: PaneKind {
-        if content.hasAdvice { return .challenge }
+    /// The pane that explains the run. A small screen has one place for it, which goes to the first
+    /// that exists: a verdict with advice, the effect of the latest change, the path of a value to
+    /// its last node, or the messages in flight.
+    private var explainingPane: PaneKind {
+        if content.hasAdvice { return .verdict }
         if content.hasChangeSummary { return .changeSummary }
         return content.hasPath ? .path : .messages
     }
@@ -97,7 +98,7 @@ extension ScreenLayout {
     /// Places the map over the verdict, beside the other panes. Which panes stand beside the map
     /// has no effect on its size, so the nodes keep their places when such a pane comes or goes.
     private mutating func layOutTwoColumns() {
-        let isJudged = content.outcomeRows > 0
+        let isJudged = content.outcomeRows > 0  // Only a judged run has a bar for its outcome.
         let verdictFits = body.rows - content.verdictRows >= Self.minRowsAboveVerdict
         let hasVerdict = isJudged && verdictFits
 
@@ -109,9 +110,9 @@ extension ScreenLayout {
 
         let verdictRows = hasVerdict ? content.verdictRows : 0
         let mapRows = height - (hasVerdict ? verdictRows + 1 : 0)
-        stack([(.cluster, mapRows), (.challenge, verdictRows)], in: area.leftmost(mapColumns))
+        stack([(.cluster, mapRows), (.verdict, verdictRows)], in: area.leftmost(mapColumns))
         stack(panesBesideMap(height: height), in: area.droppingColumns(mapColumns))
-        if hasAdviceLine { addLines([.challenge], row: area.endRow) }
+        if hasAdviceLine { addLines([.verdict], row: area.endRow) }
     }
 
     /// The width of the panes beside the map: a share of the screen, within limits. Workloads that
@@ -131,17 +132,22 @@ extension ScreenLayout {
 
     /// Places the cluster over as many panes as fit, and gives the others a line each.
     private mutating func layOutOneColumn() {
-        // 1. Begin with summary lines only. If they do not all fit below the smallest map, keep
-        //    at most those of the latency and the traffic.
-        var asLines: [PaneKind] = [.values, .latency, .traffic, lastSummaryPane]
-        let roomForLines = body.rows - Self.smallestCluster.rows - Self.frameSize
-        if roomForLines < asLines.count {
-            asLines = Array([.latency, .traffic].prefix(roomForLines))
-        }
-        var clusterRows = body.rows - asLines.count - Self.frameSize
+        // Begin with a summary line for each pane.
+        var asLines: [PaneKind] = [.values, .latency, .traffic, explainingPane]
+        let rowsInsideFrame = body.rows - Self.frameSize
 
-        // 2. Turn lines into framed panes while the map can spare the rows. The row of the line
-        //    becomes the pane's edge.
+        // If those do not fit below the smallest map, keep at most two lines, and frame no pane.
+        let roomForLines = rowsInsideFrame - Self.smallestCluster.rows
+        guard roomForLines >= asLines.count else {
+            let kept: [PaneKind] = Array([.latency, .traffic].prefix(roomForLines))
+            stack([(.cluster, rowsInsideFrame - kept.count)], in: body)
+            addLines(kept, row: body.endRow - kept.count)
+            return
+        }
+
+        // Turn lines into framed panes while the map can spare the rows. The edge above such a
+        // pane costs the map nothing, because it takes the row that the pane's line gives up.
+        var clusterRows = rowsInsideFrame - asLines.count
         var framed: [PaneHeight] = []
         for candidate in panesBelowMap {
             guard clusterRows - candidate.rows >= Self.preferredClusterRows else { continue }
@@ -155,16 +161,25 @@ extension ScreenLayout {
     }
 
     /// The panes that may get a frame in a single column, with their heights, most important first.
+    /// The order and the heights are a matter of taste.
     private var panesBelowMap: [PaneHeight] {
+        // A run has a path pane if its senders are slow, and the time of each hop is then the main
+        // interest. So the explaining pane comes first, and the traffic stays a line. That place is
+        // sized for the path, and keeps its size if advice or a change's summary takes it over.
         if content.hasPath {
             return [
-                (pane: lastSummaryPane, rows: PathPane.rows.usual), (pane: .latency, rows: 6),
+                (pane: explainingPane, rows: PathPane.rows.usual), (pane: .latency, rows: 6),
                 (pane: .values, rows: 4),
             ]
         }
         return [
             (pane: .latency, rows: Self.legibleRows), (pane: .values, rows: 4),
-            (pane: lastSummaryPane, rows: 5), (pane: .traffic, rows: 4),
+            (pane: explainingPane, rows: 5), (pane: .traffic, rows: 4),
         ]
     }
+}
+
+extension PaneKind {
+    /// The pane that explains the result of a judged run.
+    fileprivate static var verdict: PaneKind { .challenge }
 }

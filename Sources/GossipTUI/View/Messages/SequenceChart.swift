@@ -14,6 +14,15 @@ import Text
 /// times   lifelines and arrows      notes                    bars
 /// ```
 ///
+/// The arrow of an unusually slow message turns at its receiver's lifeline, and *descends* past the
+/// messages that were sent while it was on its way:
+///
+/// ```
+///   ├─────╮     │     │   a slow message
+///   │     ║     ├─────▶   a message that was sent in the meantime
+///   │     ▼     │     │   the slow message has arrived
+/// ```
+///
 /// This file places the lifelines and draws the rows. The names above the lifelines, the notes and
 /// the latencies each have an extension.
 struct SequenceChart {
@@ -74,11 +83,12 @@ struct SequenceChart {
             lifelineCount: diagram.participants.count, roomWithWideNotes: roomWithWideNotes,
             roomWithNarrowNotes: roomWithNarrowNotes)
 
-        // Default names such as `n12` are not abbreviated. Names can alternate between two rows, so
-        // each may take twice the spacing, less a blank before the next name.
+        // Long names are staggered in two rows, so the next name in the same row is two lifelines
+        // away. One blank must remain before it. Default names such as `n12` are not abbreviated.
+        let maxNameColumns = 2 * spacing - 1
         let hasDefaultNames = snapshot.names.list.isEmpty
         let named = hasDefaultNames ? [] : diagram.participants.filter { $0 != .clients }
-        abbreviations = Self.abbreviations(of: named.map(diagram.name), to: 2 * spacing - 1)
+        abbreviations = Self.abbreviations(of: named.map(diagram.name), to: maxNameColumns)
     }
 
     /// Returns the distance between lifelines. The notes are wide, unless that would put the
@@ -113,7 +123,7 @@ struct SequenceChart {
         drawTimes(on: &canvas, firstRow: nameRows)
 
         // Draw each row's arrow and note. Every sender and receiver has a lifeline.
-        let lifelineIndices: [SequenceDiagram.Participant: Int] = diagram.columns
+        let lifelineIndices = diagram.lifelineIndices
         for (offset, record) in diagram.records.enumerated() {
             let row = nameRows + offset
             let forecast = forecasts[record]
@@ -136,8 +146,8 @@ struct SequenceChart {
             canvas.write(note, column: noteColumn, row: row, style: look.style)
         }
 
-        // The arrow of a slow message *descends* along its receiver's lifeline. It must not cover
-        // the heads and labels of later arrows, so it is drawn once those are on the canvas.
+        // A descent looks at the canvas, and skips each cell that has another arrow's tail, head or
+        // label. So the descents come last, when all of those are there to be seen.
         drawDescents(
             of: latencies, lifelineIndices: lifelineIndices, firstRow: nameRows, on: &canvas)
     }
@@ -220,4 +230,9 @@ struct SequenceChart {
             record.number.flatMap { byNumber[$0] }
         }
     }
+}
+
+extension SequenceDiagram {
+    /// The index of each participant's lifeline, counted from the left.
+    fileprivate var lifelineIndices: [Participant: Int] { columns }
 }

@@ -22,8 +22,9 @@ enum NodesView: DashboardView {
                 return
             }
 
-            // Only operations on registers or lists are counted. Until there is one, keys are taken
-            // to hold logs.
+            // The snapshot says that the nodes have keys, but not what they keep under them. The
+            // first successful operation on a register or a list settles that. Until then, even a
+            // workload of registers shows the pane of logs, which is empty.
             if !answers.haveKeys {
                 self = .nothing
             } else if answers.operations.count > 0 {
@@ -48,13 +49,14 @@ enum NodesView: DashboardView {
 
     static func layOut(_ layout: inout ScreenLayout) {
         let content = layout.content
-        // Only a workload without values has rows for the replies to clients.
+        // The layout has no snapshot. Its `answerRows`, the height of the pane of replies, is nil
+        // exactly if `snapshot.answers` is, so this is the test for `StoredData.values`.
         let broadcastsValues = content.answerRows == nil
         let hasValuesOrKeys = broadcastsValues || content.hasKeys
 
         // Each pane claims its least number of rows, and gets spare rows by its weight. A claim of
-        // 0 rows leaves the pane out. Without values or keys, the pane of values is left out,
-        // because it would be a second `NodePane`.
+        // 0 rows stays in its column, but gets no frame. Without values or keys, the pane of values
+        // claims 0 rows, because it would be a second `NodePane`.
         let values = PaneClaim(.values, rows: hasValuesOrKeys ? 7 : 0, weight: 4)
         let node = PaneClaim(.node, rows: 5, weight: 1)
         let load = PaneClaim(.load, rows: 5, weight: 2)
@@ -74,7 +76,7 @@ enum NodesView: DashboardView {
             others = [node, load]
         } else {
             leftColumn = [node, uplink]
-            others = [values, load]
+            others = [values, load]  // The claim of `values` is 0 rows here.
         }
         layout.layOutColumns(
             layout.isWide ? [leftColumn, others, [.map]] : [leftColumn, others + [.map]])
@@ -130,8 +132,9 @@ enum NodesView: DashboardView {
             scrollEnd: state.run.views.values.end, selected: selection.followedValue, node: node,
             automaticValue: selection.focus, area: layout.frame(of: .values).map(PaneFrame.inside))
         if !snapshot.blockedLinks.isEmpty {
-            // The pane uses the sides only if there are two, and their order is then the same for
-            // any origin of a value.
+            // `PartitionSides` asks for a value's origin, to reduce three or more sides to two
+            // groups: the origin's side and the rest. The pane ignores partitions of that many
+            // sides, so any node will do.
             let anyNode = NodeID(0)
             pane.sides = PartitionSides(snapshot, map: layout.mapFrame, origin: anyNode)
         }

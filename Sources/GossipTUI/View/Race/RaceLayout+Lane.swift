@@ -19,8 +19,12 @@ extension RaceLayout {
         let title: Rect
         /// The cluster's map, or its *spread*: the tree along which the current value travelled.
         let picture: Rect
-        /// The legend of the picture; nil if it shares the upper edge with the name. If the
-        /// progress is in that edge, the legend gets the rows below the picture, which may be none.
+        /// The area for the picture's legend, by the form of the lane:
+        ///
+        /// - Tall: a line of its own.
+        /// - Medium: nil, which puts the legend into the upper edge, beside the name.
+        /// - Very low: the edge is full, so the legend gets the rows by which the frame is higher
+        ///   than the shortest frame of the race. Without such a row, the area is empty.
         let legend: Rect?
         /// The line about the current value.
         let progress: Rect
@@ -62,11 +66,13 @@ extension RaceLayout {
             let upperEdge = frame.line(0)
             let upperPart = frame.inner.highest((divider ?? histogram).row - frame.inner.row)
             if hasProgressInEdge {
-                title = upperEdge.leftmost(frame.columns - Self.progressColumnsInEdge)
-                // Text never uses the last `edgeEndColumns` of `title`, so the progress begins in
-                // them. It ends as many columns before the end of the frame.
-                progress = upperEdge.leftmost(frame.columns - Self.edgeEndColumns)
-                    .droppingColumns(title.columns - Self.edgeEndColumns)
+                let progressEnd = frame.columns - Self.edgeEndColumns
+                let progressStart = progressEnd - Self.progressColumnsInEdge
+                progress = upperEdge.leftmost(progressEnd).droppingColumns(progressStart)
+
+                // A title is written as if it had a whole edge, with the end left free. Add that
+                // end, so that its text can reach up to the progress.
+                title = upperEdge.leftmost(progressStart + Self.edgeEndColumns)
 
                 // The edge has one row, and the histogram of so low a lane has two.
                 let rowsOfUpperEdgeAndHistogram = 1 + 2
@@ -81,11 +87,13 @@ extension RaceLayout {
             }
         }
 
-        /// Returns a histogram inside the frame. It has 5 rows in lanes of up to 28 rows, and gets
-        /// each further row of the lane, up to a third of the lane.
+        /// Returns a histogram inside the frame. As a lane grows from 25 to 28 rows, the picture
+        /// gets the new rows, and the histogram keeps 5. Beyond that, the histogram gets them, up
+        /// to a third of the lane. These numbers are a matter of taste.
         private static func tallHistogram(in frame: Rect, plannedRows: Int) -> Rect {
             let leastRows = 5
-            let furtherRows = max(0, plannedRows - 28)
+            let laneRowsBeforeGrowth = 28
+            let furtherRows = max(0, plannedRows - laneRowsBeforeGrowth)
             let rows = min(leastRows + furtherRows, plannedRows / 3)
             return PaneFrame.inside(of: frame).lowest(rows)
         }
