@@ -58,7 +58,8 @@ struct RealNodesTests {
         live.run.cluster.timeline.isLive = true
         #expect(
             live.perform(.time(.togglePause), at: .now).effect == nil && live.run.speedOfNodes == 0)
-        live.run.clock.playback = .runningTo(Waypoint(milestone: .wave, limit: .zero + .seconds(30)))
+        live.run.clock.playback = .runningTo(
+            Waypoint(milestone: .wave, limit: .zero + .seconds(30)))
         #expect(live.run.speedOfNodes == nil)
         // A new run is as slow as this one.
         #expect(live.perform(.run(.again), at: .now).effect != nil && live.run.speedOfNodes == 100)
