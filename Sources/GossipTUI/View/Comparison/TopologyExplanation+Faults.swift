@@ -49,8 +49,9 @@ extension TopologyExplanation {
             return ["On both topologies, some nodes lack values.", "Some nodes lack values."]
         }
 
-        // With `.lastNode`, the count is of values, not of single deliveries. All of these values
-        // are still lacking somewhere: a comparison of topologies does not count late arrivals.
+        // With `.lastNode`, the count is of values that some node lacks. Values that have arrived
+        // late add to it only if the sides also differ in their rate of loss. The sentence then
+        // overstates the number.
         let count = values[side].heldUpCount(.lastNode)
         let fact = "\(count.grouped("value has", plural: "values have")) not reached every node."
         return ["On \(names[side]), \(fact)", "Some nodes lack values."]
