@@ -13,8 +13,11 @@ final class ValueEvidence {
     private(set) var entries: [ValueStates.Entry]
     /// True if some node may yet send any value in a way that no message or plan shows.
     private(set) var hasUnforeseeableSends: Bool
-    /// The values that a plan brings to a *skipped peer*: a node that the sender would pass over
-    /// now, but may choose by the time that its timer fires.
+    /// The values that a plan may or may not deliver, because their receiver is a *skipped peer*.
+    ///
+    /// The protocol GossipSub, for example, offers values on a timer only to peers outside its
+    /// *mesh*, a changing set of preferred peers. A peer in the mesh is skipped, unless it leaves
+    /// the mesh before the timer fires. That is too uncertain to count the value as waiting.
     private(set) var valuesForSkippedPeers = ValueSet()
 
     private let simulation: Simulation
@@ -70,6 +73,8 @@ final class ValueEvidence {
         let state: ValueState = obstacle.map { .blocked(by: $0) } ?? .inFlight
 
         addCarriedValues(content.payload, to: receiver, as: state)
+
+        // The payload `.one` is a plain push of a single value, so there is nothing more to add.
         if case .one = content.payload { return }
 
         // A message may name a value without carrying it, to offer or to request it. That counts if
@@ -82,12 +87,15 @@ final class ValueEvidence {
             }
         }
 
-        // A request of anti-entropy (the periodic repair of losses) may be answered with any value.
-        // So may a protocol file's message that mentions none. If the protocol repairs losses, the
-        // survey allows for such replies. But the repair may have been switched off meanwhile.
+        // Two kinds of message may be answered with any value: a request of anti-entropy (the
+        // periodic repair of losses), and a protocol file's message that mentions no value.
         let isFileMessageWithoutValues =
             runsProtocolFile && named.isEmpty && content.valueCount == 0
         let mayBringAnyValue = content.kind == .request || isFileMessageWithoutValues
+
+        // While the protocol has a repair, the survey expects any value to be sent anyway. Without
+        // one, it would declare values stopped that the reply is about to bring. (A request can
+        // still be in flight after the user has switched anti-entropy off.)
         if mayBringAnyValue && !protocolInUse.repairsLosses { hasUnforeseeableSends = true }
     }
 
@@ -124,15 +132,18 @@ final class ValueEvidence {
 
     /// The nodes to which a plan may lead.
     private enum Destination {
-        case anyNode
+        /// The receivers cannot be listed, and so their links cannot be checked here. The survey
+        /// checks later whether faults cut the holders off from all other nodes.
+        case unlisted
         case nodes([NodeID])
     }
 
     /// Adds the evidence of the plans of all nodes that are not down.
     func addPlans() {
-        // A node plans nothing if its protocol keeps no state, and sends each value at once.
-        let keepsOwnState = protocolInUse.strategyType != nil
-        guard keepsOwnState || protocolInUse.batching != .eager else { return }
+        // Plans come from a protocol's own node code (its strategy), or from batching. Without
+        // either, a node sends each value at once, and has nothing left for a timer.
+        let hasStrategy = protocolInUse.strategyType != nil
+        guard hasStrategy || protocolInUse.batching != .eager else { return }
 
         for (node, nodeState) in zip(nodes, simulation.outages.states) where nodeState != .down {
             if runsProtocolFile && node.maySendLater { hasUnforeseeableSends = true }
@@ -161,7 +172,7 @@ final class ValueEvidence {
             // Skip a value whose evidence is already as strong as this plan could make it.
             if entries[index].state == .inFlight || entries[index].state == waiting { continue }
 
-            // If the plan may lead to any node, only a pause of its own node counts as an obstacle.
+            // Without a list of receivers, the only visible obstacle is a pause of the sender.
             guard case .nodes(let receivers) = destination else {
                 raise(index, to: isPaused ? .blocked(by: .pause) : waiting)
                 continue
@@ -179,16 +190,20 @@ final class ValueEvidence {
         }
     }
 
+    /// Returns the nodes that may get the values of a `plan` of `node`.
     private func destination(of plan: PlannedSend, at node: NodeID) -> Destination {
         if let receiver = plan.receiver { return .nodes([receiver]) }
 
         // A node that is still validating (checking) a value chooses the receivers afterwards.
-        if plan.event == .validation { return .anyNode }
+        if plan.event == .validation { return .unlisted }
 
-        let followsTopology = protocolInUse.routing == .given
-        guard followsTopology,
-            !simulation.current.overlay.isImplicitCompleteGraph(nodeCount: nodes.count)
-        else { return .anyNode }
+        // Some protocols ignore the given topology, and choose their own peers.
+        guard protocolInUse.routing == .given else { return .unlisted }
+
+        // A large complete graph has too many links to store, so there is no list of neighbours.
+        if simulation.current.overlay.isImplicitCompleteGraph(nodeCount: nodes.count) {
+            return .unlisted
+        }
         return .nodes(simulation.links.neighbors(of: node) + plan.skippedPeers)
     }
 

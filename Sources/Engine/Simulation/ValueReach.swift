@@ -33,6 +33,10 @@ final class ValueReach {
     private var enclosureAnswers: [NodeSet: Bool] = [:]
 
     /// The groups of live nodes that faults or the topology separate from each other.
+    ///
+    /// They can be too optimistic. If nodes may contact any peer, the running nodes are grouped by
+    /// the cuts alone. Suppose that only the link A–B is cut, and that the third node C is down. A
+    /// and B then share a part, although their one route, A–C–B, is of no use.
     private lazy var parts: [NodeSet] = cluster.simulation.liveParts().map { NodeSet($0) }
     /// The groups of nodes that have declared each other dead; empty without a split brain.
     private lazy var splitBrainSides: [NodeSet] = (cluster.membership?.sides ?? []).map {
@@ -68,7 +72,8 @@ final class ValueReach {
         }
     }
 
-    /// Answers whether a message of one of the `holders` can reach another node.
+    /// Answers whether a message of one of the `holders` can reach another node. Only a no is
+    /// certain, since a yes may rest on the optimistic `parts`.
     func canPush(from holders: NodeSet) -> Answer {
         guard hasOneWayCut else { return Answer(hasMixedGroup(in: parts, holders: holders)) }
         return examinePairs(across: holders, cache: &pushAnswers) { senderIsHolder, _ in
@@ -113,12 +118,12 @@ final class ValueReach {
 
         guard hasMixedGroup(in: parts, holders: holders) else { return .no }
 
-        // Two nodes may be in one part although their own link is cut, because both have open links
-        // to a third node. If that node is down or paused, the value cannot take the detour.
-        let mayLackDetour =
+        // The parts say yes. But with both a cut and a stopped node, the route within the part may
+        // lead through that node (see `parts`), and the value would wait for its repair in vain.
+        let mayRouteBeBroken =
             cluster.simulation.outages.areAnyStopped
             && !cluster.simulation.network.blockedLinks.isEmpty
-        guard mayLackDetour else { return .yes }
+        guard mayRouteBeBroken else { return .yes }
 
         // Only a definite answer of the pairs overrules that of the parts.
         return canAnyPairExchange(across: holders) == .no ? .no : .yes
@@ -127,16 +132,14 @@ final class ValueReach {
     /// Answers `canExchange` by examining the pairs of nodes.
     private func canAnyPairExchange(across holders: NodeSet) -> Answer {
         guard let antiEntropy = protocolInUse.antiEntropy else {
-            // Push-sum, the protocol that computes a result (its goal), repairs by pushing. The hub
-            // protocol repairs through its leader, so its answer depends on which node leads.
-            let isPushSum = protocolInUse.traits.goal != nil
-            return isPushSum ? canPush(from: holders) : .unknown
+            return canRepairWithoutAntiEntropy(from: holders)
         }
 
         // Memberlist's own exchange runs over a TCP connection, which needs both directions. All
         // nodes have the same settings, so the first node stands for them.
         let needsConnection = cluster.nodes.all.first?.member?.gossip.exchangesValues == true
-        // Some protocols push their values to a peer that does not answer their version vector.
+        // Some protocols push their values to a peer that does not answer their summary (a
+        // version vector).
         let fallsBackToPush =
             antiEntropy.usesVectors && protocolInUse.traits.recovery.pushesToSilentPeers
 
@@ -155,6 +158,16 @@ final class ValueReach {
         }
     }
 
+    /// Answers for the two protocols that have a repair of their own: push-sum and the hub.
+    private func canRepairWithoutAntiEntropy(from holders: NodeSet) -> Answer {
+        // Push-sum computes an average (its `goal`), and repairs by pushing again in each round.
+        let isPushSum = protocolInUse.traits.goal != nil
+        if isPushSum { return canPush(from: holders) }
+
+        // The hub repairs through the node that is its leader, which the links do not reveal.
+        return .unknown
+    }
+
     // MARK: Split brain
 
     /// Returns the state of a value that a split brain confines to its `holders`; nil if no split
@@ -170,8 +183,11 @@ final class ValueReach {
             return nil
         }
 
+        // Nodes with a rejoin interval contact the others again, on a timer that can be awaited.
         let triesToRejoin = cluster.simulation.membership.rejoinInterval != nil
         if triesToRejoin { return .waiting(for: .rejoin) }
+
+        // Without that timer, the sides reunite only by chance, which may or may not come.
         return mayReunite ? .unknown : .splitBrain
     }
 

@@ -8,9 +8,9 @@
 /// can still get to.
 ///
 /// The *holders* of a value are the nodes that have it, and the `others` are those that lack it. A
-/// *cut* is a fault that blocks links. A *repair* is a protocol's way to recover missed values,
-/// usually by anti-entropy: periodic exchanges with random peers. A *protocol file* is a protocol
-/// in Python, whose reactions the survey cannot foresee.
+/// value is *incomplete* while one of the others is live (running or paused, but not down). A *cut*
+/// is a fault that blocks links. A *repair* is a protocol's way to recover missed values. A
+/// *protocol file* is a protocol in Python, whose reactions the survey cannot foresee.
 ///
 /// It is a class so that the compiler does not copy it, with its simulation, for each call.
 final class ValueSurvey {
@@ -45,9 +45,11 @@ final class ValueSurvey {
 
         // Record which groups of nodes are cut off, and by what kind of fault. A value may be
         // blocked for such a group while it still spreads elsewhere.
-        if !cluster.simulation.faults.isEmpty, survey.activeObstacle != nil {
+        if !cluster.simulation.faults.isEmpty, let activeObstacle = survey.activeObstacle {
             states.parts = survey.reach.closedParts
-            states.obstacles = states.parts.compactMap(survey.obstacle(before:))
+            states.obstacles = states.parts.map {
+                survey.isHeldUpByPause($0) ? .pause : activeObstacle
+            }
         }
         return states
     }
@@ -96,7 +98,8 @@ final class ValueSurvey {
         // 3. The protocol's repair may spread the value without any plan.
         if let state = stateUnderRepair(holders: spread.holders, others: others) { return state }
 
-        // 4. A node would send the value, but only if it changes its peers in time.
+        // 4. A node plans to send the value, but at present skips the peer that lacks it. Its
+        // choice of peers may or may not change before the timer fires.
         if evidence.valuesForSkippedPeers.contains(spread.value) { return .unknown }
 
         // 5. A fault holds up a message or a plan.
@@ -111,55 +114,81 @@ final class ValueSurvey {
 
     // MARK: Values that only a repair spreads
 
-    /// Returns the state of a value that only the protocol's repair, such as anti-entropy, can
-    /// spread; nil if the repair never will.
-    private func stateUnderRepair(holders: NodeSet, others: NodeSet) -> ValueState? {
-        guard protocolInUse.repairsLosses, !holders.isEmpty else { return nil }
-
-        // 1. The holders and the others have declared each other dead (a split brain), for good.
-        let splitBrainState = reach.stateInSplitBrain(of: holders)
-        if splitBrainState == .splitBrain, !evidence.hasUnforeseeableSends { return .splitBrain }
-
-        // 2. A fault keeps the repair from every node that lacks the value. If `reach` cannot tell
-        // where the repair gets to, the state is unknown.
-        let canExchange = reach.canExchange(from: holders)
-        if canExchange == .unknown { return .unknown }
-        if canExchange == .no, let obstacle = obstacle(before: others) {
-            return .blocked(by: obstacle)
-        }
-
-        // 3. The survey cannot tell what the nodes will send.
-        if evidence.hasUnforeseeableSends || mayRepairHaveStopped(holders: holders) {
-            return .unknown
-        }
-
-        // 4. No fault is in the way, and yet the repair reaches no further node.
-        if canExchange == .no { return nil }
-
-        // 5. The repair works, but a split brain that may still end is in its way.
-        if let splitBrainState { return splitBrainState }
-
-        // 6. The value waits for an exchange.
-        return .waiting(for: spreadsByExchanges ? .round : .antiEntropy)
+    /// The ways in which a protocol recovers missed values.
+    private enum RepairKind {
+        /// Periodic exchanges with random peers. This is the usual repair.
+        case antiEntropy
+        /// The protocol push-sum sends again in each of its rounds.
+        case pushSumRounds
+        /// The hub protocol repairs through the node that is its leader.
+        case hubLeader
     }
 
-    /// Returns true if the repair may never send again. There are three kinds of repair: that of
-    /// push-sum, anti-entropy, and that of the hub protocol, whose nodes follow a leader.
-    private func mayRepairHaveStopped(holders: NodeSet) -> Bool {
-        // A node of push-sum stops sending when lost messages have drained its weight, the share
-        // of the total that it passes on in its messages.
-        if isPushSum { return !holders.contains { nodes[$0.index].maySendLater } }
+    /// The repair of the protocol in use; nil if it has none.
+    private var repairKind: RepairKind? {
+        guard protocolInUse.repairsLosses else { return nil }
+        if isPushSum { return .pushSumRounds }
 
-        // Anti-entropy never stops.
-        if protocolInUse.antiEntropy != nil { return false }
+        // Apart from push-sum, the hub is the only protocol that repairs without anti-entropy.
+        return protocolInUse.antiEntropy != nil ? .antiEntropy : .hubLeader
+    }
 
-        // The hub's repair needs a leader, which any fault may keep out of reach.
-        if activeObstacle != nil { return true }
+    /// Returns the state of a value that only the protocol's repair can spread; nil if the repair
+    /// never will.
+    private func stateUnderRepair(holders: NodeSet, others: NodeSet) -> ValueState? {
+        guard let repair = repairKind, !holders.isEmpty else { return nil }
 
-        // It also needs a restarted node to announce itself. Nodes do not do that in the legacy
-        // model of restarts, which is kept to replay old runs.
-        return protocolInUse.announcesRestarts && simulation.scenario.hasLegacyRestarts
-            && simulation.effort.crashCount > 0
+        // In a *split brain*, the holders and the others have declared each other dead. If that is
+        // for good, the state of the links no longer matters.
+        let splitBrainState = reach.stateInSplitBrain(of: holders)
+        let isSplitForGood = splitBrainState == .splitBrain && !evidence.hasUnforeseeableSends
+        if isSplitForGood { return .splitBrain }
+
+        // Can the repair get from a holder to any other node?
+        switch reach.canExchange(from: holders) {
+        case .unknown:
+            return .unknown
+
+        case .no:
+            if let obstacle = obstacle(before: others) { return .blocked(by: obstacle) }
+
+            // No fault is to blame, so the repair will not get any further later on.
+            return isUnpredictable(repair, holders: holders) ? .unknown : nil
+
+        case .yes:
+            if isUnpredictable(repair, holders: holders) { return .unknown }
+
+            // A split brain that may still end has its own state: waiting for a rejoin, or unknown.
+            if let splitBrainState { return splitBrainState }
+            return .waiting(for: spreadsByExchanges ? .round : .antiEntropy)
+        }
+    }
+
+    /// Returns true if the survey cannot tell what the nodes will send, or whether the `repair`
+    /// will ever send again.
+    private func isUnpredictable(_ repair: RepairKind, holders: NodeSet) -> Bool {
+        if evidence.hasUnforeseeableSends { return true }
+
+        switch repair {
+        case .antiEntropy:
+            // Its timer never stops.
+            return false
+
+        case .pushSumRounds:
+            // A node stops sending when lost messages have drained its weight, the share of the
+            // total that it passes on in its messages.
+            return !holders.contains { nodes[$0.index].maySendLater }
+
+        case .hubLeader:
+            // Any fault may keep the leader out of reach.
+            if activeObstacle != nil { return true }
+
+            // The others may never send to a restarted node unless it announces itself. Old runs
+            // are replayed with *legacy restarts*, which omit that announcement.
+            let needsAnnouncements = protocolInUse.announcesRestarts
+            let omitsAnnouncements = simulation.scenario.hasLegacyRestarts
+            return needsAnnouncements && omitsAnnouncements && simulation.effort.crashCount > 0
+        }
     }
 
     /// True for push-sum, the protocol whose nodes compute a result (its goal) in periodic rounds.
@@ -170,17 +199,12 @@ final class ValueSurvey {
 
     // MARK: Values that nothing spreads
 
-    /// Returns the state of a value that no message, plan or repair will spread, by the first rule
-    /// that applies:
-    ///
-    /// 1. No node holds it, and its origin (the node that got it from a client) is down. If nodes
-    ///    are durable, they store such values on disk: blocked, since a restart brings it back.
-    /// 2. A protocol file may be keeping it to send it with later values: unknown.
-    /// 3. No link of the topology leads from its holders to another node: unreachable.
-    /// 4. Otherwise it was lost or has died out, as the log of past faults tells.
+    /// Returns the state of a value that no message, plan or repair will spread.
     private func stateWithoutSender(
         of spread: ValueSpread, missingAt others: NodeSet, _ faultLog: FaultLog
     ) -> ValueState {
+        // Durable nodes store their clients' values on disk. So a value that no node holds comes
+        // back when its origin, the node that got it from a client, restarts.
         let areNodesDurable = !simulation.stores.isEmpty
         if areNodesDurable, spread.holders.isEmpty,
             simulation.outages.states[spread.origin.index] == .down
@@ -188,10 +212,14 @@ final class ValueSurvey {
             return .blocked(by: .crash)
         }
 
+        // The value is *lost* if a past fault explains why it stopped. Otherwise it has *died out*.
         let lostOrDiedOut = faultLog.stoppedState(
             of: spread.value, acceptedAt: spread.acceptedAt, missingAt: others)
+
+        // It may only seem to have died out, if a protocol file keeps it to send with later values.
         if case .diedOut = lostOrDiedOut, mayFileSendWithLaterValues { return .unknown }
 
+        // If no link of the topology leads from the holders to another node, that is the cause.
         return reach.isEnclosedByTopology(spread.holders) ? .unreachable : lostOrDiedOut
     }
 
@@ -211,9 +239,14 @@ final class ValueSurvey {
         return simulation.outages.states.contains(.paused) ? .pause : .crash
     }
 
-    /// Returns the kind of fault that keeps values from `group`. The group must have a node that is
-    /// not down. So if all its nodes are stopped (paused or down), at least one is paused.
-    private func obstacle(before group: NodeSet) -> ValueState.Obstacle? {
-        group.allSatisfy(simulation.outages.isStopped) ? .pause : activeObstacle
+    /// Returns the kind of fault that keeps a value from the `others`; nil if no fault is active.
+    private func obstacle(before others: NodeSet) -> ValueState.Obstacle? {
+        isHeldUpByPause(others) ? .pause : activeObstacle
+    }
+
+    /// Returns true if no node of `group` is running, which means that its live nodes are paused.
+    /// Nodes that are down do not matter, since a value can be complete without them.
+    private func isHeldUpByPause(_ group: NodeSet) -> Bool {
+        group.allSatisfy(simulation.outages.isStopped)
     }
 }

@@ -1,23 +1,22 @@
 /// The version of the simulation engine, which determines whether a scenario still gives the same
 /// run.
 ///
-/// The number increases only when the same scenario and commands give different events or a
-/// different digest, which is the hash of a run's events. A stored run records its engine, so that
-/// a later engine does not mistake the differences for errors. A correction of a single protocol
-/// keeps the number, because the runs of all other protocols stay the same.
+/// A stored run records its engine, so that a later engine knows how to replay it, and whether to
+/// compare its *digest*, the hash of the run's events. These are the engines so far:
 ///
-///     engine   releases   change from the engine before
+///     engine   first release   change from the engine before
 ///     1        0.4.0
-///     2        0.5.0      digests are computed in another way
-///     3        0.6.0      the options of the memberlist protocol have a new meaning
-///     4        later      those options have a new meaning again
+///     2        0.5.0           digests are computed in another way
+///     3        0.6.0           the options of the memberlist protocol have a new meaning
+///     4        0.7.0           those options have a new meaning again
 ///
-/// The present engine can still give the memberlist options their earlier meanings, and does so for
-/// an old file. Engines 1 to 4 therefore all count as having the same events.
+/// For engines 3 and 4, the number tells the reader of a file which meaning its options have. The
+/// present engine can still run the earlier meanings, so a file of any of the four engines replays
+/// with its original events. In that sense they all have the *same events*.
 ///
-/// If a file comes from an engine with other events, it is replayed with a notice, and its digest
-/// is not compared. A sweep (a series of runs) from such an engine cannot be resumed, because its
-/// averages would mix two engines.
+/// A file may also come from a future engine, which counts as having other events. It is replayed
+/// with a notice, and its digest is not compared. A sweep (a series of runs) from such an engine
+/// cannot be resumed, because its averages would mix two engines.
 public struct EngineVersion: Hashable, Sendable {
     /// The number, from 1.
     public let number: Int
@@ -44,8 +43,10 @@ public struct EngineVersion: Hashable, Sendable {
             && min(number, other.number) >= Self.firstWithComparableDigests
     }
 
-    /// The earliest engine whose digests are compared with those of later engines. A digest of
-    /// engine 1 or 2 is compared only with digests of the same engine.
+    /// The earliest engine whose digests are compared with those of later engines.
+    ///
+    /// Engine 1 is left out because it computes digests in another way. Engine 2 computes them as
+    /// today, so leaving it out is stricter than the format requires: it only forgoes a check.
     private static let firstWithComparableDigests = 3
 
     /// The latest engine that counts as having the same events as engine 1.

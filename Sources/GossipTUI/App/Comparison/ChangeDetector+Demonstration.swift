@@ -4,9 +4,13 @@ import Formats
 
 /// Finding the value that the map follows after a change: its `Demonstration`.
 ///
-/// Usually that is the first value that began after the change. A later broadcast by the user takes
-/// its place. If the demonstration has a `readingTime`, playback pauses for that long once the
-/// value has spread, so that the user can read the map.
+/// A new topology or a partition is visible only when a value spreads through it. So the dashboard
+/// may add a broadcast to the user's command, at the same instant. The map follows the latest
+/// broadcast since the change, whether it was added in that way or made by the user. If there is
+/// none, it follows the first value that a simulated client has sent since.
+///
+/// If the demonstration has a `readingTime`, playback pauses for that long once the value has
+/// spread, so that the user can read the map.
 extension ChangeDetector {
     /// Returns the value that shows the `change` of the latest command, or that the user has
     /// broadcast since; nil if there is none.
@@ -20,8 +24,9 @@ extension ChangeDetector {
             shown = latestBroadcast ?? openingDemonstration
         }
 
-        // Other work, such as detecting failures, goes on after a value has stopped. So playback
-        // must neither pause for the value, nor fast-forward to its repair.
+        // The pause, and the fast-forward while a value `isBeingRepaired`, assume that the value is
+        // all there is to watch. If the nodes also do other work, such as detecting failures, a
+        // pause would interrupt that work, and a fast-forward would rush past it.
         if hasOtherWork {
             shown?.readingTime = nil
             shown?.isBeingRepaired = false
@@ -48,8 +53,8 @@ extension ChangeDetector {
         case .partition:
             guard var shown = latestBroadcast else { return firstValue(since: start, from: nil) }
 
-            // Playback pauses for a broadcast that came with the partition. That value has filled
-            // its side of the partition once it stops spreading.
+            // Playback pauses for the broadcast that the dashboard has added to the partition. That
+            // value has filled its side of the partition once it stops spreading.
             let beganWithChange = shown.start == start
             if beganWithChange {
                 shown.readingTime = Demonstration.partitionReadingTime
@@ -76,69 +81,13 @@ extension ChangeDetector {
         run.backlog(of: value.index..<value.index + 1, in: snapshot).spreadingCount == 0
     }
 
-    // MARK: The repair after a healing
-
-    /// Returns the demonstration of the repair after a healing, which follows `value`.
-    ///
-    /// The repair lasts while *old* values, from before the healing, are under way. If the clients
-    /// send one value at a time, it also waits until the *later* values are complete, and then for
-    /// a `margin` in which their redundant copies arrive:
-    ///
-    ///     ────┬─────────────┬───────────────────┬─────────────────┬────▶ simulated time
-    ///       start       repairEnd           agreement    agreement + margin
-    ///      (healed)    (old values        (later values   (`isBeingRepaired`
-    ///                   are complete)      are complete)   ends)
-    private func repairDemonstration(
-        of healing: LatestChange.Healing, with value: ValueID, at start: Instant
-    ) -> Demonstration {
-        var shown = Demonstration(
-            start: start, value: value, readingTime: Demonstration.partitionReadingTime)
-
-        let oldValues = healing.pending.incomplete
-        guard oldValues.isEmpty else {
-            shown.isBeingRepaired = oldValues.contains(where: \.state.isUnderWay)
-            return shown
-        }
-
-        // The old values are complete. The repair is over, unless there is a `settlingTime`, which
-        // exists only if the clients send one value at a time.
-        guard let repairEnd = healing.latestCompletion, let margin = snapshot.settlingTime else {
-            return shown
-        }
-
-        if let agreement = agreementTime(healedAt: start, repairEnd: repairEnd, margin: margin) {
-            shown.agreement = agreement
-            shown.isBeingRepaired = snapshot.now <= agreement + margin
-        } else {
-            shown.isBeingRepaired = true
-        }
-        return shown
-    }
-
-    /// Returns the time of the last arrival of the values that began between `start` and
-    /// `repairEnd + margin`, but at least `repairEnd`. Returns nil while one of them is under way.
-    private func agreementTime(healedAt start: Instant, repairEnd: Instant, margin: TimeSpan)
-        -> Instant?
-    {
-        let laterValues = snapshot.recentValues.filter {
-            $0.acceptedAt >= start && $0.acceptedAt <= repairEnd + margin
-        }.map(\.value)
-        if laterValues.contains(where: { snapshot.valueStates.state(of: $0).isUnderWay }) {
-            return nil
-        }
-
-        let lastArrivals = laterValues.compactMap { run.arrivals(of: $0)?.arrivals.last?.at }
-        return lastArrivals.reduce(repairEnd, max)
-    }
-
     // MARK: Broadcasts
 
     /// The demonstration of the run's first value; nil unless that value starts in the corner of a
     /// grid, plays in slow motion, and no other command has followed.
     ///
-    /// Playback pauses on the finished flood, because the next topology will be compared with it.
-    /// The value starts in the corner, so the control run of that comparison is the flood that the
-    /// user has just watched.
+    /// This is the opening of the dashboard. Playback pauses on the finished flood, so that the
+    /// user can read it before trying another topology, which will be compared with the grid.
     private var openingDemonstration: Demonstration? {
         let scenario = run.scenario
         let isSlowMotion = !state.clock.speed.isAtLeastRealTime
@@ -157,7 +106,8 @@ extension ChangeDetector {
     /// The value of the user's latest broadcast; nil if there was none since the change. The
     /// broadcasts that the dashboard adds to a user's command count as the user's.
     private var latestBroadcast: Demonstration? {
-        let commandsSinceChange = commands.dropFirst(survey.latest.commandCount)
+        let commandCountAtChange = survey.lastIntervention.commandCount
+        let commandsSinceChange = commands.dropFirst(commandCountAtChange)
         for entry in commandsSinceChange.reversed() {
             guard case .broadcast(let origin) = entry.liveCommand, cluster.isByUser(entry) else {
                 continue

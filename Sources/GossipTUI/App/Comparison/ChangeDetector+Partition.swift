@@ -4,14 +4,18 @@ import Formats
 
 /// Describing the latest partition, or its healing, for its comparison.
 ///
-/// A partition is made by a *cut*, which blocks links for a period. The run keeps a record of the
-/// latest partition and of the repair after it, as its `recovery`.
+/// A partition is made by a *cut*, which blocks links for a period. The description has two
+/// sources: the `run` keeps records of the past, and the `snapshot` is the state at the moment
+/// shown.
 extension ChangeDetector {
-    /// The partition that the latest command has made or healed; nil if the cluster is neither
-    /// partitioned nor healed since that command.
-    var changeOfLinks: LatestChange? {
-        guard let recovery = run.recovery, let cut = run.faultLog.cuts.last else { return nil }
-        let commandCount = survey.latest.commandCount
+    /// Returns the partition or the healing that `intervention` has made; nil if the cluster is
+    /// neither partitioned nor healed since then. The intervention must be a command that cuts or
+    /// heals links.
+    func partitionOrHealing(madeBy intervention: CommandSurvey.Intervention) -> LatestChange? {
+        guard let record = run.latestPartition, let cut = run.faultLog.cuts.last else { return nil }
+
+        // The count includes the intervention's own command, as the last one.
+        let commandCount = intervention.commandCount
         let commandTime = commands[commandCount - 1].moment.instant
 
         // Without a partition, all nodes are on side 0.
@@ -24,8 +28,8 @@ extension ChangeDetector {
         if isPartitioned {
             kind = .partition
             start = cut.period.start
-        } else if let valueCountAtHealing = recovery.valueCount, hasCutLastedUntilCommand {
-            kind = .healing(healing(recovery, valueCountAtHealing: valueCountAtHealing))
+        } else if let valueCountAtHealing = record.valueCountAtHealing, hasCutLastedUntilCommand {
+            kind = .healing(healing(record, valueCountAtHealing: valueCountAtHealing))
             start = cut.period.end
         } else {
             return nil
@@ -34,35 +38,41 @@ extension ChangeDetector {
         return LatestChange(
             id: ChangeID(start: start, commandCount: commandCount), kind: kind,
             difference: ScenarioDifference(
-                from: recovery.periods.baseline.scenario, to: snapshot.scenario))
+                from: record.periodBeforeCut.scenario, to: snapshot.scenario))
     }
 
     /// Returns the state of the repair after a partition has healed.
-    private func healing(_ recovery: PartitionRecovery, valueCountAtHealing: Int)
+    private func healing(_ record: PartitionRecovery, valueCountAtHealing: Int)
         -> LatestChange.Healing
     {
         // The pending values began before the healing, and some node still lacks them.
         let pending = snapshot.valueStates.incomplete.prefix {
             $0.value.index < valueCountAtHealing
         }
-        let example = exampleOfRepair(pending: pending.map(\.value), in: recovery)
+        let example = exampleOfRepair(pending: pending.map(\.value), in: record)
         let oldestPending = pending.first.flatMap { entry in
             run.spreads(of: entry.value.index..<entry.value.index + 1).first
         }
+
+        // The map marks the *crossing*: the delivery with which the example first got over a link
+        // that had been cut.
+        let arrivalsOfExample = example.flatMap { run.arrivals(of: $0) }
+        let crossing = arrivalsOfExample.flatMap { cluster.crossing(in: $0) }
+
         return LatestChange.Healing(
-            pending: ValueStates(Array(pending)), latestCompletion: recovery.latestCompletion,
+            pending: ValueStates(Array(pending)), latestCompletion: record.latestCompletion,
             waitingSince: oldestPending?.acceptedAt, value: example,
-            crossing: example.flatMap(run.arrivals).flatMap(cluster.crossing))
+            crossing: crossing)
     }
 
     /// Returns the value with which the map shows the repair. The candidates are the `pending`
     /// values, and the slowest value that is already repaired. The oldest candidate that began
-    /// after the cut is chosen, or else the oldest of all.
-    private func exampleOfRepair(pending: [ValueID], in recovery: PartitionRecovery) -> ValueID? {
+    /// since the cut is preferred, as a choice of presentation. Otherwise it is the oldest of all.
+    private func exampleOfRepair(pending: [ValueID], in record: PartitionRecovery) -> ValueID? {
         var candidates = pending
-        if let slowest = recovery.slowest { candidates.append(slowest.value) }
+        if let slowest = record.slowest { candidates.append(slowest.value) }
 
-        let valuesSinceCut = recovery.periods.changed.values
+        let valuesSinceCut = record.periodSinceCut.values
         return candidates.filter { valuesSinceCut.contains($0.index) }.min() ?? candidates.min()
     }
 }

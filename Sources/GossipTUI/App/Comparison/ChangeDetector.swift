@@ -14,16 +14,17 @@ import Formats
 /// a fault, its comparison is shown again once the fault has ended and been repaired.
 ///
 /// This file chooses among the changes. `ChangeDetector+Settings.swift` and
-/// `ChangeDetector+Partition.swift` describe each kind, as `changeOfSettings` and `changeOfLinks`.
+/// `ChangeDetector+Partition.swift` describe each kind.
 struct ChangeDetector {
     @Indirect private(set) var cluster: ClusterRun
     @Indirect private(set) var snapshot: ClusterSnapshot
-    /// The state of the screen, for its mode, its speed and the table of topologies tried so far.
+    /// The state of the screen. The extensions read its speed, and its table of the topologies
+    /// tried so far, which must already include those of `cluster`.
     @Indirect private(set) var state: RunState
     /// The commands up to the moment shown.
     let commands: ArraySlice<RunHistory.Entry>
-    /// A summary of those commands. `survey.latest` is the latest change of any kind, and
-    /// `survey.setting` is the latest change of a setting, which a fault may have followed.
+    /// A summary of those commands: the user's last intervention (a new setting, a fault, or the
+    /// end of a fault), and the latest change of a setting, which faults may have followed.
     let survey: CommandSurvey
 
     var run: WatchedRun { cluster.history.run }
@@ -31,8 +32,6 @@ struct ChangeDetector {
     /// Reads `cluster`, whose state at the moment shown is `snapshot`. Nil if changes are not
     /// compared: in a race of several clusters, and for real nodes (programs under test) whose
     /// workload has no values, or whose messages do not reveal them.
-    ///
-    /// The table of topologies in `state` must already include those of `cluster`.
     init?(of cluster: ClusterRun, at snapshot: ClusterSnapshot, for state: RunState) {
         let isRace = !state.cluster.rivals.isEmpty
         guard !isRace, snapshot.hasSpreadingWorkload, !snapshot.hasHiddenValues else { return nil }
@@ -41,38 +40,43 @@ struct ChangeDetector {
         self.snapshot = snapshot
         self.state = state
         commands = cluster.pastCommands
+
+        // Some settings can only be changed by starting a new run, which replaces the old one.
+        let scenarioOfReplacedRun = cluster.comparisons.facts.predecessor
         survey = CommandSurvey(
-            commands, in: cluster.history.run.scenario, after: cluster.comparisons.facts.predecessor
-        )
+            commands, in: cluster.history.run.scenario, after: scenarioOfReplacedRun)
     }
 
     // MARK: Findings
 
     /// The change to compare, and the value for the map to follow.
     var findings: (change: LatestChange?, demonstration: Demonstration?) {
-        let latest = latestChange
-        let demonstration = demonstration(of: latest)
-        let isBeingRepaired = demonstration?.isBeingRepaired ?? false
+        let change = latestChange
+        let demonstration = demonstration(of: change)
 
-        let compared =
-            switch survey.latest.subject {
-            case .settings: latest
-            case .links, .other:
-                comparedAfterFault(partition: latest, isBeingRepaired: isBeingRepaired)
-            }
+        switch survey.lastIntervention.kind {
+        case .settings:
+            return (isClosed(change) ? nil : change, demonstration)
 
-        // Closing the comparison of a partition (`latest`) also closes that of a setting which
-        // would follow it on the screen (`compared`).
-        if isClosed(compared) || isClosed(latest) { return (nil, demonstration) }
-        return (compared, demonstration)
+        case .cutOrHealing, .otherFault:
+            // Among the faults, only a partition or its healing counts as a change.
+            let partition = change
+            let compared = comparedAfterFault(
+                partition: partition, isBeingRepaired: demonstration?.isBeingRepaired ?? false)
+
+            // A user who has closed the partition's comparison gets no other in its place.
+            if isClosed(compared) || isClosed(partition) { return (nil, demonstration) }
+            return (compared, demonstration)
+        }
     }
 
-    /// The change that the latest commands have made; nil if there is nothing to compare.
+    /// The change that the last intervention has made; nil if there is nothing to compare.
     var latestChange: LatestChange? {
-        switch survey.latest.subject {
-        case .settings: changeOfSettings
-        case .links: changeOfLinks
-        case .other: nil
+        let intervention = survey.lastIntervention
+        switch intervention.kind {
+        case .settings: return changeOfSettings
+        case .cutOrHealing: return partitionOrHealing(madeBy: intervention)
+        case .otherFault: return nil
         }
     }
 
@@ -84,8 +88,8 @@ struct ChangeDetector {
 
     // MARK: After a fault
 
-    /// Returns the change to compare when the latest change has begun or ended a fault. `partition`
-    /// is that change if it is a partition or its healing; other faults have no comparison.
+    /// Returns the change to compare when the last intervention has begun or ended a fault: a
+    /// setting that has outlasted the fault, or else the `partition`, nil for other faults.
     private func comparedAfterFault(partition: LatestChange?, isBeingRepaired: Bool)
         -> LatestChange?
     {
@@ -97,29 +101,31 @@ struct ChangeDetector {
         return isPlainPlayground ? partition : nil
     }
 
-    /// Returns true if a setting was changed during the fault, and the fault is over.
+    /// Returns true if a setting was changed during a fault that has since ended.
     private func hasSettingOutlastedFault(partition: LatestChange?) -> Bool {
         guard let setting = survey.setting else { return false }
         if let partition { return wasMadeDuringCut(setting) && hasRecovered(from: partition) }
 
-        // If no fault has begun since the setting, the latest change is the end of a fault from
-        // before the setting.
+        // The last intervention began or ended a fault, and came after the setting. If none has
+        // begun since the setting, it was an end, as in: crash, new topology, restart. One end is
+        // enough here, even if a second node is still down.
         return !survey.hasFaultSinceSetting
     }
 
-    /// Returns true if the latest cut had already begun when `setting` was changed.
+    /// Returns true if the latest partition had already begun when `setting` was changed.
     private func wasMadeDuringCut(_ setting: SettingChange) -> Bool {
-        guard let periodSinceCut = run.recovery?.periods.changed else { return false }
+        guard let periodSinceCut = run.latestPartition?.periodSinceCut else { return false }
         if setting.start > periodSinceCut.start { return true }
 
         // Both may have the same time. Then the order of the commands decides.
         return !survey.hasFaultSinceSetting
     }
 
-    /// Returns true if `partition` has healed, its old values have stopped moving, and a new value
-    /// has begun.
+    /// Returns true if `partition` has healed, the values from before the healing have stopped
+    /// moving, and a new value has begun.
     private func hasRecovered(from partition: LatestChange) -> Bool {
-        guard let healing = partition.healing, let valueCountAtHealing = run.recovery?.valueCount
+        guard let healing = partition.healing,
+            let valueCountAtHealing = run.latestPartition?.valueCountAtHealing
         else { return false }
 
         let haveOldValuesStopped = healing.pending.incomplete.allSatisfy(\.state.hasStopped)

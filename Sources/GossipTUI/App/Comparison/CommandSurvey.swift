@@ -1,31 +1,32 @@
 import Engine
 
-/// One pass over the commands of a run, which finds two things: the `latest` change of any kind,
-/// and the latest change of a `setting`. `ChangeDetector` uses them to decide what to compare.
+/// One pass over the commands of a run, which finds two things: the user's `lastIntervention` of
+/// any kind, and the latest change of a `setting`. `ChangeDetector` uses them to decide what the
+/// screen compares.
 ///
 /// The two differ when a fault, or the end of a fault, has followed the setting. After the commands
-/// `topology heap`, `partition` and `heal`, the `latest` subject is `links`, and `setting` is still
-/// the change of topology.
+/// `topology heap`, `partition` and `heal`, the last intervention is the healing, and `setting` is
+/// still the change of topology.
 struct CommandSurvey {
-    /// The thing that a change is about.
-    enum Subject {
-        case settings
-        /// A cut, or its healing.
-        case links
-        /// Another fault, or its end. It has no comparison of its own.
-        case other
-    }
+    /// A command, or a group of simultaneous commands, that changes a setting, or that starts or
+    /// ends a fault.
+    struct Intervention {
+        enum Kind {
+            case settings
+            /// A cut (a fault that blocks links), or its healing.
+            case cutOrHealing
+            /// Another fault, or its end. It has no comparison of its own.
+            case otherFault
+        }
 
-    /// A change, which is made by one command or by a group of simultaneous commands.
-    struct Change {
-        let subject: Subject
-        /// The number of the run's commands up to and including those of this change.
+        let kind: Kind
+        /// The number of the run's commands up to and including those of this intervention.
         let commandCount: Int
     }
 
-    /// The latest change. Until a command makes one, the start of the run counts as a change of
+    /// The latest intervention. Until there is one, the start of the run counts as a change of
     /// settings.
-    private(set) var latest = Change(subject: .settings, commandCount: 0)
+    private(set) var lastIntervention = Intervention(kind: .settings, commandCount: 0)
     /// The latest change of a setting; nil if there is none, or if its comparison has ended.
     private(set) var setting: SettingChange?
     /// The latest time at which a command switched anti-entropy on; zero if none has.
@@ -36,8 +37,7 @@ struct CommandSurvey {
     /// True if a command has started a fault since the `setting`, or at all if there is no setting.
     var hasFaultSinceSetting: Bool { faultCommandCount > (setting?.commands.upperBound ?? 0) }
 
-    /// Reads the `commands` of a run of `scenario`. They begin with the run's first command, so the
-    /// index after a command is also the number of commands up to it.
+    /// Reads the `commands` of a run of `scenario`. The slice must start at index 0.
     ///
     /// Some changes of settings start a new run. `predecessor` is then the scenario of the previous
     /// run, and the step from it to `scenario` is the first `setting`.
@@ -51,8 +51,8 @@ struct CommandSurvey {
 
         while index < commands.endIndex {
             let entry = commands[index]
-            // The index after this command, or after its group of changes.
-            var end = index + 1
+            // The number of commands that have been read once this step is done.
+            var readCount = index + 1
             switch entry.liveCommand {
             case .broadcast, .message: break
             case .change:
@@ -61,16 +61,19 @@ struct CommandSurvey {
                     $0.moment.instant == entry.moment.instant && $0.liveCommand.change != nil
                 }
                 read(group, at: entry.moment.instant, changing: &scenario)
-                end = group.endIndex
-            case .heal, .healLinks: latest = Change(subject: .links, commandCount: end)
-            case .restart, .resume: latest = Change(subject: .other, commandCount: end)
+                readCount = group.endIndex
+            case .heal, .healLinks:
+                lastIntervention = Intervention(kind: .cutOrHealing, commandCount: readCount)
+            case .restart, .resume:
+                lastIntervention = Intervention(kind: .otherFault, commandCount: readCount)
             case .partition, .strike:
                 // These commands start a fault.
-                let subject: Subject = entry.liveCommand.cutsLinks ? .links : .other
-                latest = Change(subject: subject, commandCount: end)
-                faultCommandCount = end
+                let kind: Intervention.Kind =
+                    entry.liveCommand.cutsLinks ? .cutOrHealing : .otherFault
+                lastIntervention = Intervention(kind: kind, commandCount: readCount)
+                faultCommandCount = readCount
             }
-            index = end
+            index = readCount
         }
     }
 
@@ -81,8 +84,9 @@ struct CommandSurvey {
     ) {
         let previous = scenario
 
-        // A change counts as a setting if it makes the statistics start again (`beginsPeriod`), and
-        // is not about the clients' load. Adding anti-entropy as a repair does not count.
+        // A change counts as a setting if it makes the statistics start again, and is not about the
+        // clients' load. `beginsPeriod` decides the former. It is false for a change of the random
+        // faults, and for one that merely adds anti-entropy, the periodic repair of missed values.
         var changesSetting = false
         for change in group.compactMap(\.liveCommand.change) {
             if !change.changesLoad, change.beginsPeriod(in: scenario) { changesSetting = true }
@@ -95,25 +99,26 @@ struct CommandSurvey {
         if startsAntiEntropy { antiEntropyStart = instant }
 
         if changesSetting {
-            latest = Change(subject: .settings, commandCount: group.endIndex)
+            lastIntervention = Intervention(kind: .settings, commandCount: group.endIndex)
             setting = SettingChange(from: previous, at: instant, commands: group.indices)
             return
         }
 
-        // The group has changed no setting. But a new load ends the comparison of the earlier
-        // setting, and so does anti-entropy that only one side of that comparison would get.
+        // The group has changed no setting, but may end the comparison of the earlier one.
         let hasActiveClients = scenario.workload.rate > 0
         let hasNewLoad = hasActiveClients && scenario.workload != previous.workload
         if hasNewLoad { setting = nil }
-        if startsAntiEntropy, !givesBothSidesAntiEntropy(in: scenario) { setting = nil }
+        if startsAntiEntropy, !baselineAdoptsAntiEntropy(of: scenario) { setting = nil }
     }
 
-    /// Returns true if the comparison of `setting` can go on, now that `scenario` has anti-entropy.
+    /// Returns true if the comparison of `setting` stays fair, now that `scenario` has
+    /// anti-entropy.
     ///
-    /// Its two sides are `scenario`, and a baseline in which the setting is undone. The dashboard
-    /// adds anti-entropy by itself at the first fault, to repair missed values. If the new
-    /// anti-entropy can be such a repair (`addsRepair`), the baseline gets it too.
-    private func givesBothSidesAntiEntropy(in scenario: Scenario) -> Bool {
+    /// It compares `scenario` with a *baseline*, in which the setting is undone. The baseline
+    /// adopts the anti-entropy if it has none, and spreads values by the same rule (`addsRepair`).
+    /// That is so if the setting was a new topology. But if it was a new rule, the baseline keeps
+    /// the old protocol as it was, and the effect of anti-entropy would be credited to the rule.
+    private func baselineAdoptsAntiEntropy(of scenario: Scenario) -> Bool {
         guard let setting else { return false }
         return setting.difference(in: scenario).addsRepair
     }

@@ -5,7 +5,11 @@ import Engine
 ///
 /// A *period* is a part of a run, with the values that were broadcast in it. The *backlog* counts
 /// their deliveries that are still under way, that a fault has held up, or that are lost.
-/// A delivery is *timely*, and a value *undisturbed*, if no fault has held it up.
+///
+/// A delivery, the arrival of a value at one node, is *late* if a fault has held it up, and
+/// *timely* otherwise. A value is *undisturbed* if no fault has held it up at any node. A side
+/// keeps the two kinds of delivery apart, so that the screen can show what a fault has cost: its
+/// `deliveries` are the timely ones, and its `period` counts the late ones.
 extension ComparedValues {
     /// Measures a `selection` of the values of a `period` of `run`, whose state is `snapshot`:
     /// either `all` of them, or the `undisturbed` ones.
@@ -20,7 +24,7 @@ extension ComparedValues {
         let backlog: Backlog
         if selection == .all {
             valueCount = values.count
-            // A side's `deliveries` are the timely ones. The period counts the late ones apart.
+            // All values are selected, but their late deliveries stay apart, in `period`.
             deliveries = period.timely.deliveries
             backlog = run.backlog(of: values, in: snapshot)
         } else {
@@ -51,27 +55,31 @@ extension ComparedValues {
     ) -> NodeID? {
         if values.count == 1 { return run.spreads(of: values).first?.origin }
 
-        // The selected value is the only undisturbed one. The period does not list such values, but
-        // it records the slowest complete one, which can only be this value.
-        guard let index = period.timely.slowest?.value.index else { return nil }
+        // Of several values, just one is selected, so it is the only undisturbed one. The period
+        // does not list its undisturbed values, but it records the slowest of those that have
+        // reached all nodes. With a single candidate, that is the value in question.
+        let slowestUndisturbed = period.timely.slowest
+        guard let index = slowestUndisturbed?.value.index else { return nil }
         return run.spreads(of: index..<index + 1).first?.origin
     }
 
-    /// Measures the values since a cut, and what the cut has held up of earlier values.
-    init(since recovery: PartitionRecovery, in run: WatchedRun, _ snapshot: ClusterSnapshot) {
-        let period = recovery.periods.changed
+    /// Measures the values since the cut that began a `partition`, and what the cut has held up of
+    /// earlier values.
+    init(since partition: PartitionRecovery, in run: WatchedRun, _ snapshot: ClusterSnapshot) {
+        let period = partition.periodSinceCut
         self.init(.all, of: period, in: run, snapshot)
 
         // The caught values began before the cut, but may still have been spreading at its start.
         // Add those of their deliveries that the cut delays.
         let ownBacklog = backlog
-        backlog = run.backlog(of: period.values, andDelaysOf: recovery.caughtValues, in: snapshot)
+        backlog = run.backlog(of: period.values, andDelaysOf: partition.caughtValues, in: snapshot)
         let isCaughtValueWaiting = backlog != ownBacklog
-        includesEarlierValues = recovery.hasLateCaughtValue || isCaughtValueWaiting
+        includesEarlierValues = partition.hasLateCaughtValue || isCaughtValueWaiting
     }
 
     /// Takes one `side` of the `result` of a controlled experiment, which has spread the same
-    /// values with and without a change.
+    /// values with and without a change. The experiment leaves out the values that meet a fault, so
+    /// there are no late deliveries to set apart.
     init(_ side: ControlledResult.Figures, of result: ControlledResult) {
         // The backlog may never arrive once a value is held up.
         let hasStalledValue = side.backlog.heldUp.values != 0

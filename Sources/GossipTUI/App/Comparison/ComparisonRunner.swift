@@ -9,11 +9,12 @@ import Formats
 /// * for a setting of a cluster that cannot be simulated twice, the values before the change;
 /// * for a partition, the values before the cut.
 ///
-/// Each `ClusterRun` has a runner. Whenever the state is updated, it calls `measure` for the first
-/// cluster.
+/// Each `ClusterRun` has a runner. The dashboard calls `measure` for its first cluster whenever it
+/// updates its state.
 struct ComparisonRunner: Sendable {
-    /// The facts that the commands do not tell, and that a session therefore saves: the scenario
-    /// of the run that this run has replaced, and the comparison that has been closed.
+    /// The inputs of a comparison that the run's history does not record: the scenario of the run
+    /// that this run has replaced, and the comparison that the user has closed. They are saved with
+    /// the run in a session file, so that it reopens with the same comparison.
     var facts = ComparisonFacts()
     /// The experiment with the control run for the latest change; nil if there is none. It is kept
     /// from frame to frame, so that each frame only continues the simulation.
@@ -32,27 +33,30 @@ struct ComparisonRunner: Sendable {
         let previous = experiment.take()
         guard let change else { return nil }
 
-        // A change without a setting is a partition.
-        guard let setting = change.setting else {
-            return Comparison(change: change, sides: history.run.sidesOfCut(at: snapshot))
+        // A change that is not a change of settings is a partition, or its healing.
+        guard let settingChange = change.setting else {
+            return Comparison(
+                change: change, sides: history.run.valuesBeforeAndSinceCut(at: snapshot))
         }
-        guard ControlledExperiment.isPossible(for: setting, in: history.run) else {
-            let sides = history.run.sidesWithoutControl(of: change, at: snapshot)
+        guard ControlledExperiment.isPossible(for: settingChange, in: history.run) else {
+            let sides = history.run.valuesBeforeAndSince(change, at: snapshot)
             return Comparison(change: change, sides: sides)
         }
 
-        // Continue the previous experiment if it is about the same setting. `consume` leaves no
+        // Continue the previous experiment if it is about the same change. `consume` leaves no
         // second reference to it, which would make Swift copy its clusters when they change.
         var running =
-            (consume previous).flatMap { $0.change == setting ? $0 : nil }
-            ?? ControlledExperiment(of: setting, in: history)
+            (consume previous).flatMap { $0.change == settingChange ? $0 : nil }
+            ?? ControlledExperiment(of: settingChange, in: history)
 
         // For a new batch interval, the cost in messages is measured as well as the latency.
         let result = running.result(
             for: history, countsMessages: change.kind == .batching, while: shouldContinue)
         experiment = running
 
-        // The comparison ends if a value that the experiment has given up on moves on after all.
+        // The experiment gives up on a value that stops making progress, and counts its remaining
+        // deliveries as missing. The user may yet see that value move on, for example after
+        // switching anti-entropy on. The result would contradict the map, so the comparison ends.
         guard !result.isOutdated(by: snapshot) else { return nil }
         return Comparison(
             change: change, sides: Self.sides(of: result, at: snapshot), controlResult: result)
@@ -85,56 +89,5 @@ struct ComparisonRunner: Sendable {
 
         let isStillSimulating = result.isBehind
         return isStillSimulating || snapshot.hasActiveClients
-    }
-}
-
-extension WatchedRun {
-    /// Returns the values before and since the latest cut; nil if there was none.
-    fileprivate func sidesOfCut(at snapshot: ClusterSnapshot) -> Pair<ComparedValues>? {
-        guard let recovery else { return nil }
-        return Pair(
-            baseline: ComparedValues(
-                .undisturbed, of: recovery.periods.baseline, in: self, snapshot),
-            changed: ComparedValues(since: recovery, in: self, snapshot))
-    }
-
-    /// Returns the values before and since a `change` of settings, which real nodes and very large
-    /// clusters have in place of a control run.
-    ///
-    /// A *period* is a part of the run with the same settings and load. The periods before and
-    /// since the change are comparable if both have the same steady load, or one value each from
-    /// the same origin. Otherwise the result is nil: the screen has one histogram, and no winner.
-    fileprivate func sidesWithoutControl(of change: LatestChange, at snapshot: ClusterSnapshot)
-        -> Pair<ComparedValues>?
-    {
-        guard let earlier = latestSettingsChange?.before else { return nil }
-
-        // Switching anti-entropy on, a crash and a restart begin no new period. If one of them has
-        // happened since the earlier period began, the sides differ in more than their labels say.
-        guard change.antiEntropyStart <= earlier.start,
-            !faultLog.hasCrashOrRestart(after: earlier.start)
-        else { return nil }
-
-        // Values that have met a fault are usually left out. But if the rate of loss has changed,
-        // they are precisely its effect.
-        let periods = Pair(baseline: earlier, changed: currentPeriod)
-        let isAboutLoss = periods.differs { $0.scenario.network.loss }
-        let sides = periods.map {
-            ComparedValues(isAboutLoss ? .all : .undisturbed, of: $0, in: self, snapshot)
-        }
-
-        // Clients send to the nodes in turn. So a side counts as steady only if it has finished as
-        // many values as there are nodes; with fewer, some origins would be missing.
-        let load = scenario.workload
-        let isSteady = sides.both.allSatisfy { side in
-            let finishedCount = side.valueCount - side.backlog.spreadingCount
-            return load.isConcurrent && side.scenario.workload == load
-                && finishedCount >= side.scenario.nodeCount
-        }
-
-        // A side has an `origin` only if it consists of a single value.
-        let hasSameOrigin = sides.baseline.origin != nil && !sides.differs { $0.origin }
-        guard isSteady || hasSameOrigin else { return nil }
-        return sides
     }
 }
