@@ -17,9 +17,8 @@ struct ShownValue {
     var snapshot: ClusterSnapshot { cluster.snapshot }
     /// The shown value; nil if there is none.
     var value: ValueID? { selection.value }
-    /// The value that the user has selected; nil if the dashboard chooses the shown value.
-    private var selectedValue: ValueID? { selection.followedValue }
-    var isSelectedByUser: Bool { selectedValue != nil }
+    /// True if the user has chosen the shown value, and false if the dashboard has.
+    var isSelectedByUser: Bool { selection.followedValue != nil }
 
     /// The time of the last change of topology, protocol, network or rate.
     var lastSettingsChange: Instant { snapshot.statistics.since }
@@ -28,36 +27,40 @@ struct ShownValue {
     /// selected value that no node has accepted has no holders.
     func spread(in cluster: ClusterSnapshot) -> ValueSpread? {
         if let spread = cluster.spread(of: value) { return spread }
-        guard let selectedValue else { return nil }
+        guard isSelectedByUser, let value else { return nil }
         return ValueSpread(
-            value: selectedValue, origin: selection.node, acceptedAt: cluster.now,
+            value: value, origin: selection.node, acceptedAt: cluster.now,
             holders: NodeSet())
     }
 
     // MARK: The values for results
 
-    /// The shown value if it has reached every node, or else the latest such value before it; nil
-    /// if there is none. Recent values from before `lastSettingsChange` count only if selected.
+    /// The shown value if it has reached every node, or else an earlier value that stands in for
+    /// it; nil if there is neither.
     var finishedValue: ValueID? {
         guard let value else { return nil }
-        let liveCount = snapshot.liveCount
 
-        // The snapshot lists only the newest values, so only these have predecessors to search.
-        let isRecent = snapshot.recentValues.contains { $0.value == value }
-        if isRecent {
-            let latestFinished = snapshot.recentValues.last { spread in
-                spread.value <= value && spread.holderCount >= liveCount && !isOutdated(spread)
-            }
-            return latestFinished?.value
-        }
+        // Stand-ins come from the snapshot's short list of the newest values.
+        let isListed = snapshot.recentValues.contains { $0.value == value }
+        if isListed { return latestFinishedValue(upTo: value) }
 
+        // The shown value is not in that list, so there is nothing to choose from.
         let holderCount = snapshot.spread(of: value)?.holderCount ?? 0
-        return holderCount >= liveCount ? value : nil
+        return holderCount >= snapshot.liveCount ? value : nil
     }
 
-    /// Returns true if a value began under earlier settings, unless the user has selected it.
-    private func isOutdated(_ spread: ValueSpread) -> Bool {
-        spread.value != selectedValue && spread.acceptedAt < lastSettingsChange
+    /// Chooses the newest of the recent values up to `shown` that has reached every node.
+    ///
+    /// The choice skips values that began under earlier settings: after a change from the grid to
+    /// the heap, their results would be those of the grid. It allows the user's own selection.
+    private func latestFinishedValue(upTo shown: ValueID) -> ValueID? {
+        let liveCount = snapshot.liveCount
+        let latest = snapshot.recentValues.last { spread in
+            guard spread.value <= shown, spread.holderCount >= liveCount else { return false }
+            let isUsersSelection = isSelectedByUser && spread.value == shown
+            return isUsersSelection || spread.acceptedAt >= lastSettingsChange
+        }
+        return latest?.value
     }
 
     /// The value whose hops to its last node are listed; nil while the first value is spreading.
@@ -68,10 +71,16 @@ struct ShownValue {
         let followsSingleValues = isSelectedByUser || !snapshot.scenario.workload.isUnderLoad
         if followsSingleValues, let finishedValue { return finishedValue }
 
+        // The slowest value is the finished value that took longest, or else an unfinished value
+        // that has already been spreading for longer than that.
         let statistics = snapshot.statistics
         guard let slowest = statistics.slowestValue else { return nil }
-        let hasMeasuredLatency = statistics.propagation.count > 0
-        if hasMeasuredLatency { return slowest }
-        return snapshot.valueStates.state(of: slowest).isUnderWay ? nil : slowest
+        let hasAnyValueFinished = statistics.propagation.count > 0
+        if hasAnyValueFinished { return slowest }
+
+        // With no finished value to compare it with, `slowest` is merely the oldest value. It is
+        // explained only if it has got stuck.
+        let isStillSpreading = snapshot.valueStates.state(of: slowest).isUnderWay
+        return isStillSpreading ? nil : slowest
     }
 }

@@ -7,6 +7,11 @@ import Engine
 /// `TopologiesPane` lists the rows, and `comparison(with:in:)` compares two of them after a change
 /// of topology. A row stays after a seek or a restart. It is computed again only if a setting
 /// changes on which it depends.
+///
+/// A topology is an `Overlay`. A random overlay includes the seed of its links, so the same
+/// topology with two seeds is unequal. Storing an overlay in a `Scenario` gives it that scenario's
+/// seed (by a `didSet`), and so all rows have the present seed. An overlay from elsewhere may have
+/// another, and is therefore compared `unseeded`.
 struct TopologyTable: Hashable {
     /// One topology, with the computed reach and cost of a flood over it.
     struct Row: Hashable {
@@ -20,8 +25,8 @@ struct TopologyTable: Hashable {
         /// The size of the cluster before the user added or removed nodes.
         let baseNodeCount: Int
         let seed: UInt64
-        /// The mean latency from n0 to itself, in milliseconds. If all links are alike, that is the
-        /// latency of each. The next two settings can make the links differ.
+        /// The mean latency of a link, in milliseconds, if all links are alike. The next two
+        /// settings can make the links differ.
         let latency: Int
         let latencyMap: LatencyMap?
         let linkLatencies: LinkLatencies?
@@ -31,6 +36,8 @@ struct TopologyTable: Hashable {
             let network = scenario.network
             baseNodeCount = scenario.overlay.baseNodeCount ?? scenario.nodeCount
             seed = scenario.seed
+            // If all links are alike, the network gives the same answer for any two nodes. So ask
+            // with n0 at both ends, the one node that every cluster has.
             latency = network.latency(from: NodeID(0), to: NodeID(0)).meanMilliseconds
             latencyMap = network.latencyMap
             linkLatencies = network.linkLatencies
@@ -42,8 +49,8 @@ struct TopologyTable: Hashable {
     private(set) var rows: [Row] = []
     /// The index of the present topology's row.
     private(set) var current: Int?
-    /// The latest graph that the user has loaded or edited. The key for the next topology offers it
-    /// along with the standard topologies.
+    /// The user's entry in the list through which the key for the next topology steps. A loaded
+    /// graph is added to the standard topologies in that list. An edited grid replaces the grid.
     private(set) var own: Overlay?
     /// All topologies so far, without repetitions. Those that do not fit the present size of the
     /// cluster stay here, but have no row.
@@ -98,14 +105,17 @@ struct TopologyTable: Hashable {
 
     /// Sets `own` to the latest graph in `path` that the user has loaded or edited.
     ///
-    /// If the user goes from an edited grid back to the plain grid, that becomes `own`. Otherwise
-    /// the key for the next topology would bring the edits back in place of the grid.
+    /// Going back to the unedited graph discards the edits. The key then finds the plain grid in
+    /// its usual place again, because the grid as `own` only replaces itself:
+    ///
+    ///     path    grid   edited grid   heap          grid
+    ///     own     nil    edited grid   edited grid   grid
     private mutating func updateOwnGraph(along path: [Overlay]) {
-        // A random topology carries its scenario's seed, which must not affect the comparisons.
+        // The standard topologies are listed without a seed.
         for overlay in path.map(\.unseeded) {
-            let isStandard = Scenario.topologyOrder.contains(overlay)
-            let isOwnWithoutEdits = overlay == own?.base.unseeded
-            if !isStandard || isOwnWithoutEdits { own = overlay }
+            let isLoadedOrEdited = !Scenario.topologyOrder.contains(overlay)
+            let discardsEdits = overlay == own?.base.unseeded
+            if isLoadedOrEdited || discardsEdits { own = overlay }
         }
     }
 
@@ -119,8 +129,7 @@ struct TopologyTable: Hashable {
             var variant = scenario
             variant.overlay = overlay
             variant.nodeCount = overlay.fixedNodeCount ?? nodeCount
-            // `variant.overlay` may differ from `overlay`: the assignment above has given a random
-            // topology the scenario's seed.
+            // Compare `variant.overlay`, which has the scenario's seed now, and not `overlay`.
             if !variants.contains(where: { $0.overlay == variant.overlay }) {
                 variants.append(variant)
             }
@@ -148,6 +157,7 @@ struct TopologyTable: Hashable {
     /// Compares the topology of `snapshot` with the `previous` topology. Returns nil if the table
     /// lacks either.
     func comparison(with previous: Overlay, in snapshot: ClusterSnapshot) -> TopologyComparison? {
+        // `previous` may have another seed than the rows.
         let previousIndex = rows.firstIndex { $0.overlay.unseeded == previous.unseeded }
         guard let current, let previousIndex, previousIndex != current else { return nil }
 

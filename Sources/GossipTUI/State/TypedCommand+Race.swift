@@ -27,14 +27,20 @@ extension TypedCommand {
     static func race(of present: Scenario, against words: [String]) throws -> Action {
         let words = words.isEmpty ? [present.usualRival.word] : words
 
-        let beginsWithSetting = named(words[0]).map { $0.kind != .command } ?? false
-        if beginsWithSetting { return try race(of: present, againstSettings: words) }
+        if isNameOfSetting(words[0]) { return try race(of: present, againstSettings: words) }
         return try race(of: present, againstBareWords: words)
+    }
+
+    /// Returns true if `word` names a setting, as `topology` does.
+    private static func isNameOfSetting(_ word: String) -> Bool {
+        guard let entry = TypedCommand.named(word) else { return false }
+        return entry.kind == .option || entry.kind == .flag
     }
 
     /// Returns the action that races `present` against a copy with the settings in `words`.
     private static func race(of present: Scenario, againstSettings words: [String]) throws -> Action
     {
+        // All clusters of a race have the same seed, even if `words` ask for another.
         let scenarios = [present, try present.changed(by: words).seeded(present.seed)]
         try checkRivals(in: scenarios, called: [words.joined(separator: " ")])
 
@@ -72,8 +78,9 @@ extension TypedCommand {
     /// Returns `present` with the preset, kind of gossip, protocol or topology called `word`.
     private static func rival(of present: Scenario, called word: String) throws -> Rival {
         if NamedScenario.named(word) != nil {
+            // Unlike the words below, a preset replaces the whole scenario. A fair race needs the
+            // same seed and the same workload in all clusters, so put these two back.
             var scenario = try present.changed(by: ["preset", word]).seeded(present.seed)
-            // A preset changes the protocol and the network, but a fair race needs one workload.
             scenario.workload = present.workload
             return Rival(word: word, scenario: scenario, name: word)
         }
@@ -126,26 +133,31 @@ extension TypedCommand {
         }
     }
 
-    /// Returns a name for the `present` cluster that is of the same sort as its rivals' names in
-    /// `words`: "grid" against "heap", but its protocol's name against another protocol. Nil leaves
-    /// the choice to `Race.names`, which lists the settings that differ.
+    // MARK: The name of the present cluster
+
+    /// Returns a name for the `present` cluster that contrasts with its rivals' names in `words`:
+    /// "grid" against "heap", but its protocol's name against another protocol. Nil leaves the
+    /// choice to `Race.names`, which lists the settings that differ.
     private static func name(
         of present: Scenario, among scenarios: [Scenario], against words: [String]
     ) -> String? {
         let hasProtocolRival = words.contains(where: BareWord.protocolNames.contains)
         if hasProtocolRival { return present.protocolName }
 
-        // The name of its protocol file, unless all rivals run the same file.
-        let allShareFile = scenarios.allSatisfy { $0.protocolFile == present.protocolFile }
-        let distinctFileName = allShareFile ? nil : present.protocolFile?.name
-
+        // A protocol without a topology goes by its own name against a preset, too.
         let hasPresetRival = words.contains { NamedScenario.named($0) != nil }
-        if hasPresetRival {
-            return present.broadcastProtocol.usesTopology ? distinctFileName : present.protocolName
-        }
+        if hasPresetRival, !present.broadcastProtocol.usesTopology { return present.protocolName }
+
+        // A protocol file sets the cluster apart, unless all rivals run it as well.
+        let allShareFile = scenarios.allSatisfy { $0.protocolFile == present.protocolFile }
+        if !allShareFile, let fileName = present.protocolFile?.name { return fileName }
+
+        // A preset may differ in the topology, the protocol and the network at once. A single word
+        // such as "grid" might then miss the difference, so let `Race.names` list it.
+        if hasPresetRival { return nil }
 
         // The rivals are protocol files, kinds of gossip, or topologies.
         let kindOfGossip = BareWord.name(of: present)
-        return distinctFileName ?? kindOfGossip ?? present.overlay.title
+        return kindOfGossip ?? present.overlay.title
     }
 }

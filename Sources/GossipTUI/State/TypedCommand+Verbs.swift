@@ -1,47 +1,49 @@
 import Engine
 import Formats
 
-/// The rows of `TypedCommand.all` for verbs, such as `kill n3`, and for settings, such as
-/// `latency 200`.
+/// Builds the entries of the table `TypedCommand.all` for verbs, such as `kill n3`, and for
+/// settings, such as `latency 200`. Completion and the help take names and examples from them.
 ///
-/// These rows mainly serve completion and the help. Unless a line is a `ShortForm`, their `parse`
-/// closures return nil, which leaves the line to `CommandEffect`.
+/// Verbs and settings also exist outside the dashboard, and have a shared parser, `CommandEffect`.
+/// An entry hands a line on to that parser by returning nil from its `parse` closure. It parses
+/// only the *short forms* itself, which the dashboard adds to some verbs: `drop` without arguments,
+/// for example, drops the selected message.
 extension TypedCommand {
     // MARK: Verbs
 
-    /// A shorter way to type a verb, which only the dashboard has. For example, `drop` without
-    /// arguments drops the selected message.
-    private struct ShortForm {
-        /// The action of the verb without arguments; nil to leave that line to `CommandEffect`.
-        var alone: Action?
-        /// The hint at the short form, which follows the verb's own examples. "Enter" means
-        /// pressing that key right after the verb.
-        var example: String?
-    }
+    /// The short forms without arguments: the action of a line that has only the verb.
+    private static let actionsOfLoneVerbs: [String: Action] = [
+        "duplicate": .message(.alter(.duplicate)),
+        "drop": .message(.alter(.drop)),
+        "delay": .message(.delay),
+        "pause": .time(.pause(true)),
+        "broadcast": .cluster(.broadcast(at: nil)),
+        "link": .cluster(.toggleLink),
+        "remove-node": .cluster(.removeNode),
+    ]
 
-    private static let shortForms: [String: ShortForm] = [
-        "duplicate": ShortForm(alone: .message(.alter(.duplicate))),
-        "drop": ShortForm(alone: .message(.alter(.drop)), example: "Enter for the selected one"),
-        "delay": ShortForm(alone: .message(.delay), example: "200ms"),
-        "heal": ShortForm(example: "Enter for all"),
-        "restart": ShortForm(example: "Enter for all nodes that are down"),
-        "resume": ShortForm(example: "Enter for all nodes"),
-        "pause": ShortForm(alone: .time(.pause(true)), example: "Enter to pause the clock"),
-        "broadcast": ShortForm(
-            alone: .cluster(.broadcast(at: nil)), example: "Enter for the selected node"),
-        "link": ShortForm(alone: .cluster(.toggleLink)),
-        "remove-node": ShortForm(
-            alone: .cluster(.removeNode), example: "Enter for the selected node"),
+    /// The hints that follow a verb's own examples. "Enter" means pressing that key right after the
+    /// verb. The shared parser accepts `heal`, `restart` and `resume` alone, so they need no
+    /// action.
+    private static let extraExamples: [String: String] = [
+        "drop": "Enter for the selected one",
+        "delay": "200ms",
+        "heal": "Enter for all",
+        "restart": "Enter for all nodes that are down",
+        "resume": "Enter for all nodes",
+        "pause": "Enter to pause the clock",
+        "broadcast": "Enter for the selected node",
+        "remove-node": "Enter for the selected node",
     ]
 
     /// The verbs that act on the cluster, except for those that are also the name of a setting.
     static let verbs: [TypedCommand] = CommandSyntax.all
         .filter { Setting.named($0.name) == nil }
-        .map(row(for:))
+        .map(entry(for:))
 
-    private static func row(for verb: CommandSyntax) -> TypedCommand {
-        let form = shortForms[verb.name]
-        let examples = [verb.examples, form?.example].compactMap(\.self).joined(separator: ", or ")
+    private static func entry(for verb: CommandSyntax) -> TypedCommand {
+        let extraExample = extraExamples[verb.name]
+        let examples = [verb.examples, extraExample].compactMap(\.self).joined(separator: ", or ")
         return TypedCommand(name: verb.name, choices: verb.choices, example: examples) {
             try shortFormAction(of: verb.name, followedBy: $0.words)
         }
@@ -51,7 +53,7 @@ extension TypedCommand {
     private static func shortFormAction(of verb: String, followedBy words: [String]) throws
         -> Action?
     {
-        if words.isEmpty { return shortForms[verb]?.alone }
+        if words.isEmpty { return actionsOfLoneVerbs[verb] }
 
         // Only one short form has an argument: `delay 200ms` delays the selected message.
         guard verb == "delay" else { return nil }
@@ -60,18 +62,22 @@ extension TypedCommand {
 
     // MARK: Settings
 
-    /// The settings that the table leaves out. If `topology-format` were listed, `topol` would have
-    /// two completions, and Tab could not finish `topology`.
-    private static let unlisted = ["fault", "topology-format"]
+    /// The settings that the table leaves out.
+    private static let unlisted = [
+        // It schedules a fault for some time. Here, faults are typed as verbs, and begin at once.
+        "fault",
+        // With it, `topol` would have two completions, and Tab could not finish `topology`.
+        "topology-format",
+    ]
 
     /// The settings, and `fanout`. That word is not in `Setting.all`, because it only passes its
     /// value on to the fan-out setting of the protocol in use.
     static let settings: [TypedCommand] = (Setting.all + [.fanout])
         .filter { !unlisted.contains($0.name) }
-        .flatMap(rows(for:))
+        .flatMap(entries(for:))
 
-    /// Returns one row for an option, and two for a flag, such as `durable` and `no-durable`.
-    private static func rows(for setting: Setting) -> [TypedCommand] {
+    /// Returns one entry for an option, and two for a flag, such as `durable` and `no-durable`.
+    private static func entries(for setting: Setting) -> [TypedCommand] {
         let names = setting.isFlag ? [setting.name, "no-\(setting.name)"] : [setting.name]
         return names.map { name in
             TypedCommand(

@@ -1,29 +1,30 @@
 import Engine
 import Formats
 
-/// A command of the `:` command line, with its arguments and its parser.
+/// A word with which a line of the `:` command line can begin, and the parser for the rest of it.
 ///
-/// Completion, the help and the parser all use the table `all`, which has three parts:
+/// Completion, the help and the parser all use the table `all`, which joins three lists:
 ///
-///     verbs      kill n3       acts on the cluster; taken from `CommandSyntax`
-///     commands   view nodes    exists only on the dashboard; in TypedCommand+Dashboard.swift
-///     settings   latency 200   changes the scenario; taken from `Setting`
+///     list         example       kind                 purpose
+///     `verbs`      kill n3       .command             acts on the cluster
+///     `commands`   view nodes    .command             controls the dashboard itself
+///     `settings`   latency 200   .option or .flag     changes the scenario
 ///
 /// `action(in:over:nodes:base:)` turns a whole line into an `Action`.
 struct TypedCommand: Sendable {
-    /// The kind of a command, which decides what may follow its name on the line.
+    /// The grammar of the words that follow the name.
     enum Kind {
-        /// A setting of a scenario with its value. Other settings may follow.
+        /// One value follows, and then perhaps other settings: `latency 200 seed 5`.
         case option
-        /// A setting that is either on or off.
+        /// No value follows, but other settings may: `durable seed 5`.
         case flag
-        /// A verb or a command of the dashboard. The rest of the line is its arguments.
+        /// The whole rest of the line is arguments: `kill n3`, `view nodes`.
         case command
     }
 
-    /// The arguments of a command, and the run that it is for.
+    /// The input of `parse`: a typed line, and the run that it is for.
     struct Arguments {
-        /// The whole line, including the name of the command.
+        /// The whole line, including the name.
         let line: String
         /// The words after the name, without quotes. A number and its unit are one word.
         let words: [String]
@@ -44,8 +45,12 @@ struct TypedCommand: Sendable {
     let choices: [String]
     /// An example of the words that may follow; nil if there is none.
     var example: String?
-    /// Parses the arguments of a line that only the dashboard understands. Returns nil for the
-    /// other lines, which are settings and most verbs; `CommandEffect` parses those.
+    /// Returns the action of a line that begins with `name`, or nil to hand that line on to
+    /// `CommandEffect`, the general parser of verbs and settings.
+    ///
+    /// A setting returns nil for every line. A verb decides line by line: `delay 200ms` means the
+    /// message that is selected on the screen, which the general parser cannot know, and so gets
+    /// its action here. `kill n3` needs nothing from the screen, and gets nil.
     let parse: @Sendable (Arguments) throws -> Action?
 
     static let all = verbs + commands + settings

@@ -14,6 +14,8 @@
 /// the rest of a sequence later. After that, Esc is *released* as a key. If the rest of a sequence
 /// still arrives within `maxGap`, it is read as its key, and not as letters that run commands.
 ///
+/// All times count from the moment at which curses hands an input over.
+///
 /// An *opener* is the `[` or `O` that follows Esc at the start of a sequence.
 struct KeyReader {
     typealias Inputs = ArraySlice<CursesScreen.Input>
@@ -23,7 +25,7 @@ struct KeyReader {
     /// The longest pause after Esc and an opener within which the next input is taken for part of
     /// the sequence, whatever it is. After a longer pause, a person may have typed that input.
     private static let maxBurstGap = Duration.milliseconds(50)
-    /// The time for which Esc is held back, after the 25 ms that curses waits.
+    /// The time for which Esc is held back.
     private static let holdTime = Duration.milliseconds(125)
 
     /// The inputs of an incomplete key or mouse report.
@@ -37,6 +39,11 @@ struct KeyReader {
     private var pasted: String.UnicodeScalarView?
 
     private var isPasting: Bool { pasted != nil }
+    /// True if `unfinished` is Esc alone.
+    private var hasLoneEscape: Bool { unfinished == [.escape] }
+    /// True if `unfinished` is Esc and an opener. With any other second input, it would be
+    /// complete.
+    private var hasEscapeAndOpener: Bool { unfinished.count == 2 && unfinished.first == .escape }
 
     /// The time at which `keys(in:at:)` must be called even without input; nil if no key is held.
     var deadline: ContinuousClock.Instant? {
@@ -52,8 +59,7 @@ struct KeyReader {
 
         let pause = lastArrival.map { now - $0 } ?? .zero
         let continuesKey = isContinued(by: inputs, after: pause)
-        let addsOpenerToHeldEscape =
-            continuesKey && beginning == .heldEscape && Self.isLoneOpener(inputs)
+        let wasHoldingEscape = isHolding && hasLoneEscape
 
         // 1. Unrelated input shows that a person has typed the held keys, so release them. An
         // unfinished key that is not held is dropped.
@@ -72,7 +78,8 @@ struct KeyReader {
 
         // 3. Hold the rest if a person may have typed it: a lone Esc, or Esc and an opener that
         // have arrived one by one.
-        let mayBeTyped = unfinished == [.escape] || addsOpenerToHeldEscape
+        let hasOpenerComeAlone = wasHoldingEscape && continuesKey && Self.isLoneOpener(inputs)
+        let mayBeTyped = hasLoneEscape || hasOpenerComeAlone
         isHolding = mayBeTyped && !isPasting
         return keys
     }
@@ -88,58 +95,43 @@ struct KeyReader {
         // A lone Esc stays in `unfinished`, because the rest of its sequence may still arrive. Esc
         // with an opener now counts as two typed keys, which nothing continues.
         let released = heldKeys
-        if beginning == .heldOpener { unfinished = [] }
+        if hasEscapeAndOpener { unfinished = [] }
         isHolding = false
         return released
     }
 
     // MARK: Typed keys, or the rest of a sequence?
 
-    /// The kinds of `unfinished` input, by who may have sent it.
-    private enum Beginning {
-        /// Esc alone, which is held: a typed key, or the start of a sequence.
-        case heldEscape
-        /// Esc alone, which has been released already, or is part of a paste.
-        case unheldEscape
-        /// Esc and an opener that have arrived one by one, and are held: perhaps two typed keys.
-        case heldOpener
-        /// Esc and an opener that are not held, as when they have arrived together.
-        case unheldOpener
-        /// Nothing, or input that comes from the terminal, which will complete it.
-        case unambiguous
-    }
-
-    private var beginning: Beginning {
-        if unfinished == [.escape] { return isHolding ? .heldEscape : .unheldEscape }
-
-        // Esc with any other second input would be complete, and thus not in `unfinished`.
-        let isEscapeAndOpener = unfinished.count == 2 && unfinished.first == .escape
-        if isEscapeAndOpener { return isHolding ? .heldOpener : .unheldOpener }
-        return .unambiguous
-    }
-
     /// Returns true if `inputs`, which follow a `pause`, belong to the unfinished key.
     private func isContinued(by inputs: [CursesScreen.Input], after pause: Duration) -> Bool {
         guard pause <= Self.maxGap else { return false }
+        if hasLoneEscape { return isEscapeContinued(by: inputs) }
+        if hasEscapeAndOpener { return isOpenerContinued(by: inputs, after: pause) }
 
-        switch beginning {
-        case .unambiguous: return true
-        case .heldEscape:
-            if inputs.count > 1 { return formsUsualSequence(with: inputs) }
-            return Self.isLoneOpener(inputs)
-        case .unheldEscape:
-            if inputs.count > 1 { return formsUsualSequence(with: inputs) }
-            // After a released Esc, a lone opener counts as typed. In a paste, it may begin the
-            // rest of the end marker.
-            return isPasting && Self.isLoneOpener(inputs)
-        case .heldOpener: return formsUsualSequence(with: inputs)
-        case .unheldOpener: return pause <= Self.maxBurstGap || formsUsualSequence(with: inputs)
-        }
+        // Anything else that is unfinished comes from the terminal, which will complete it.
+        return true
     }
 
-    /// Returns true if the unfinished key and `inputs`, together at least three inputs, begin like
-    /// a sequence that terminals usually send. This is the test wherever a person may be typing.
-    private func formsUsualSequence(with inputs: [CursesScreen.Input]) -> Bool {
+    /// Returns true if `inputs` belong to the lone Esc before them.
+    private func isEscapeContinued(by inputs: [CursesScreen.Input]) -> Bool {
+        if inputs.count > 1 { return looksLikeSequence(with: inputs) }
+        guard Self.isLoneOpener(inputs) else { return false }
+
+        // An opener joins an Esc that is still held. After the release, it is a typed `[` or `O`,
+        // except in a paste: there, Esc is not held, and the two may begin the paste's end marker.
+        return isHolding || isPasting
+    }
+
+    /// Returns true if `inputs`, which follow a `pause`, belong to the Esc and opener before them.
+    private func isOpenerContinued(by inputs: [CursesScreen.Input], after pause: Duration) -> Bool {
+        // If the two are not held, they are taken for the start of a sequence, whose rest is fast.
+        if !isHolding && pause <= Self.maxBurstGap { return true }
+        return looksLikeSequence(with: inputs)
+    }
+
+    /// Returns true if the unfinished key and `inputs`, together at least three inputs, begin as a
+    /// terminal's sequences do. `Esc [ A` and `Esc [ 1` do, but `Esc [ q` is taken for typing.
+    private func looksLikeSequence(with inputs: [CursesScreen.Input]) -> Bool {
         let afterEscape = Array((unfinished + inputs).dropFirst())
         return Key.isUsualSequence(opener: afterEscape[0], next: afterEscape[1])
     }

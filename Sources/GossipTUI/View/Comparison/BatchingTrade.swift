@@ -34,14 +34,15 @@ struct BatchingTrade {
     var longerSide: ComparisonSide { waitsLonger ? .changed : .baseline }
     var hasUnbatchedSide: Bool { intervals[longerSide.opposite] == .zero }
 
-    /// True if the bursts of values have ended together with the batches.
+    /// True if the user has switched batching off, and the load has changed with it.
     ///
-    /// Clients that rest after each value send bursts while the nodes batch, and single values
-    /// otherwise. Single values have nothing to share a message with, so measuring them cannot show
-    /// what the batches had done.
+    /// A workload with a `rest` sends one value, waits until it has spread, and pauses. That would
+    /// leave nothing to batch, so while batching is on, the simulator sends a *burst* of eight
+    /// values in place of the one. Switching batching off ends these bursts, and the single values
+    /// that are measured from then on cannot show what the batches had saved.
     var haveBurstsEnded: Bool {
-        let clientsRest = snapshot.scenario.workload.rest != nil
-        return clientsRest && interval == .zero
+        let isBatchingOff = interval == .zero
+        return isBatchingOff && snapshot.scenario.workload.rest != nil
     }
 
     /// True if other settings have changed too, so that a difference between the sides cannot be

@@ -5,7 +5,13 @@ import Text
 
 /// The summary of a change of the batch interval. Batching is a trade: the bars and the first
 /// sentence show its gain in messages, and the histograms and the second sentence its price
-/// in time.
+/// in time. Each `[String]` is one text in several lengths, longest first.
+///
+/// The two *sides* are the old interval and the new one. The bars come from a *control run*, a
+/// second simulation that repeats the same values with the old interval.
+///
+/// A workload with a `rest` normally sends one value at a time, which leaves nothing to batch. So
+/// while batching is on, it sends a *burst* of several values at a time instead.
 extension ChangeSummary {
     /// Fills in the summary, with the sentences of `BatchingTrade`.
     mutating func compareBatches(
@@ -20,13 +26,14 @@ extension ChangeSummary {
         let subject = trade.hasUnbatchedSide ? "batches" : "longer batches"
         titles = [outcome == .saving ? "\(subject) save messages" : trade.title]
 
-        // The first sentence: the gain, or why the bars show none.
+        // The first sentence. The gain is a general rule without figures, such as "Values that wait
+        // together share a message", so it is stated unless the bars contradict it.
         let statesGain = outcome != .noSaving
         reason = statesGain ? trade.gain : trade.lackOfGain
 
         // The second sentence: what the user must do to get a comparison, or else the price.
-        let step = comparison.requiredStep(
-            to: ["see the effect of batches", "compare"], with: commands)
+        let purposeWordings = ["see the effect of batches", "compare"]
+        let step = comparison.requiredStep(to: purposeWordings, with: commands)
         consequence = step.isEmpty ? trade.price(followsGain: statesGain) : step
     }
 
@@ -35,9 +42,9 @@ extension ChangeSummary {
     private mutating func addCostBars(
         of comparison: Comparison, _ trade: BatchingTrade, in scenario: Scenario
     ) -> Pair<Bar>? {
-        // The costs come from the control run, which repeats the same values with the old interval.
-        guard comparison.hasFairSides, let control = comparison.controlResult else { return nil }
-        // Once the clients send single values instead of bursts, the costs say nothing of batches.
+        // Both sides must have been measured, on the same values.
+        guard comparison.sides != nil, let control = comparison.controlResult else { return nil }
+        // Switching batching off also ends the bursts, and single values cannot show a saving.
         guard !trade.haveBurstsEnded else { return nil }
 
         let names = comparison.change.difference.names.map(\.short)
@@ -103,12 +110,14 @@ extension ChangeSummary {
         let workload = scenario.workload
         let plain = "messages per value"
 
-        // While nodes batch, clients that rest between their broadcasts send values in bursts.
-        let clientsSendBursts = workload.rate > 0 && workload.rest != nil
-        if clientsSendBursts {
+        // A `rest` means bursts here: if they had ended, `addCostBars` would have added no bars.
+        let areClientsSending = workload.rate > 0
+        if areClientsSending && workload.rest != nil {
             return ["\(Workload.burstSize) values at a time", "\(Workload.burstSize) at once"]
                 .map { "\(plain), \($0)" }
         }
+
+        // `valueRate` counts only the broadcasts per second, and not the clients' reads.
         guard workload.valueRate > 1 else { return [plain] }
 
         let rate = workload.valueRateText

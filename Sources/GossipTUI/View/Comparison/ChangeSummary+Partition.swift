@@ -33,6 +33,8 @@ extension ChangeSummary {
         addHolderBars(of: spread, on: sides, in: snapshot)
 
         // If the bars would surprise the user, the first sentence explains them instead of the cut.
+        // The user may have cut again without healing. The title counts from the first of those
+        // cuts, but the explanation is about the latest.
         let cutTime = comparison.change.id.start
         if let surprise = Self.explainSurprise(in: spread, on: sides, cutAt: cutTime, of: shown) {
             reason = surprise
@@ -83,6 +85,10 @@ extension ChangeSummary {
     ///
     /// The user expects a value to reach all nodes on the side of its origin, `sides.home`, and no
     /// node on the `far` side. That does not hold for a one-way cut, which gets no such sentence.
+    /// There are two surprises, and if both apply, the first is explained:
+    ///
+    /// 1. The value has reached the far side.
+    /// 2. The value has missed nodes on its own side.
     private static func explainSurprise(
         in spread: ValueSpread, on sides: PartitionSides, cutAt cutTime: Instant,
         of shown: ShownValue
@@ -95,8 +101,7 @@ extension ChangeSummary {
         let progress = snapshot.valueStates.incomplete.first { $0.value == spread.value }
         let reached = spread.holders.union(progress?.receivers ?? NodeSet())
 
-        // 1. The value has reached the far side, because it did not start after the cut. A value
-        // from the very instant of the cut may fall under either case, and this one has priority.
+        // 1. The value began no later than the cut, and so could get across.
         let hasReachedFarSide = !sides.far.nodes.intersection(reached).isEmpty
         if spread.acceptedAt <= cutTime, hasReachedFarSide {
             return explainCrossing(of: spread.value, to: sides.far, cutAt: cutTime, of: shown)
@@ -165,9 +170,12 @@ extension ChangeSummary {
         let broadcastProtocol = context.cluster.snapshot.scenario.broadcastProtocol
         // This is unknown for a user's protocol file, which may repair losses in its own code.
         guard let survives = broadcastProtocol.survivesPartitions else { return [] }
-        guard survives, let repair = broadcastProtocol.repair else {
-            return gossipAdvice(in: context)
-        }
+
+        // A protocol survives only through its `repair`. It may also have a repair that is too
+        // weak, because it gives up on old values. Without a sufficient repair, the user must add
+        // gossip.
+        let sufficientRepair = survives ? broadcastProtocol.repair : nil
+        guard let repair = sufficientRepair else { return gossipAdvice(in: context) }
 
         // The screen calls anti-entropy "gossip". Any other repair goes by its own name.
         guard repair == .antiEntropy else {
@@ -195,7 +203,8 @@ extension ChangeSummary {
 }
 
 extension Comparison {
-    /// The measurements since the cut, which are the changed side of a partition's comparison.
+    /// The measurements of the values since the cut. A `Comparison` calls "before" and "after" its
+    /// `sides`, which have nothing to do with the sides of the cut.
     fileprivate var valuesSinceCut: ComparedValues? { sides?.changed }
 }
 

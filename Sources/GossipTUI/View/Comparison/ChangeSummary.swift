@@ -67,39 +67,43 @@ extension ChangeSummary {
 }
 
 extension Comparison {
-    /// True if there are measurements without the change and with it that can be compared fairly.
-    var hasFairSides: Bool { sides != nil }
-
-    /// Returns the sentence that tells the user what to do to get a comparison, such as "End the
-    /// pause with :resume to compare them." Empty if nothing is needed, or nothing helps.
+    /// Returns the sentence that tells the user what to do to get a comparison. It has the form
+    /// "STEP to PURPOSE.", as in "End the pause with :resume to compare them." Empty if nothing is
+    /// needed, or nothing helps.
     ///
-    /// `purposes` are the endings of that sentence, longest first, such as "compare them".
-    func requiredStep(to purposes: [String], with commands: ClusterCommands) -> [String] {
-        // A new value helps only if a control run repeats it, which has a limit on its values.
-        guard !hasFairSides, let controlResult, !controlResult.isFull else { return [] }
+    /// To compare two settings, the dashboard waits for the next value that is broadcast and meets
+    /// no fault. A second simulation, the *control run*, then repeats it with the old setting.
+    ///
+    /// - Parameter purposeWordings: The PURPOSE in several lengths, longest first.
+    func requiredStep(to purposeWordings: [String], with commands: ClusterCommands) -> [String] {
+        let isComparedAlready = sides != nil
+        guard !isComparedAlready else { return [] }
+        // Another value is of no use without a control run, or if that takes no more values.
+        guard let controlResult, !controlResult.isFull else { return [] }
         guard let step = commands.stepToComparison else { return [] }
 
-        let sentences = purposes.map { "\(step) to \($0)." }
-        let isStepToHealCut = commands.toggleHeals
-        guard isStepToHealCut else { return sentences }
+        let sentences = purposeWordings.map { "\(step) to \($0)." }
+        guard commands.hasCutToHeal else { return sentences }
 
-        // After a cut has healed, the dashboard first shows the repair, and only then the
-        // comparison. The longest sentence says so.
-        let longestPurpose = purposes[0]
+        // The step is to heal the cut. After that, the dashboard first shows the repair, and only
+        // then the comparison. The longest sentence says so.
+        let longestPurpose = purposeWordings[0]
         return ["\(step) to \(longestPurpose) after the repair."] + sentences
     }
 }
 
 extension ClusterCommands {
+    /// True if links are cut, and the key that switches a cut on and off would heal them.
+    fileprivate var hasCutToHeal: Bool { toggleHeals }
+
     /// The user's next step towards a comparison, which needs a new value that meets no fault: end
     /// a fault if there is one, or else broadcast a value. Nil if the clients will send such a
     /// value by themselves, or if the run is over.
     fileprivate var stepToComparison: String? {
         guard !context.cluster.isOver else { return nil }
 
-        // Faults of links: a cut that the key for cuts would heal, another fault that `:heal` ends,
-        // or one that `:heal` does not end.
-        if toggleHeals {
+        // Faults of links: a cut, another fault that `:heal` ends, or one that it does not end.
+        if hasCutToHeal {
             return "Heal the cut with \(context.keys.label(for: .cluster(.toggleCut)))"
         }
         if snapshot.isHealable { return "End the fault with \(context.typing("heal"))" }
@@ -109,6 +113,7 @@ extension ClusterCommands {
         if snapshot.nodeStates.contains(.paused) {
             return "End the pause with \(context.typing("resume"))"
         }
+        // Deliveries are blocked by cuts, pauses or crashes, and the first two were handled above.
         if snapshot.blocksDeliveries { return "End the crash with \(context.typing("restart"))" }
 
         // Nothing blocks a value any more.
