@@ -83,7 +83,10 @@ extension ClusterCommands {
 
     /// Heals the partitions or, if the cut links form no partition, everything.
     private func healByToggle() -> ActionResult {
-        let commands = commandsToHealPartitions.isEmpty ? [.heal] : commandsToHealPartitions
+        // No command ends a cut that the scenario has scheduled. `request` refuses a plain `.heal`
+        // in that case, and says why.
+        let healsPartitions = snapshot.isHealable && !commandsToHealPartitions.isEmpty
+        let commands = healsPartitions ? commandsToHealPartitions : [.heal]
         let leavesFaults = leavesLinkFaults(commands)
 
         let words =
