@@ -84,8 +84,8 @@ extension ClusterPane {
         let meshParts: [StyledText] = mesh.isEmpty ? [.empty] : mesh
         let starts = meshParts.each(followedBy: [markedNodes])
 
-        // The mesh has up to three wordings. The third omits the node's other peers, which matter
-        // more than an ending, so only the first two starts get endings.
+        // The mesh has up to three wordings. The third omits the node's other peers. Only the
+        // first two starts get endings.
         let allEndings = endings(messages: messages, repair: repair, in: layout)
         let withEndings = starts.prefix(2).each(followedBy: allEndings)
         return withEndings + starts + [markedNodes]

@@ -15,7 +15,7 @@ extension ClusterSnapshot {
         if hasMesh && hasImplicitLinks { return true }
 
         // The mean number of links per node that is still drawn in full: 5 for GossipSub, and 6 for
-        // a protocol file. Both limits are a matter of taste.
+        // a protocol file. Six links per node among 25 nodes are already unreadable.
         let maxMeanDegree = hasMesh ? 5 : 6
         let degreeSum = neighbors.reduce(0) { $0 + $1.count }
         return degreeSum > maxMeanDegree * neighbors.count

@@ -84,8 +84,7 @@ extension ClusterSnapshot {
     private var valuesNeedListedLinks: Bool {
         if ignoresLinks || hasImplicitLinks { return false }
 
-        // Any repair can deliver a value, so not only anti-entropy counts here, but also a repair
-        // that is built into the protocol, as in `hub`.
+        // `repairsLosses` covers anti-entropy, and also a full repair built into the protocol.
         let broadcast = scenario.broadcastProtocol
         let repairsWithAnyPeer = broadcast.repairsLosses && !broadcast.gossipsWithNeighbors
         return !repairsWithAnyPeer

@@ -16,7 +16,8 @@ extension Scenario {
         let latencies = network.meanLatencies
         let shortHopTime = hopTime(latency: latencies.lowerBound)
 
-        // If links differ, assume the fastest link for each hop, and add three slowest hops.
+        // If links differ, most hops are short, and few paths have more than three long hops. So
+        // assume the fastest link for each hop, and add three of the slowest.
         let timeOfLongHops = network.hasEqualLinks ? .zero : latencies.upperBound * 3
         // Nodes take some time even if their messages take none.
         let leastTime = TimeSpan.milliseconds(1) * hopCount
@@ -28,7 +29,7 @@ extension Scenario {
         // On average, a value waits for half of the batch interval.
         let batchInterval = broadcastProtocol.batching.interval ?? .zero
         let batchWait = TimeSpan.microseconds(batchInterval.microseconds / 2)
-        // If the protocol sends in rounds, allow two rounds for each hop.
+        // Random gossip needs about two rounds to reach a given neighbour.
         let roundWait = (broadcastProtocol.roundInterval ?? .zero) * 2
         // A sender checks the value, and uploads its copies one after another. Allow for the upload
         // of this copy, and of two copies before it.

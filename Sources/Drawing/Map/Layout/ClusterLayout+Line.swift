@@ -17,7 +17,7 @@ extension ClusterLayout.Region {
         // Tall nodes take as many rows as they need. The caller rejects them if they are too close.
         if size.rows > 1 { return winding(inAtMost: rows) }
 
-        // Nodes of one row look best in spaced rows, which use every second row of the region.
+        // Nodes of one row first try spaced rows, which use every second row of the region.
         let maxSpacedRows = (rows + 1) / 2
         let isTooNarrowForSideTurns = columns <= 2
         if fits(inRows: maxSpacedRows) || isTooNarrowForSideTurns {

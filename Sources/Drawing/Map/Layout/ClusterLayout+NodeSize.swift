@@ -12,7 +12,8 @@ extension ClusterLayout {
     struct NodeSize: Hashable {
         let columns: Int
         let rows: Int
-        /// True if the node is meant to show the set of values that it holds below its name.
+        /// True if the node is meant to show the set of values that it holds below its name. Small
+        /// tiles have none, because a second row would leave the links no room for messages.
         var hasValueSet = false
 
         /// A node without room for its name.

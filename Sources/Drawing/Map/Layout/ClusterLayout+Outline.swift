@@ -25,7 +25,7 @@ extension ClusterLayout {
 
     // A node with a value set grows wider than its name to show more of the set. Up to the next two
     // widths, that is worth short links. A wider node must leave room for messages, or else give
-    // way to a narrower size. The limits are a matter of taste.
+    // way to a narrower size.
 
     /// The widest node with a value set that may have short links in a small cluster.
     private static let widestWithShortLinks = 9

@@ -9,6 +9,9 @@ extension Overlay {
     /// A built-in topology is cut along its shape: between the rows of a grid, above a branch of a
     /// tree, and otherwise between consecutive nodes. Any other graph, such as a random or an
     /// edited one, is bisected into sides of about the same size with few links between them.
+    ///
+    /// In a built-in topology, each side stays connected, and is contiguous in a picture of any
+    /// size. The exception is a star, where the side without the hub falls apart.
     package func halves(nodeCount: Int) -> (NodeSet, NodeSet) {
         let first = firstHalf(nodeCount: nodeCount)
         return (first, first.complement(nodeCount: nodeCount))

@@ -84,8 +84,7 @@ extension Overlay {
         }
 
         // A line or a tree gets the width for all nodes side by side. A line then needs just one
-        // row, and a tree spreads its layers over any height. The grid's height is merely a
-        // convenient one that grows slowly with the number of nodes.
+        // row, and a tree spreads its layers over any height.
         return Rect(columns: Self.spacing * nodeCount, rows: gridLength)
     }
 }
