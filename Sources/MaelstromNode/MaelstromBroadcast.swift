@@ -9,80 +9,14 @@ package func runMaelstromBroadcast() { MaelstromBroadcast.main() }
 
 /// The command that serves Maelstrom's broadcast workload on stdin and stdout.
 ///
-/// This type holds the help and parses the arguments. `NodeOptions` decides which protocol they
-/// select, and `NodeProcess` runs the node. After parsing, the parser calls `validate` and `run`.
+/// This type parses the arguments; its help is in `MaelstromBroadcast+Help.swift`. `NodeOptions`
+/// decides which protocol they select, and `NodeProcess` runs the node. After parsing, the parser
+/// calls `validate` and `run`.
 ///
-/// A challenge, such as `3c`, is one of the standard broadcast tests. Maelstrom's own options
-/// select it, so the node refuses a word that can only mean a challenge.
+/// A challenge, such as `3c`, is one of the standard broadcast tests. It is chosen on Maelstrom's
+/// command line and not on the node's, so `maelstrom-broadcast 3c` is refused as a mistake. The
+/// explicit option `--challenge 3c`, which the node shares with the simulator, is accepted.
 struct MaelstromBroadcast: DocumentedCommand {
-    /// The content of `--help`: example commands, the options to list, and the texts and defaults
-    /// that differ from those of the simulator, with which the node shares its options.
-    static let shortHelp = ShortHelp(
-        [
-            "maelstrom-broadcast", "maelstrom-broadcast blog-heap-batched",
-            "maelstrom-broadcast default-node --batch-interval 200ms",
-            "maelstrom-broadcast --topology heap --batch-interval 50ms --gossip-mode push",
-        ],
-        options: [
-            "protocol", "topology", "fanout", "batch-interval", "gossip-mode", "preset", "data-dir",
-        ], takesScenario: true,
-        summaries: [
-            "protocol": """
-            A built-in protocol, such as hub or acked-flood, or a Python file. (default: hub; \
-            flood with --topology, --batch-interval or --gossip-mode push)
-            """,
-            "topology": """
-            The links of a flood: grid, heap, tree4, a file, and more. The hub needs none. \
-            (default: Maelstrom's)
-            """,
-            "batch-interval": """
-            The batch interval; 0ms sends values at once. (default: 100ms; 0ms with \
-            --protocol, --topology or --gossip-mode push)
-            """,
-            "gossip-mode": """
-            The anti-entropy mode, such as push or vectors. (default: vectors; none with \
-            --protocol, --topology or --batch-interval)
-            """,
-            "challenge": """
-            Not needed, because Maelstrom's options select the challenge. It only makes the \
-            grid a flood's default topology.
-            """,
-            "seed": "The seed of the node's random numbers. (default: random)",
-        ],
-        defaults: [
-            "gossip-interval": "1s in default-node, otherwise 5s",
-            "gossip-fanout": "1 in default-node, otherwise 5",
-            "rate": "Maelstrom's", "time-limit": "Maelstrom's",
-        ])
-
-    static let configuration = CommandConfiguration(
-        commandName: "maelstrom-broadcast",
-        abstract:
-            "A node for Maelstrom's broadcast workload. Without options, it passes challenges 3a to 3e.",
-        usage: "maelstrom-broadcast [<name> ...] [<options>]",
-        discussion: """
-            Reads requests from stdin and writes replies to stdout, one JSON object per line. \
-            Diagnostics go to stderr.
-
-            Without options, the node runs the preset 'default-node': a hub collects all values and \
-            sends them to the other nodes ten times a second, and anti-entropy takes them around \
-            cuts and dead nodes. The article's designs are 'blog-heap' and 'blog-heap-batched'.
-
-            To change one option of a preset, name the preset too. Without a preset, options that \
-            a plain flood can run, such as '--topology' or '--batch-interval', select that flood. \
-            An option that it cannot run, such as '--gossip-interval', keeps the default node. A \
-            flood sends each value only once, so partitions and crashes need anti-entropy, such \
-            as '--gossip-mode push'. The node logs its protocol when it starts.
-
-            Without '--topology' or '--preset', the node uses the neighbours that Maelstrom \
-            suggests, and all nodes until then. Without '--seed', the seed is random, but a \
-            random topology is the same for all nodes.
-
-            '--node-count' and the options for clients, the network and faults have no effect \
-            here, because Maelstrom provides those.
-            """,
-        version: Release.description)
-
     /// The bare words: arguments without an option before them. `validate` moves them to `options`.
     @Argument(
         help: ArgumentHelp(
@@ -139,7 +73,8 @@ struct MaelstromBroadcast: DocumentedCommand {
                     + "preset, a topology or a protocol.")
         }
 
-        // Two words for one option are an error, which suggests comparing them with this command.
+        // Two words for one option, such as `grid heap`, are an error. Its text suggests comparing
+        // the two with the command given as `race`.
         try options.add(option, word, race: "gossip-lab race")
     }
 

@@ -44,8 +44,9 @@ extension NodeOptions {
             return nil
         }
 
-        // The error describes the node by a summary, which includes the mode of anti-entropy. If
-        // that mode is the refused option, the error gives only the protocol's name.
+        // The error describes the node, normally together with its anti-entropy (the periodic
+        // repair of losses). But a refused kind of anti-entropy, as in `--protocol plumtree
+        // --gossip-mode vectors`, can still be in `scenario`, and must not be listed as if it ran.
         let isModeRefused = first.name == "gossip-mode"
         let node = isModeRefused ? scenario.protocolName : scenario.protocolSummary
         return ValidationError(
@@ -63,15 +64,19 @@ extension NodeOptions {
 
     // MARK: Warnings
 
-    /// Returns the warnings about options that may not do what was meant.
+    /// Returns the warnings about options that may not do what was meant. They are logged as they
+    /// are, after the program's name; nothing adds the word "warning:" to those that lack it.
     func warnings(in scenario: Scenario) -> [String] {
         var warnings = ignoredOptions(in: scenario).map {
             "'\($0.option)' has no effect here: \($0.reason)"
         }
 
-        // The simulator's warnings about values that can be read in two ways. An ambiguous topology
-        // is left to `topologyWarning`, whose advice fits a real node.
-        warnings += withImpliedPreset.given.removing(["topology"]).ambiguities(in: [scenario])
+        // A time without a unit may be a mistake: "'--gossip-interval 50' means 50 ms, where 1 s is
+        // usual". What is usual depends on the preset, so name `default-node` if the node runs that
+        // by default. The topology is left to `topologyWarning`, whose advice fits a real node.
+        let checked = withImpliedPreset.given.removing(["topology"])
+        warnings += checked.ambiguities(in: [scenario])
+
         if let warning = topologyWarning(in: scenario) { warnings.append(warning) }
         return warnings
     }
@@ -83,6 +88,7 @@ extension NodeOptions {
         // Lazy, because finding a suggestion builds several scenarios.
         lazy var advice = suggestion(removing(["topology"]).faultTolerantAlternative)
 
+        // A user who has also typed `--challenge` has not mistaken the topology for the challenge.
         let hasChallengeOption = given.challenge != nil
         let isChallengeName = BroadcastChallenge.named(name) != nil
         if isChallengeName, !hasChallengeOption {

@@ -14,6 +14,10 @@ import Formats
 /// - The tested push: every second, each node sends all its values to four random peers. These
 ///   pushes alone reach every node in time, so they can be added to the user's *design*, which is
 ///   the preset, protocol or topology that the user has named.
+///
+/// Without a design, the node runs the default node, or a plain flood if the options suit one, as
+/// `--batch-interval` does. An option is *refused* if the chosen protocol has no use for it, which
+/// is an error. It is *ignored* if the node accepts it but warns that it has no effect.
 extension NodeOptions {
     /// The names of the settings of anti-entropy.
     static let repairSettings = Setting.all.filter { $0.group == .repair }.map(\.name)
@@ -40,6 +44,7 @@ extension NodeOptions {
 
     /// The same design with a tested repair; nil if it cannot have one.
     private var withTestedRepair: NodeOptions? {
+        // These options may be the subject of an error, so look past any that are refused.
         guard let scenario = try? scenario(skipsRefused: true) else { return nil }
 
         // Drop a topology that has no effect. `--gossip-peers neighbors` could give it an effect,
@@ -49,18 +54,22 @@ extension NodeOptions {
             return removing(["topology"]).withTestedRepair
         }
 
-        // An option such as `--batch-interval` selects a flood if no design is named. The user did
-        // not ask for a flood, so try the same options on the default node.
+        // First choice: no added push. A lone `--batch-interval 200ms` selects a flood, but the
+        // user has not asked for one, so the suggestion is `default-node --batch-interval 200ms`.
         let mayMeanDefaultNode = changesProtocol && !namesDesign
-        let design = mayMeanDefaultNode ? withDefaultPreset : self
+        let withoutPush = mayMeanDefaultNode ? withDefaultPreset : self
+        if withoutPush.hasTestedRepair { return withoutPush }
 
-        // Add the push only if the options have no tested repair without it.
-        if design.hasTestedRepair { return design }
+        // Second choice: add the push. It is a tested repair without the default node's help, so
+        // the protocol stays the one that the user's own options select, even if that is a flood.
         guard let pushing = try? withPush(), pushing.hasTestedRepair else { return nil }
         return pushing
     }
 
     /// Returns these options with the tested push in place of their own anti-entropy.
+    ///
+    /// If the options select the default node without naming it, `withImpliedPreset` adds its name.
+    /// Otherwise the new `--gossip-mode push` would turn that node into a flood.
     private func withPush() throws -> NodeOptions {
         try withImpliedPreset.removing(Self.repairSettings).adding(Self.pushArguments)
     }
@@ -95,10 +104,17 @@ extension NodeOptions {
     /// Returns the options to suggest when the chosen protocol has no use for the `refused`
     /// settings.
     ///
-    /// It looks for a design that can have a tested repair and neither refuses nor ignores those
-    /// settings. The user's own design is tried first. The built-in protocols follow, unless the
-    /// user has named a protocol. If no design fits, the suggestion leaves the refused settings
-    /// out. In either case, the tested repair may replace the user's anti-entropy.
+    /// The suggestion is the first of these that has a tested repair, and in which the node neither
+    /// refuses an option nor ignores one of those settings:
+    ///
+    /// 1. the user's own design;
+    /// 2. each built-in protocol, unless the user has named a protocol.
+    ///
+    /// If none does, the suggestion leaves the refused settings out.
+    ///
+    /// A refused setting of anti-entropy need not survive: the tested push may replace it, and that
+    /// counts as a success. So `--topology heap --gossip-interval 2s` is corrected to the heap with
+    /// the tested push, whose interval is 1 s.
     func correction(for refused: [GivenSetting]) -> NodeOptions? {
         let otherProtocols = namesProtocol ? [] : BareWord.protocolNames
         let designs = [self] + otherProtocols.compactMap { try? adding(["--protocol", $0]) }

@@ -7,17 +7,20 @@ import Maelstrom
 /// The node shares its options with the simulator, but not its default. The simulator starts from a
 /// plain flood, in which each node forwards new values to its neighbours. The node starts from the
 /// preset `default-node`, in which one node (the hub) distributes all values, and anti-entropy
-/// repairs losses. The options may select something else:
+/// repairs losses by periodic exchanges. `--gossip-mode` chooses the kind of anti-entropy.
 ///
-/// | options | protocol |
+/// The first row that matches decides what the options are applied to:
+///
+/// | the options include | they start from |
 /// |---|---|
-/// | none that changes the protocol | the default node |
-/// | a preset, a protocol or a topology | as in the simulator |
-/// | others that a plain flood accepts, such as `--batch-interval` | that flood |
-/// | others that a plain flood refuses, such as `--gossip-interval` | the default node |
+/// | a preset or a protocol | that preset or protocol |
+/// | `--gossip-mode vectors`, which a flood cannot use | the default node |
+/// | another `--gossip-mode`, or a topology | a flood |
+/// | nothing that changes the protocol | the default node |
+/// | a change that a plain flood refuses, such as `--gossip-interval` | the default node |
+/// | any other change, such as `--batch-interval` | a flood |
 ///
-/// `impliesDefaultNode` has the exact rule. The third row exists for compatibility: released
-/// versions run a flood with those options.
+/// The last row exists for compatibility: released versions run a flood with those options.
 struct NodeOptions {
     /// The options of the scenario, as the user typed them.
     var given = GivenSettings()
@@ -41,9 +44,8 @@ struct NodeOptions {
         var settings = NodeSettings(
             broadcastProtocol: scenario.broadcastProtocol,
             seed: given.contains("seed") ? scenario.seed : .random(in: .min ... .max))
-        // Unlike `namesPreset`, this counts `--challenge` as a preset too.
-        let hasPresetOrChallenge = given.contains("preset")
-        if namesTopology || hasPresetOrChallenge {
+        // A preset brings its own topology, and so does `--challenge`, which names a standard test.
+        if namesTopology || namesPreset || given.challenge != nil {
             settings.overlay = scenario.overlay
         }
         return settings
@@ -52,6 +54,7 @@ struct NodeOptions {
     /// The command line that starts a node with these options, quoted for a shell.
     var command: String {
         var words = ["maelstrom-broadcast"]
+        // The preset is written as a bare word, `blog-heap`, and all else as options.
         if let preset = given.presetName { words.append(preset) }
         words += given.removing(["preset"]).arguments
         if let dataFolder { words += ["--data-dir", dataFolder] }
@@ -81,16 +84,11 @@ struct NodeOptions {
     var withImpliedPreset: NodeOptions { impliesDefaultNode ? withDefaultPreset : self }
 
     /// True if the options are meant for the default node, although they do not name its preset.
+    /// The tests follow the rows of the table at the top of this file.
     private var impliesDefaultNode: Bool {
         if namesPreset || namesProtocol { return false }
-
-        // A flood cannot use version vectors, so that mode means the default node, even together
-        // with a topology. Any other mode is added to a flood.
         if let mode = given.text(of: "gossip-mode") { return mode == AntiEntropyMode.vectorsName }
-
-        // A topology gives the links of a flood. The hub needs none.
         if namesTopology { return false }
-
         return !changesProtocol || hasOptionThatFloodRefuses
     }
 

@@ -3,20 +3,26 @@ import Engine
 
 /// The snapshots for the frames that `ScreenPainter` draws between two full redraws.
 ///
-/// Such a frame shows the nodes and the counts of the last full redraw, but its messages move on.
-/// The present messages could contradict that older picture in two ways: their number could differ
-/// from the count on the screen, and a message could bring a value from a node that is not yet lit
-/// as its holder. So the frame keeps some or all of the old messages, at their present positions.
+/// Such a frame shows the nodes and the counts of the last full redraw, at most about 0.1 s ago,
+/// but its messages move on. In this file, `self` is the snapshot of that redraw, and `later` is
+/// the present snapshot. The frame has two lists of messages to choose from:
+///
+/// - The *old* messages, those of `self`, agree with the rest of the screen. They lack the messages
+///   sent since the redraw, and one that has arrived since then stops at the end of its link.
+/// - The *later* messages are up to date, but may contradict the screen. Their number may differ
+///   from the count that it shows. And the map lights the holders of one value, the *shown value*,
+///   so a later message may bring that value from a node that is not lit yet.
 extension ClusterSnapshot {
     /// The largest number of messages that the eye can compare with their count on the screen.
     private static let maxCountableMessages = 24
     /// The largest number of messages that are searched for the shown value.
     private static let maxSearchedMessages = 2_000
 
-    private var hasCountableMessages: Bool { messages.count <= Self.maxCountableMessages }
+    /// True if the messages are so few that the user would notice a wrong count.
+    var hasCountableMessages: Bool { messages.count <= Self.maxCountableMessages }
 
     /// Returns this snapshot with the time of a `later` snapshot, which moves the messages along
-    /// their links. `shownValue` is the value whose holders the map lights.
+    /// their links.
     func movingMessages(to later: ClusterSnapshot, shownValue: ValueID?) -> ClusterSnapshot {
         var moved = self
         moved.now = later.now
@@ -37,20 +43,15 @@ extension ClusterSnapshot {
             spread(of: shownValue)?.holderCount == later.spread(of: shownValue)?.holderCount
         if hasAsManyHolders { return later.messages }
 
-        // Searching very many messages would take long, and nobody misses the newest of them.
+        // The mixture below has to search every message, which is slow if there are very many.
+        // Then use the old list as it is: in such a crowd, nobody sees that new ones are absent.
         if messages.count > Self.maxSearchedMessages { return messages }
 
-        // The value has reached nodes that are not lit yet. Keep the old messages with that value,
-        // so that they wait at those nodes until the next full redraw. Replace the others.
+        // Only the later messages with the shown value can contradict the lit nodes. So take the
+        // messages with that value from the old list, and all others from the later list.
         var mixture = later.messages
         mixture.removeAll { $0.content.carries(shownValue) }
         mixture += messages.filter { $0.content.carries(shownValue) }
         return mixture
-    }
-
-    /// Returns true if this snapshot has a message that would never be drawn. While there are few
-    /// messages, only full redraws show new ones, so a flight between two of them would be missed.
-    func wouldMissMessage(betweenRedrawsAt last: Instant, and next: Instant) -> Bool {
-        hasCountableMessages && messages.contains { $0.sentAt > last && $0.arrivesAt < next }
     }
 }

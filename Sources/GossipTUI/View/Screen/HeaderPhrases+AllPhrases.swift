@@ -5,9 +5,20 @@ import Text
 
 /// The header's description of the scenario before any phrase is dropped for lack of room.
 ///
-/// It starts from the scenario's own phrases, such as `grid`, `flood` and `links 100 ms`, and
-/// rewords and reorders some. The order matters, because a narrow header drops phrases from the
-/// end. A *brief* description only counts the faults, instead of naming them.
+/// It starts from the scenario's own phrases, which have these topics, in this order:
+///
+///     .topology         grid
+///     .dissemination    flood                            (how nodes forward a new value)
+///     .antiEntropy      gossip to 5 peers every 5 s      (or `.ownRepair`, or `.noRepair`)
+///     .other            2 faults                         (if there are faults)
+///     .latency          links 100 ms
+///     .bandwidth        50 Mbit/s per node               (if there is a limit)
+///     .other            loss 0.1                         (if messages get lost)
+///     .load             100 requests/s
+///     .seed             seed 7
+///
+/// A narrow header drops phrases from the end, so this file moves important ones forward. It also
+/// rewords some. A *brief* description only counts the faults, instead of naming them.
 extension HeaderPhrases {
     /// Returns the phrases that describe the scenario, most important first.
     static func allPhrases(in context: ActionContext, isBrief: Bool) -> [ScenarioPhrase] {
@@ -46,21 +57,23 @@ extension HeaderPhrases {
         return phrases
     }
 
-    /// Turns `links 100 ms` into `100 ms per link` if all links have that latency, and the usual
-    /// model of delivery.
+    /// Turns `links 100 ms` into `100 ms per link`. The new wording has only the time, so it is not
+    /// used if the phrase says more: a file of latencies for single links, a random distribution,
+    /// or a model of delivery other than the default `.maelstrom`, as in `links 100 ms, ideal`.
     private static func rewordUniformLatency(
         in phrases: inout [ScenarioPhrase], of scenario: Scenario
     ) {
         let network = scenario.network
-        let hasUniformLinks =
+        let hasPlainLatency =
             network.linkLatencies == nil && network.latency.distribution == .constant
             && network.delivery == .maelstrom
-        if hasUniformLinks, let index = phrases.firstIndex(where: { $0.topic == .latency }) {
+        if hasPlainLatency, let index = phrases.firstIndex(where: { $0.topic == .latency }) {
             phrases[index].text = "\(network.latencyPhrase) per link"
         }
     }
 
-    /// Moves the loss rate before the latency, where the faults are, so that it is dropped later.
+    /// Moves the loss rate forward, because it matters as much as a fault:
+    /// `2 faults · 100 ms per link · loss 0.1` becomes `2 faults · loss 0.1 · 100 ms per link`.
     private static func moveLossBeforeLatency(in phrases: inout [ScenarioPhrase]) {
         // The loss rate has no topic of its own: it is the first `.other` phrase after the latency.
         guard let latency = phrases.firstIndex(where: { $0.topic == .latency }),
@@ -69,9 +82,9 @@ extension HeaderPhrases {
         phrases.insert(phrases.remove(at: loss), at: latency)
     }
 
-    /// Moves the clients' load from near the end to right after the dissemination (the way in which
-    /// nodes forward values), as `20 values/s`. The dashboard may have started that stream of
-    /// values by itself, so the user should see it even on a narrow screen.
+    /// Moves the clients' load to right after the dissemination, as `20 values/s`. The dashboard
+    /// may have started that stream of values by itself, so the user should see it even on a narrow
+    /// screen.
     private static func emphasizeLoad(
         in phrases: inout [ScenarioPhrase], of scenario: Scenario, isBrief: Bool
     ) {

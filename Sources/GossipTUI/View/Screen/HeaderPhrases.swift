@@ -14,9 +14,9 @@ import Text
 /// grid
 /// ```
 ///
-/// *Dissemination* is the way in which nodes forward a new value, such as flooding, and
-/// *anti-entropy* the periodic gossip that repairs losses. A *brief* description only counts the
-/// faults, instead of naming them.
+/// `allPhrases` builds the complete description, and `shorterForms` abridges it. This file puts the
+/// forms in order, and explains the word "flood" to newcomers. That word is the phrase for the
+/// *dissemination*, the way in which nodes forward a new value.
 struct HeaderPhrases {
     private let context: ActionContext
     /// The complete description.
@@ -24,8 +24,8 @@ struct HeaderPhrases {
 
     static let defaultSeed = Scenario().seed
 
-    private var snapshot: ClusterSnapshot { context.cluster.snapshot }
-    private var broadcastProtocol: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
+    var snapshot: ClusterSnapshot { context.cluster.snapshot }
+    var broadcastProtocol: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
 
     init(_ context: ActionContext) {
         self.context = context
@@ -38,84 +38,12 @@ struct HeaderPhrases {
     /// The descriptions in order of preference. In a simple cluster, the word "flood" can get an
     /// explanation, and any form with it is preferred to the forms without it.
     var choices: [String] {
+        // The brief description only counts the faults, instead of naming them.
         let brief = Self.allPhrases(in: context, isBrief: true)
         let plain = [full] + shorterForms(of: brief)
         let explained = plain.compactMap(explainingFlood)
         let all = explained + plain
         return all.filter { !$0.isEmpty }.map { $0.map(\.text).joined(separator: " · ") }
-    }
-
-    // MARK: Shorter forms
-
-    /// Returns ever shorter forms of `phrases`. None has the phrase for a repair that is built into
-    /// the protocol, and each has the bandwidth limit, if there is one.
-    private func shorterForms(of phrases: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
-        let kept = phrases.filter { $0.topic != .ownRepair }
-        // The prefixes of `a · b · c` are that itself, `a · b` and `a`.
-        let prefixes = kept.indices.reversed().map { Array(kept[...$0]) }
-        guard let bandwidth = kept.first(where: { $0.topic == .bandwidth }) else {
-            return withShorterWordings(prefixes)
-        }
-
-        let forms = keepingDissemination(prefixes)
-        let withBandwidth = forms.map { $0.contains(bandwidth) ? $0 : $0 + [bandwidth] }
-        return withBandwidth + [[bandwidth]]
-    }
-
-    /// True if the nodes forward nothing, so that anti-entropy alone spreads the values.
-    private var spreadsByGossipAlone: Bool { broadcastProtocol.rule.sendsNothing }
-
-    /// Returns the forms to stand beside a bandwidth limit. Once the dissemination is the last
-    /// phrase, it is kept, and the phrases before it are dropped instead.
-    private func keepingDissemination(_ prefixes: [[ScenarioPhrase]]) -> [[ScenarioPhrase]] {
-        guard !spreadsByGossipAlone,
-            let index = prefixes.firstIndex(where: { $0.last?.topic == .dissemination }),
-            let dissemination = prefixes[index].last
-        else { return withShorterWordings(prefixes) }
-
-        let longerForms = withShorterWordings(Array(prefixes[..<index]))
-        return longerForms + [prefixes[index], [dissemination], [ruleName]]
-    }
-
-    /// Returns each of `forms`, followed by its shorter wordings, if the protocol has any.
-    private func withShorterWordings(_ forms: [[ScenarioPhrase]]) -> [[ScenarioPhrase]] {
-        spreadsByGossipAlone ? forms : forms.flatMap { [$0] + shorterWordings(of: $0) }
-    }
-
-    /// Returns the wordings of `phrases` to try before the last phrase is dropped.
-    private func shorterWordings(of phrases: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
-        guard let last = phrases.last else { return [] }
-
-        // Faults have the topic `.other`. Before a fault or the anti-entropy is dropped, try the
-        // word "gossip" in place of the anti-entropy's settings.
-        if last.topic == .antiEntropy || last.topic == .other {
-            let gossip = ScenarioPhrase(.antiEntropy, "gossip")
-            return [phrases.map { $0.topic == .antiEntropy ? gossip : $0 }]
-        }
-        guard last.topic == .dissemination else { return [] }
-
-        let earlier = Array(phrases.dropLast())
-        var wordings: [[ScenarioPhrase]] = []
-        if let plainBatches { wordings.append(earlier + [plainBatches]) }
-        // The phrase of a protocol that sends in rounds is long, but its name may still fit.
-        let sendsInRounds = broadcastProtocol.rule.roundInterval != nil
-        if sendsInRounds { wordings.append(earlier + [ruleName]) }
-        return wordings
-    }
-
-    /// The dissemination as its bare name, such as `flood`.
-    private var ruleName: ScenarioPhrase {
-        ScenarioPhrase(.dissemination, broadcastProtocol.rule.name)
-    }
-
-    /// The phrase for batches without its remark on empty batches; nil if it has no such remark.
-    private var plainBatches: ScenarioPhrase? {
-        var scenario = snapshot.scenario
-        guard case .every(let interval, sendsEmpty: true) = scenario.broadcastProtocol.batching
-        else { return nil }
-
-        scenario.broadcastProtocol.batching = .every(interval, sendsEmpty: false)
-        return scenario.phrases(isBrief: true).first { $0.topic == .dissemination }
     }
 
     // MARK: The explanation of flooding
@@ -140,6 +68,7 @@ struct HeaderPhrases {
         let isPlainFlood =
             broadcastProtocol.rule.floods && broadcastProtocol.batching == .eager
             && broadcastProtocol.antiEntropy == nil
+        // The nemesis is the part of a scenario that causes faults at random.
         let hasRandomFaults = !scenario.nemesis.families.isEmpty
         let isUndisturbed =
             !scenario.network.hasBandwidthLimit && scenario.faults.isEmpty && !hasRandomFaults

@@ -53,38 +53,39 @@ struct ScreenPainter {
     }
 
     /// Returns `state` with the nodes and values of the latest full redraw; nil if there is none,
-    /// if its clusters have other links, or if a message would never be drawn.
+    /// if its clusters have other links, or if it could not show a short-lived message.
     private func movingOnlyMessages(of state: DashboardState) -> DashboardState? {
         guard let drawn = fullRedrawState else { return nil }
         let old = drawn.cluster.snapshots
         let new = state.run.cluster.snapshots
         guard old.elementsEqual(new, by: { $0.neighbors == $1.neighbors }) else { return nil }
 
-        // A message that would be missed forces a full redraw now.
+        // The two instants are in simulated time.
         let lastRedraw = drawn.cluster.now
         let nextRedraw = lastRedraw + state.run.clock.speed.clusterTime(of: Self.nextRedrawDeadline)
-        let wouldMissMessage = new.contains {
-            $0.wouldMissMessage(betweenRedrawsAt: lastRedraw, and: nextRedraw)
-        }
-        guard !wouldMissMessage else { return nil }
+        if wouldMissMessage(in: new, between: lastRedraw, and: nextRedraw) { return nil }
 
-        // The first snapshot is that of the user's cluster. Any others are its rivals in a race.
+        // The map lights the nodes that hold one selected value. They stay lit as they were drawn,
+        // so `movingMessages` must not let that value leave a node that has got it since.
+        let shownValue = drawn.selection.value
         let moved = zip(old, new).map { drawnSnapshot, present in
-            drawnSnapshot.movingMessages(to: present, shownValue: drawn.selection.value)
+            drawnSnapshot.movingMessages(to: present, shownValue: shownValue)
         }
+
+        // The first snapshot is that of the user's cluster. Any others are its rivals in a race,
+        // the mode that runs several clusters side by side.
         var state = state
         state.run.cluster.snapshot = moved[0]
         state.run.cluster.rivals = Array(moved.dropFirst())
 
-        // The panes stay as they were drawn, and the picture must agree with them. So restore what
-        // else it depends on: the measurements beyond the snapshots, such as a value's path, and
-        // the comparison and the broadcast that show the effect of the user's latest change.
+        // The panes stay as they were drawn, and the picture must agree with them. So restore the
+        // other data that both use, such as a value's path and the effect of the latest change.
         state.run.cluster.details = drawn.cluster.details
         state.run.cluster.comparison = drawn.cluster.comparison
         state.run.cluster.demonstration = drawn.cluster.demonstration
 
-        // Restore the value on the map, whether the dashboard has chosen it (`focus`) or the user
-        // (`followedValue`), and the state of the picture of its spread.
+        // Restore the shown value and the picture of its spread. `selection.value` is computed: it
+        // is the user's choice (`followedValue`), or else the dashboard's (`focus`).
         state.run.selection.focus = drawn.selection.focus
         state.run.selection.followedValue = drawn.selection.followedValue
         state.run.views.spread = drawn.views.spread
@@ -92,5 +93,19 @@ struct ScreenPainter {
         // The mode of a race holds its results so far.
         if case .race = state.run.mode, case .race = drawn.mode { state.run.mode = drawn.mode }
         return state
+    }
+
+    /// Returns true if a message that is now in flight needs a full redraw to be seen at all.
+    ///
+    /// While messages are few enough to count, a partial redraw moves only those of the last full
+    /// redraw, so that their number matches the count on the screen. A message that is sent after
+    /// one full redraw and arrives before the next would then appear in no frame.
+    private func wouldMissMessage(
+        in snapshots: [ClusterSnapshot], between lastRedraw: Instant, and nextRedraw: Instant
+    ) -> Bool {
+        snapshots.contains { present in
+            present.hasCountableMessages
+                && present.messages.contains { $0.sentAt > lastRedraw && $0.arrivesAt < nextRedraw }
+        }
     }
 }

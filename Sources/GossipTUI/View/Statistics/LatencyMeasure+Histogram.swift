@@ -3,6 +3,12 @@ import Engine
 import Text
 
 /// The title and the axis of a live histogram of latencies, such as that of `LatencyPane`.
+///
+/// A histogram shows one of three measures:
+///
+///     delivery    the time until one node has a value, with a sample for each node
+///     lastNode    the time until the last node has it
+///     stable      an estimate of that time from outside: when clients' reads stop missing it
 extension LatencyMeasure {
     /// Returns the longest title of a histogram that fits, with `note` if there is room. The
     /// `descriptions` of a measure are ordered longest first.
@@ -19,10 +25,16 @@ extension RunFigures {
 
 extension LatencyChart.Growth {
     /// Creates the expectations that keep the axes of a histogram of `measure` steady while it
-    /// fills: how long the latencies will be, and how many samples each value will add.
+    /// fills:
+    ///
+    /// - `expectedLatency`: how far the time axis should reach from the start;
+    /// - `samplesPerValue`: how many samples each value will add;
+    /// - `hop`: the time over one link, if it is constant. Latencies are then multiples of it, such
+    ///   as 100, 200 and 300 ms, so the chart aims at one bar for each multiple.
     init(of measure: LatencyMeasure, in scenario: Scenario) {
-        // The challenges 3d and 3e limit the stable latency. If the chart marks their limits, its
-        // axis covers at least the lowest limit, which is that of the median in 3d.
+        // Fly.io's broadcast challenges are standard tests, of which "3d" and "3e" set limits on
+        // the stable latency. A chart that marks those limits should show at least the lowest,
+        // which is 3d's limit on the median.
         let marksLimits = measure == .stable && ChallengeLimits.areMeant(for: scenario)
         // A value is delivered to each node but its origin. Other measures have one sample for it.
         let samplesPerValue = measure == .delivery ? scenario.nodeCount - 1 : 1
@@ -31,15 +43,15 @@ extension LatencyChart.Growth {
                 ? ChallengeLimits.challenge3d.median : scenario.expectedTime(),
             samplesPerValue: samplesPerValue)
 
-        // Stable latencies are estimates from the clients' reads, and not multiples of a hop.
+        // Stable latencies depend on when clients read, so they are not multiples of a hop.
         if measure != .stable { hop = scenario.constantHop }
     }
 }
 
 extension Scenario {
-    /// The time of each hop, for the axis of a histogram; zero if it varies. A hop takes just the
-    /// mean latency if all links always take that time, and nothing delays a value at its sender:
-    /// no batching, no bandwidth limit and no validation.
+    /// The time in which a value moves on to the next node; zero if it varies. It is the latency of
+    /// a link if all links always take the same time, and nodes send at once: they wait neither for
+    /// a batch, nor for bandwidth, nor to validate the value.
     var constantHop: TimeSpan {
         let areLinksUniform = network.latency.distribution == .constant && network.hasEqualLinks
         let sendsAtOnce = broadcastProtocol.batching == .eager && !hasSlowSenders

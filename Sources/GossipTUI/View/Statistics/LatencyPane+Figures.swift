@@ -30,8 +30,10 @@ extension LatencyPane {
         return lines
     }
 
-    /// True if a second measure is given for comparison, as in the challenges and once real nodes
-    /// have got their verdict. One of the two measures is always the stable latency.
+    /// True if the stable latency and another measure are given side by side. That is done for runs
+    /// that are rated by the clients' reads: those with the load of Fly.io's challenges, and real
+    /// nodes (programs under test) that have got their verdict (`isJudged`). The pane in the map
+    /// view (`isBrief`) keeps to one measure.
     private var showsTwoMeasures: Bool {
         (isChallengeLoad || isJudged) && !isBrief && areTrueLatenciesKnown
     }
@@ -49,20 +51,25 @@ extension LatencyPane {
 
     // MARK: The histogram's own figures
 
-    /// Returns the quantiles or, while the first values spread, their outstanding deliveries.
+    /// Returns the histogram's quantiles, or `outstandingDeliveriesLine` in their place.
     private func ownLine(width: Int, hasWarning: Bool) -> StyledText? {
         guard measure == .delivery, let outstandingDeliveriesLine else {
             return quantilesAndLateCount(width: width)
         }
 
-        // The warning already reports the values whose deliveries are held up.
+        // Held-up deliveries need no line if the warning already reports their values.
         let heldUpCount = firstValues?.backlog.heldUp.deliveries ?? 0
         let isCoveredByWarning = hasWarning && heldUpCount > 0
         return isCoveredByWarning ? nil : outstandingDeliveriesLine
     }
 
-    /// The line that replaces the quantiles while the first values spread: `12 deliveries pending`
-    /// or, if a fault holds some up, `5 deliveries blocked`. Nil if neither applies.
+    /// The line `12 deliveries pending` or, if a fault holds some up, `5 deliveries blocked`; nil
+    /// if neither applies.
+    ///
+    /// It stands in for the quantiles at the start of a run and after a change of the settings.
+    /// Only the quickest deliveries have happened then, so quantiles would be too low.
+    /// `firstValues` has the progress of the values sent under the present settings, and becomes
+    /// nil as soon as one of them has reached every node.
     var outstandingDeliveriesLine: StyledText? {
         guard let firstValues else { return nil }
         let pending = firstValues.backlog.pending
@@ -80,9 +87,11 @@ extension LatencyPane {
 
     /// Returns the quantiles of the histogram, and the number of deliveries that a fault delayed.
     private func quantilesAndLateCount(width: Int) -> StyledText {
-        // A median could seem to give away the answer to a lesson's question (`omitsMedian`), or to
-        // contradict the median that the lesson's text quotes (`isNarrated`).
-        let showsOnlyMaximum = omitsMedian || (isNarrated && measure == .delivery)
+        // A lesson's text uses "median" for the time to the last node, and the median of the
+        // deliveries would seem to contradict it. (So would the stable median, but `ownName` labels
+        // that.) Before a lesson's question, any median could look like the answer (`omitsMedian`).
+        let wouldContradictLesson = isNarrated && measure == .delivery
+        let showsOnlyMaximum = omitsMedian || wouldContradictLesson
         let figures =
             showsOnlyMaximum
             ? maximum(of: latencies)
@@ -137,8 +146,10 @@ extension LatencyPane {
     private func warning(within width: Int) -> StyledText? {
         let groups = snapshot.missingValues
         guard let largest = groups.first else { return nil }
-        // Once real nodes are judged, the verdict counts the lost values, from the clients' reads.
-        // A second count could differ from it, so this warning gives no number.
+
+        // The verdict on real nodes has its own count of lost values, so a second number would
+        // confuse. The text only explains why the two measures may differ: such a value has no true
+        // latency, but the verdict's stable latencies, which come from reads, can include it.
         if isJudged { return StyledText("lost values are only in stable", .fail) }
 
         let count = groups.reduce(0) { $0 + $1.count }

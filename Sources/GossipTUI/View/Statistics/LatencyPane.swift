@@ -19,14 +19,15 @@ import Text
 ///     lastNode    the time until the last node has it: the *true* or *propagation* latency
 ///     stable      an estimate of that time from the clients' reads, as Maelstrom makes it
 ///
-/// `LatencyChart` draws the bars; `figureLines` chooses the lines below them. While a change of
-/// the settings is being compared, `HistogramPairPane` may take its place.
+/// `LatencyChart` draws the bars, and `figureLines` chooses the lines below them.
+/// `LatencyPane+Summary.swift` has the pane's one-line form.
 struct LatencyPane: Pane {
     let snapshot: ClusterSnapshot
     var scale = LatencyScale.linear
     /// The run as it was before the user rewound and changed it; nil if there is none.
     var earlierRun: EarlierRun?
-    /// True if real nodes (programs under test) have got their verdict, which reports lost values.
+    /// True if real nodes (programs under test) have got their verdict. The figures then add a
+    /// second measure, and leave it to the verdict to count the lost values.
     var isJudged = false
     /// The measure that the user has chosen; nil to let the scenario decide.
     var chosenMeasure: LatencyMeasure?
@@ -35,9 +36,9 @@ struct LatencyPane: Pane {
 
     /// True to show only the median and the maximum of the histogram's own measure.
     var isBrief = false
-    /// True beside a lesson's text. That text may quote a median of its own, and a different median
-    /// in this pane would seem to contradict it. So the pane labels the stable median as such, and
-    /// omits the median of the deliveries.
+    /// True beside a lesson's text, in which "median" means that of the time to the last node. To
+    /// avoid a seeming contradiction, the pane labels the stable median as such, and omits the
+    /// median of the deliveries.
     var isNarrated = false
     /// True while a lesson withholds the answer to its question, in a run without a steady load.
     /// Such a run has few values, and their median would look like that answer.
@@ -45,7 +46,8 @@ struct LatencyPane: Pane {
     /// True if the statistics count per delivery of a value to a node, and not per client
     /// operation. The figures of the deliveries then begin with their mean.
     var measuresDeliveries = false
-    /// The progress of the first values, until one of them has reached every node; nil afterwards.
+    /// The progress of the values sent under the present settings; nil once one of them has reached
+    /// every node.
     var firstValues: ComparedValues?
 
     /// The measure of the histogram.
@@ -61,49 +63,16 @@ struct LatencyPane: Pane {
     /// then show its arrival, which leaves only the stable latency.
     var areTrueLatenciesKnown: Bool { !snapshot.hasHiddenValues }
 
-    /// True if the run has the cluster and the load for which the challenges' limits are meant.
+    /// True if the run has the cluster and the load of Fly.io's challenges that limit latency.
     var isChallengeLoad: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
 
     /// True if the figures begin with the mean.
     var showsMean: Bool { measuresDeliveries && measure == .delivery }
 
-    // MARK: Title and summary
-
     var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
         measure.title(within: columns, note: snapshot.statistics.sinceNote)
-    }
-
-    func summary(within columns: Int) -> StyledText {
-        guard areTrueLatenciesKnown else { return .faint("true latencies unknown") }
-        let earlier =
-            earlierRun.map { Self.outlineLegend + quantiles(of: $0.statistics.propagation) }
-            ?? .empty
-
-        // A pane that shows the mean of the deliveries has the same figures in its summary. While
-        // it counts outstanding deliveries in their place, there is no mean to repeat.
-        let hasMeanToShow = showsMean && latencies.count > 0 && outstandingDeliveriesLine == nil
-        guard hasMeanToShow else { return lastNodeSummary(earlier: earlier, within: columns) }
-        let deliveries = fittingQuantiles(of: latencies, width: columns)
-        return .joining([deliveries, earlier], within: columns)
-    }
-
-    /// Returns the times until the last node had a value, whichever measure the histogram has. They
-    /// are followed by the figures of the `earlier` run and, for the challenges, the stable times.
-    private func lastNodeSummary(earlier: StyledText, within columns: Int) -> StyledText {
-        let propagation = snapshot.statistics.propagation
-        guard propagation.count > 0 else {
-            return .joining([.faint("no value complete yet"), earlier], within: columns)
-        }
-        let times = quantiles(of: propagation)
-        let namedTimes = .label("last node: ") + times
-        let lastNode = namedTimes.columns <= columns ? namedTimes : times
-
-        let stable = snapshot.statistics.stable
-        let estimate =
-            isChallengeLoad && stable.count > 0 ? .label("stable ") + quantiles(of: stable) : .empty
-        return .joining([lastNode, earlier, estimate], within: columns)
     }
 
     // MARK: Drawing
@@ -115,7 +84,8 @@ struct LatencyPane: Pane {
 
         let earlierLatencies = earlierLatencies
         let hasSamples = latencies.count > 0 || earlierLatencies != nil
-        // Only the chart of deliveries is drawn while it is still empty.
+        // The other measures get a sample only when a value has spread, so a text says what they
+        // are waiting for. Deliveries begin with a value's first hop, and fill an empty chart.
         guard hasSamples || measure == .delivery else {
             return canvas.write(placeholder, wrappedIn: area)
         }
@@ -139,8 +109,9 @@ struct LatencyPane: Pane {
 
     /// The text in place of the chart if values of real nodes were not found in their messages.
     private var hiddenValuesNotice: String {
-        // The outcomes of messages stay known if just one value is hidden. That happens with a
-        // program that omits the number 0 from its messages, for which `--value-keys` cannot help.
+        // The snapshot has no count of such values, but `areOutcomesKnown` turns false with the
+        // second one. A single one is probably the value 0, which some JSON libraries omit. Several
+        // suggest that we look in the wrong fields, which the option `--value-keys` corrects.
         let isSingleValueHidden = snapshot.areOutcomesKnown
         return isSingleValueHidden
             ? "Unknown: one value was not found in the messages. Is a 0 left out?"

@@ -22,9 +22,12 @@ import Text
 ///  star, 200 ms  1.71 messages  485 ms
 /// ```
 ///
-/// The dashed corners are the limits of Fly.io's challenges 3d and 3e. They apply to the *stable*
-/// latency, an estimate from the clients' reads, so a chart with limits shows its maximum. Any
-/// other chart shows the maximum *true* latency, the time until the last node has a value.
+/// The dashed corners are the limits of Fly.io's challenges 3d and 3e, two standard tests with a
+/// prescribed cluster and load. They are drawn if the chart is about that cluster and load.
+///
+/// A point's latency is the maximum over all values, in one of two measures. Normally it is the
+/// *true* latency, the time until the last node has a value. With the limits, the axis is the
+/// *stable* latency, an estimate of that time from the clients' reads, as the challenges demand.
 ///
 /// `TradeOffPane+Chart.swift` draws the chart, and `TradeOffPane+StatusLine.swift` the last row.
 struct TradeOffPane: Pane {
@@ -51,20 +54,25 @@ struct TradeOffPane: Pane {
     /// True once the search has found a front, which always has a chosen point.
     var hasFront: Bool { search.choice != nil }
 
-    /// True if the run has the cluster and the load for which the challenges' limits are meant.
-    private var isRunOfChallenge: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
+    /// True if the current run has the cluster and the load of the challenges.
+    private var runHasChallengeLoad: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
 
-    /// True if the chart has the challenges' limits. The front may have been computed for another
-    /// cluster than the run has now; if there is a front, its cluster decides.
-    var showsLimits: Bool { hasFront ? search.isChallenge : isRunOfChallenge }
+    /// True if the scenario that was searched has them. The user may have changed the run since.
+    private var frontHasChallengeLoad: Bool { search.isChallenge }
 
-    /// The run's position in the chart; nil until both figures are above zero, as the logarithmic
+    /// True if the chart has the challenges' limits, and so an axis of stable latency.
+    var showsLimits: Bool { hasFront ? frontHasChallengeLoad : runHasChallengeLoad }
+
+    /// The position of the point "now"; nil until both figures are above zero, as the logarithmic
     /// axes require.
+    ///
+    /// The point has the measure of the axis, with one exception. If the user changes the load
+    /// after a search with the challenges' load, the axis stays that of the stable latency. But
+    /// this estimate depends on how often clients read, so the run's own would not be comparable.
+    /// Its true latency stands in for it, and the point's label does not mention that.
     var runPlace: TradeOff? {
         let statistics = snapshot.statistics
-        // The stable latency depends on how often clients read. So a run without the challenges'
-        // load is placed by its true latency, even in a chart with limits.
-        let usesStableLatency = isRunOfChallenge && showsLimits
+        let usesStableLatency = runHasChallengeLoad && showsLimits
         let latencies = usesStableLatency ? statistics.stable : statistics.propagation
         guard let latency = latencies.maximum, latency > .zero,
             let messages = statistics.traffic.messagesPerOperation, messages > 0
@@ -74,7 +82,7 @@ struct TradeOffPane: Pane {
 
     func summary(within columns: Int) -> StyledText {
         guard let place = runPlace else { return .faint("nothing measured yet") }
-        let verdicts = (isRunOfChallenge ? BroadcastChallenge.withLimits : []).map { challenge in
+        let verdicts = (runHasChallengeLoad ? BroadcastChallenge.withLimits : []).map { challenge in
             let status = Outcome(of: snapshot, in: challenge).status
             // A proviso qualifies a pass, as in "without partitions".
             let proviso = challenge.result(of: [ChallengeEvidence(snapshot)]).proviso

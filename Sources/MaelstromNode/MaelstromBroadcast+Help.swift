@@ -1,0 +1,96 @@
+import ArgumentParser
+import Formats
+
+/// The help texts of `maelstrom-broadcast`, a node for the test harness Maelstrom.
+///
+/// The texts often name two defaults, because the options start from one of two protocols:
+///
+/// - The *default node* (the preset `default-node`): a hub distributes the values in batches every
+///   100 ms, and *anti-entropy*, a periodic exchange between nodes, repairs losses.
+/// - A *plain flood*: each node forwards new values to its neighbours at once, with no repair.
+///
+/// Unless a preset or a protocol is named, the start depends on whether a plain flood "can run" the
+/// options, that is, whether they mean something for it:
+///
+///     (no options)              the default node
+///     --topology heap           a flood over those links
+///     --batch-interval 50ms     a flood that sends batches
+///     --gossip-mode push        a flood, to which this option adds anti-entropy
+///     --gossip-interval 2s      the default node: a plain flood has no anti-entropy to adjust
+///
+/// `NodeOptions` has the exact rule. "The article" is Lakshya Singh's "Efficient Gossip in
+/// Distributed Systems", which this project implements. The challenges 3a to 3e are Fly.io's
+/// standard broadcast tests.
+extension MaelstromBroadcast {
+    /// The command's name, and the description of how it behaves.
+    static let configuration = CommandConfiguration(
+        commandName: "maelstrom-broadcast",
+        abstract:
+            "A node for Maelstrom's broadcast workload. Without options, it passes challenges 3a to 3e.",
+        usage: "maelstrom-broadcast [<name> ...] [<options>]",
+        discussion: """
+            Reads requests from stdin and writes replies to stdout, one JSON object per line. \
+            Diagnostics go to stderr.
+
+            Without options, the node runs the preset 'default-node': a hub collects all values and \
+            sends them to the other nodes ten times a second, and anti-entropy takes them around \
+            cuts and dead nodes. The article's designs are 'blog-heap' and 'blog-heap-batched'.
+
+            To change one option of a preset, name the preset too. Without a preset, options that \
+            a plain flood can run, such as '--topology' or '--batch-interval', select that flood. \
+            An option that it cannot run, such as '--gossip-interval', keeps the default node. A \
+            flood sends each value only once, so partitions and crashes need anti-entropy, such \
+            as '--gossip-mode push'. The node logs its protocol when it starts.
+
+            Without '--topology' or '--preset', the node uses the neighbours that Maelstrom \
+            suggests, and all nodes until then. Without '--seed', the seed is random, but a \
+            random topology is the same for all nodes.
+
+            '--node-count' and the options for clients, the network and faults have no effect \
+            here, because Maelstrom provides those.
+            """,
+        version: Release.description)
+
+    /// The content of `--help`: example commands, the options to list, and the texts and defaults
+    /// that differ from those of the simulator, with which the node shares its options.
+    ///
+    /// In "(default: hub; flood with --topology)", the part before the semicolon is the value in
+    /// the default node. The part after it is the value if one of the named options is given.
+    static let shortHelp = ShortHelp(
+        [
+            "maelstrom-broadcast", "maelstrom-broadcast blog-heap-batched",
+            "maelstrom-broadcast default-node --batch-interval 200ms",
+            "maelstrom-broadcast --topology heap --batch-interval 50ms --gossip-mode push",
+        ],
+        options: [
+            "protocol", "topology", "fanout", "batch-interval", "gossip-mode", "preset", "data-dir",
+        ], takesScenario: true,
+        summaries: [
+            "protocol": """
+            A built-in protocol, such as hub or acked-flood, or a Python file. (default: hub; \
+            flood with --topology, --batch-interval or --gossip-mode push)
+            """,
+            "topology": """
+            The links of a flood: grid, heap, tree4, a file, and more. The hub needs none. \
+            (default: Maelstrom's)
+            """,
+            "batch-interval": """
+            The batch interval; 0ms sends values at once. (default: 100ms; 0ms with \
+            --protocol, --topology or --gossip-mode push)
+            """,
+            "gossip-mode": """
+            The anti-entropy mode, such as push or vectors. (default: vectors; none with \
+            --protocol, --topology or --batch-interval)
+            """,
+            "challenge": """
+            Not needed, because Maelstrom's options select the challenge. It only makes the \
+            grid a flood's default topology.
+            """,
+            "seed": "The seed of the node's random numbers. (default: random)",
+        ],
+        defaults: [
+            "gossip-interval": "1s in default-node, otherwise 5s",
+            "gossip-fanout": "1 in default-node, otherwise 5",
+            "rate": "Maelstrom's", "time-limit": "Maelstrom's",
+        ])
+}
