@@ -24,7 +24,7 @@ package struct CellChart {
         case frame
         /// The numbers and the unit beside the axes, and the caption.
         case tickLabel
-        /// The `ReferenceCurve`: the messages needed if all values go through one efficient hub.
+        /// The `ReferenceCurve`: the messages that a well-tuned design needs for each latency.
         case reference
         /// The border of the area that a challenge allows, and its name.
         case limit(ChallengeLimits)
@@ -78,8 +78,6 @@ package struct CellChart {
         drawHorizontalTicks()
         drawChallengeBorders()
         for place in layout.reference { draw("·", at: place, .reference) }
-        // The points stay unconnected on the default axes. That is a matter of looks: a connection
-        // is a row of dots, just like the reference curve that such a chart may have.
         if chart.hasChosenAxes { connectPoints() }
         for mark in layout.marks { draw(mark) }
 

@@ -6,9 +6,9 @@ import Engine
 /// The initializer places the points (`marks`) and the reference curve by their values, and then
 /// lets `ChartLabeler` find room for the labels.
 ///
-/// The *reference curve* shows, for comparison, the cost of sending all values through an efficient
-/// hub. Besides that, a chart may have the `limits` of challenges, which are exercises with limits
-/// on messages and latency. The area that a challenge allows is the lower left part of the plot.
+/// The *reference curve* shows the messages that a well-tuned design needs. A chart
+/// may also have the `limits` of challenges, which are exercises with limits on messages
+/// and latency. The area that a challenge allows is the lower left part of the plot.
 struct ChartLayout {
     enum Unit {
         case pixel

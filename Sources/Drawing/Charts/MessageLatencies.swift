@@ -12,7 +12,7 @@ package struct MessageLatencies {
     /// The median of the known `values`, or the lower of two middle values; zero without any.
     package let median: TimeSpan
     /// Entry i is true if the user or a script has delayed message i, or if its latency exceeds
-    /// the median both by half and by `minExcess`.
+    /// the median by at least half, and by at least `minExcess`.
     package let isSlow: [Bool]
 
     /// Creates the latencies of `records`. `arrival` returns the expected arrival of a message in

@@ -74,8 +74,7 @@ private struct SVGChart {
         }
 
         drawLegend()
-        // The notes stand below the last plot, and explain the grey reference curve if that plot
-        // shows it. As a simplification, the plots above it are not considered.
+        // The notes explain the grey reference curve only if the last plot shows it.
         drawNotes(explainsCurve: lastPlotHasCurve)
     }
 
@@ -129,8 +128,8 @@ private struct SVGChart {
 
     /// Draws the grey curve that shows, for comparison, the messages that an efficient hub needs.
     ///
-    /// The curve is there to show what could still be gained, so `ChartLayout` omits the stretches
-    /// in which a measured point is already as good. Such a gap must not be bridged by a line.
+    /// The curve has gaps where a point of the Pareto front is at least as good. Such a gap must
+    /// not be bridged by a line.
     private mutating func drawReferenceCurve(through points: [Point]) {
         // Consecutive points are about 7 pixels apart, and at least twice as far across a gap.
         let gapThreshold = 10.0

@@ -39,7 +39,7 @@ extension TradeOffChart {
         package var rank = Rank.dominated
         /// The names of the challenges for which this point needs the fewest messages, among the
         /// points whose runs are all within the limits. A challenge is an exercise with limits on
-        /// messages and latency. There are two, `3d` and `3e`; `both` means meeting both at once.
+        /// messages and latency. A name is like `challenge 3d`, or `both` for 3d and 3e at once.
         package var bestFor: [String] = []
         package var claim = Claim.usual
         /// The name of the plot that has the point; empty if the chart has a single plot.

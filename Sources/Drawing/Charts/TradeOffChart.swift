@@ -26,7 +26,7 @@ package struct TradeOff: Hashable, Sendable {
 ///
 /// A *challenge* is an exercise with a fixed workload and with limits on messages and latency. For
 /// runs of that workload (`isChallenge`), the chart also shows the `ChallengeLimits` and the
-/// `ReferenceCurve`, which is the cost of sending all values through an efficient hub.
+/// `ReferenceCurve`, which gives the messages that a well-tuned design needs for each latency.
 ///
 /// This type holds the data and the scales. `ChartLayout` places them, `svg` draws them as a
 /// picture, and `CellChart` with characters.

@@ -216,8 +216,7 @@ extension ArrivalMap {
     /// The times at which the first and the last orange colour begin; nil if no arrival was late.
     private var lateTimes: ClosedRange<TimeSpan>? {
         guard let start = firstLateTime, let lastBound = Self.orangeBounds.last else { return nil }
-        // `orangeBounds` are in sixteenths of `blueSpan`, counted from the first late arrival. A
-        // late value spreads on at its usual pace, so the same unit of time suits both colours.
+        // `orangeBounds` are in sixteenths of `blueSpan`, counted from the first late arrival.
         let offset = TimeSpan.microseconds(blueSpan.microseconds * lastBound / Self.partsPerSpan)
         return start...(start + offset)
     }

@@ -2,7 +2,8 @@ package import Engine
 
 /// The time at which a value arrived at each node, as a colour. An arrival is *late* if a fault has
 /// held the value up on its way. Late arrivals are orange and the others blue, both from bright
-/// (early) to dark.
+/// (early) to dark. Equal times have equal colours in all topologies of a small cluster, as long as
+/// values take the expected time.
 ///
 /// A colour is given as its `colorIndex` into `Style.heard`, the styles with those backgrounds: 0
 /// to 5 are blue, and 6 to 9 orange. Each stands for a range of times; see `blueBounds`. Terminals
@@ -17,7 +18,7 @@ package struct ArrivalMap: Hashable, Sendable {
     private let times: [TimeSpan?]
     /// The nodes that got the value through a repair.
     package let repairedNodes: NodeSet
-    /// The name of the protocol's repair, such as `anti-entropy` or `retries`; nil if unknown.
+    /// The name of the protocol's repair, such as `retries`; nil stands for anti-entropy.
     let repairName: String?
     /// The node that got the value first.
     let origin: NodeID
@@ -69,7 +70,7 @@ package struct ArrivalMap: Hashable, Sendable {
     ///   - expectedTime: The least `blueSpan`.
     ///   - rivals: The arrivals in the other clusters of a race, which run side by side. They count
     ///     towards the scale, so that a time has the same colour in all maps.
-    ///   - hasRepairs: False if the protocol spreads all values by anti-entropy, whose deliveries
+    ///   - hasRepairs: False if the protocol spreads all values by its exchanges, whose deliveries
     ///     are then not repairs.
     ///   - repairName: The name of the protocol's repair, if it has one.
     package init(
