@@ -28,7 +28,7 @@ extension LatencyChart {
             var end = expectedLatency.microseconds
             for step in 1...4 {
                 // A near miss, such as 803 ms on an axis of 800, is no reason to grow: the last bar
-                // also counts the latencies beyond the axis. The exact margin is a matter of taste.
+                // also counts the latencies beyond the axis.
                 let margin = end / 60
                 if maximum.microseconds <= end + margin { break }
 

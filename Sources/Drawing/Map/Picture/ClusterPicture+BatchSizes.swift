@@ -124,8 +124,7 @@ extension ClusterPicture {
         }
 
         // On a vertical or slanted link, the size sticks out sideways, so the link's length sets no
-        // limit. The limit here is a matter of taste: two cells are too few for brackets, which
-        // keeps a busy picture of small nodes compact.
+        // limit. Two cells are too few for brackets.
         let hasSmallNodes = layout.size.rows == 1
         let omitsBrackets = isSharedByTwoBatches && hasSmallNodes
         return omitsBrackets ? 2 : Int.max

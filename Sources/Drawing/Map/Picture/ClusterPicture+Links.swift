@@ -12,8 +12,8 @@ extension ClusterPicture {
     /// The number of messages in flight from which a link is drawn heavy.
     private static let heavyTraffic = 4
 
-    /// The glyphs of a line that stands out. The glyph sets without braille lack heavy lines (`━`),
-    /// and use double lines (`═`).
+    /// The glyphs of a line that stands out. Without braille, most heavy lines (`┃`) would become
+    /// blocks, so double lines (`║`) stand in for them.
     var strongLines: [Unicode.Scalar] {
         pane.glyphs == .braille ? LineWeight.heavy : LineWeight.double
     }

@@ -20,8 +20,8 @@ extension ClusterPicture {
             // A message that still waits for its sender's bandwidth is not on its link yet.
             messages.removeAll { $0.departure > snapshot.now && $0.number != pane.selectedMessage }
         }
-        // If the links are too dense, the map draws only those of the selected node (its "mesh").
-        // It then keeps the messages from and to that node, and few others.
+        // If the nodes choose their peers and the links are too dense, the map draws only those of
+        // the selected node (its "mesh"), and leaves out most messages of other nodes.
         if snapshot.showsOneMesh { return pane.messagesBesideMesh(messages) }
 
         let calls = snapshot.serviceMessages.filter { $0.arrivesAt >= snapshot.now }

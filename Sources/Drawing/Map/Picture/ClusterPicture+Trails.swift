@@ -105,8 +105,8 @@ extension ClusterPicture {
 
     /// The trails that get a thin line, most important first.
     private var shownTrails: [MessageTrail] {
-        // If the links are too dense, the map draws only those of the selected node (its "mesh").
-        // It then shows only the trails from and to that node.
+        // If the nodes choose their peers and the links are too dense, the map draws only those of
+        // the selected node (its "mesh"). It then shows only the trails from and to that node.
         let onlyNode = snapshot.showsOneMesh ? pane.selectedNode : nil
         let heavyTrails = pane.repairs
         return pane.trails.filter { trail in

@@ -41,7 +41,7 @@ struct ClusterPicture {
     let nonemptyMessageCount: Int
     /// Entry i is the number of messages on `plan.links[i]`, without those that a cut will stop.
     /// A link with more traffic is drawn brighter or heavier. If the nodes send batches, the
-    /// entries stay 0: the batches' sizes, which are written on the links, show the load instead.
+    /// entries stay 0.
     private(set) var traffic: [Int]
     /// The index in `messages` of the message that is drawn in a cell, or else `noMessage`.
     var messageAt: CellMap<Int32>

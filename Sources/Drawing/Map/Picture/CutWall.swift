@@ -29,7 +29,7 @@ struct CutWall: Sendable {
     /// links and labels in the picture.
     ///
     /// Nil if all nodes are on one side, if there are too many sides, or if a side is too scattered
-    /// for a line or a frame.
+    /// for a line or a frame. The map then has crosses on the cut links instead.
     init?(between sides: [Int], in plan: LinkPlan) {
         self.sides = sides
 
