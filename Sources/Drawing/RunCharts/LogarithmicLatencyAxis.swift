@@ -7,7 +7,8 @@ import Text
 /// fit.
 ///
 /// A decade, which is a factor of ten, has 20 bars, or fewer if there is little room. With 20 bars,
-/// the latencies 1, 2, 5, 10 ms and so on are each within 0.3 % of the middle of a bar.
+/// the latencies 1, 2, 5, 10 ms and so on are each within 0.3 % of the middle of a bar, and the
+/// first nine multiples of a constant latency lie in bars of their own.
 ///
 /// A *step* is a position on the endless scale of such bars: step n stands for
 /// 10^(n / `barsPerDecade`) milliseconds, so step 0 is 1 ms. The axis shows a range of steps.

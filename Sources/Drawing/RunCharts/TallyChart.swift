@@ -15,8 +15,8 @@ import Text
 package struct TallyChart {
     /// The horizontal axis.
     package struct Scale {
-        /// The time that the axis covers even before there are samples. The axis changes only for
-        /// a longer sample, so bars do not move as samples are added.
+        /// The time that the axis covers even before there are samples. Bars stay in place until a
+        /// sample is longer than this.
         let expected: TimeSpan
         /// The time of which the samples are multiples, such as the latency of one hop; zero if
         /// they can be any time.

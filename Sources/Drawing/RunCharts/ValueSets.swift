@@ -43,7 +43,8 @@ package struct ValueSets {
     var highlighted: Int? { (selected ?? focus)?.index }
 
     /// Returns the ranges before `end`. The highlighted value and the newest value are split off
-    /// into ranges of their own, and so are the next newest values until there are `count` ranges.
+    /// into ranges of their own, and so are the next newest values until there are `count` ranges,
+    /// or `maxSplitOff` newest values stand alone.
     private func shownRanges(filling count: Int) -> [HeldRange] {
         // The range is closed, so its upper bound is the newest value itself.
         var newest = ranges.last?.values.upperBound ?? 0

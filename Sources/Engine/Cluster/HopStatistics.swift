@@ -70,7 +70,8 @@ extension TopologyGraph {
         else { return nil }
 
         // A sample may miss the longest path, so search once more from the far end of the longest
-        // one found (a double sweep). In an undirected tree, this finds the exact diameter.
+        // one found (a double sweep). In an undirected tree, this finds the exact diameter, and in
+        // most other graphs it comes close.
         let fromFarEnd = search.run(from: longest.farthest)
 
         let totalHopCount = searches.reduce(0) { $0 + $1.totalHopCount }

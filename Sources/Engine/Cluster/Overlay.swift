@@ -17,7 +17,8 @@
 ///
 /// An edited topology keeps its *base*, the topology without edits, and the list of edits, so that
 /// it can be drawn in the base's layout and has a short name. Editing a link of a running cluster
-/// is thus an ordinary change of topology, and needs no mechanism of its own.
+/// is thus an ordinary change of topology, which rewinding, traces, statistics and real nodes
+/// handle like any other.
 package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     /// The layout in which the nodes are drawn.
     package enum Outline: Hashable, Sendable {

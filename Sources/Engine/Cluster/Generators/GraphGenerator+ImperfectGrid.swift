@@ -21,7 +21,7 @@ extension GraphGenerator {
         _ lattice: Overlay, name: String, synonyms: [String]
     ) -> GraphGenerator {
         // A square lattice is still drawn in rows and columns. Any other lattice is drawn freely,
-        // which means that its layout follows from its links.
+        // which means that its layout follows from its links. Random links would hide a line.
         let outline: Overlay.Outline = lattice.outline == .square ? .square : .free
         return GraphGenerator(name: name, synonyms: synonyms, isRandom: true, outline: outline) {
             nodeCount, _, random in
