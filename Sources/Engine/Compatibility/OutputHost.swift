@@ -2,7 +2,8 @@
 /// the node's actions as outputs, which the program that embeds the node carries out.
 ///
 /// The node identifies its timers by numbers: the raw values of `NodeTimer`, and higher numbers for
-/// the protocol's own timers. The program knows only the two cases of `NodeTimer`:
+/// the protocol's own timers. The program knows only the two cases of `NodeTimer`, which is public
+/// and cannot gain cases:
 ///
 ///     the node's timers               the program's timer
 ///     anti-entropy                ->  antiEntropy

@@ -15,7 +15,11 @@
 ///
 /// This file has the log's state: the active faults, and an `Entry` for each value that has met a
 /// fault. `DeliveryLog+Faults.swift` records the faults, and `DeliveryLog+Verdicts.swift` judges
-/// the deliveries. The `delay` command for a single message does not count as a fault.
+/// the deliveries. The `delay` command for a single message does not count as a fault. A fault's
+/// aftereffects on values that begin after its end count only with a failure detector.
+///
+/// The log searches the graph for each value that starts during a fault, and for each incomplete
+/// value when a fault begins or ends.
 ///
 /// Only a `WatchedRun`, such as the dashboard's, keeps this log. A value is *complete* once every
 /// live node holds it.

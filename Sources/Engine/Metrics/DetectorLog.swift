@@ -1,6 +1,6 @@
 /// The verdicts of a failure detector over a run. Each node has a *member list*, in which it marks
-/// other nodes as alive, suspect or dead. If a metric needs the results, `MeteredRun` records a
-/// sample of all lists whenever they have changed.
+/// other nodes as alive, suspect or dead. If a metric needs the results, `MeteredRun` records
+/// samples of all lists.
 struct DetectorLog {
     /// The first crash of one node, and its detection.
     private struct Crash {

@@ -19,8 +19,8 @@ package struct MemberView: Hashable, Sendable {
     /// The members about which the observer has had an update, such as those that are suspect or
     /// dead, or that have refuted a suspicion. They are sorted by node.
     package let entries: [Entry]
-    /// The observer's estimate of its own health, as in Lifeguard. 0 is healthy, and higher scores
-    /// slow down its probing.
+    /// The observer's estimate of its own health, as in Lifeguard. 0 is healthy, and each point
+    /// makes a probe one interval longer.
     package let healthScore: Int
     /// The member that the observer is probing now; nil for none.
     package let probed: NodeID?

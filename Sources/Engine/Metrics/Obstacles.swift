@@ -1,7 +1,7 @@
 /// The faults that stop or delay messages at one instant. `DeliveryLog` keeps them up to date, and
 /// a `RouteMap` tells which nodes they keep from a value.
 struct Obstacles: Sendable {
-    /// The links that a partition has cut.
+    /// The links that are cut.
     var cuts = BlockedLinks.none
     /// The links to which a fault adds a delay.
     var clogs = BlockedLinks.none

@@ -1,5 +1,6 @@
-/// The checker with which the test harness Maelstrom judges a broadcast run, known as "set-full".
-/// It judges by the clients' reads, each of which returns all values of one node.
+/// The checker with which the test harness Maelstrom judges a broadcast run. It has the names and
+/// rules of Jepsen's "set-full", and judges by the clients' reads, each of which returns all values
+/// of one node.
 ///
 /// A value is *known* to the clients once its broadcast, or a read that shows it, has completed.
 /// The reads at all nodes together, in the order of their invocations, give the verdict:
@@ -20,6 +21,9 @@
 /// 1. Its last read before it learned the value, which lacked the value. `learn` records this.
 /// 2. Its latest read. This is evaluated only when the node crashes, or results are asked for. It
 ///    showed the values that the node holds, except those learned since; `UnreadLog` lists these.
+///
+/// Recording is thus linear in the number of operations and learned values, except that a crash
+/// visits every value.
 ///
 /// The *history* is the sequence of the clients' invocations and completions, and a history index
 /// is a position in it.
@@ -136,7 +140,8 @@ struct SetFullChecker: Sendable {
         if let readIndex = unread.latestReadIndex(at: node) {
             unread.recordLearning(of: value, at: node, historyCount: historyCount)
 
-            // A read that completed before the broadcast began says nothing about the value.
+            // A read that completed before the broadcast began says nothing about the value. That
+            // is the usual case, so it is tested before the update.
             if values[value.index].wasBroadcast(before: readIndex),
                 let latest = nodeReads[node.index].latest
             {
