@@ -57,7 +57,7 @@ package struct TrailTimes: Hashable, Sendable {
 }
 
 extension WatchedRun {
-    /// The largest cluster that gets trails.
+    /// The largest cluster that gets trails, which is the largest that the map lays out as a graph.
     private static let maxNodesWithTrails = 2_000
 
     /// Returns the trails at the present moment, at most one for each line (see `hasSameLine`).

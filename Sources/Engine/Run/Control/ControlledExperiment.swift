@@ -65,7 +65,8 @@ package struct ControlledExperiment: Sendable {
     ///
     /// If `countsMessages`, the result also has the costs in messages. They are counted over the
     /// forecast, up to a few hundred values, because the values that the user has seen would be too
-    /// few, above all in slow motion.
+    /// few. In slow motion, the first of them takes ten seconds with long batches, and the share of
+    /// anti-entropy settles only after a whole gossip interval.
     package mutating func result(
         for history: RunHistory, countsMessages: Bool, while shouldContinue: () -> Bool
     ) -> ControlledResult {

@@ -6,7 +6,7 @@
 /// The *forecast* is the first `sampleCount` of them. It grows until it has enough values, or until
 /// it has used up its allowance of *work*, the events and messages that were simulated.
 struct CostForecast: Sendable {
-    /// At 50 values per second, these span 5 seconds.
+    /// At 50 values per second, these span 5 seconds: one whole interval of the usual anti-entropy.
     private static let maxValueCount = 250
     private static let workAllowance = 40_000
 
