@@ -81,8 +81,8 @@ extension Scenario {
         return max(lastFault, lastStep, nemesisEnd)
     }
 
-    /// The extra time that the member lists may need to agree again; zero if all scheduled faults
-    /// are lasting crashes.
+    /// The extra time that the member lists may need to agree again; zero if all listed and
+    /// scripted faults are lasting crashes.
     ///
     /// After any other fault, live nodes may still consider each other dead. They mend that by
     /// swapping their whole lists: in a periodic *exchange* with a live node, or in a *rejoin* with

@@ -132,11 +132,8 @@ package struct MeteredRun: Sendable {
     /// True if `sampleMembers` must be called after each `samplingInterval`.
     package var samplesMembers: Bool { detector != nil }
 
-    /// Returns the simulated time between two samples, which is at most 10 ms.
-    ///
-    /// Callers also use the pause at each sample to check whether they should stop. So that little
-    /// work passes between two checks, the interval shrinks if clients are busy: it holds at most
-    /// two operations at `rate` per second. At a rate of 1,000, that is 2 ms.
+    /// Returns the simulated time between two samples: at most 10 ms, and at most two operations
+    /// at `rate` per second. At a rate of 1,000, that is 2 ms.
     package static func samplingInterval(at rate: Double) -> TimeSpan {
         let microsecondsForTwoOperations = Int64(2e6 / max(1, rate))
         return min(.milliseconds(10), .microseconds(max(1, microsecondsForTwoOperations)))
@@ -292,7 +289,7 @@ package struct MeteredRun: Sendable {
         let timerSteps = protocolCosts.peerStepsPerTimer + searchSteps + stateSteps
         steps += (counted.effort.timerCount - old.effort.timerCount) * timerSteps
 
-        // A round of gossip is charged for every node and every message in flight.
+        // The test for convergence after a round is charged per node and per message in flight.
         let roundSteps = 500 + 20 * nodeCount + 4 * inFlightCount
         steps += (counted.effort.roundCount - old.effort.roundCount) * roundSteps
     }

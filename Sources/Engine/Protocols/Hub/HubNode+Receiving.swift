@@ -163,7 +163,8 @@ extension HubNode {
         if isFromHub { stopWaiting(on: &host) }
 
         // Report all entries that the sender lacks. They can replace `pending`, because `log` has
-        // the pending entries too.
+        // the pending entries too. This needs no `RepairBudget`, because the answer proves that its
+        // sender receives reports.
         if let vector = answer.request { pending = log.entries(missingFrom: vector) }
     }
 

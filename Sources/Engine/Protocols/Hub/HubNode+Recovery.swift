@@ -99,9 +99,7 @@ extension HubNode {
         isTimeoutRunning = true
 
         // A turn must be long enough for the first batch of the preceding candidate to arrive here,
-        // which takes half a round trip. The slack allows for a batch that is a little late. Its
-        // size is a matter of tuning: less would risk two hubs at once, and more would slow the
-        // failover.
+        // which takes half a round trip.
         let slack = Self.margin * 2
         let turn = roundTrip / 2 + slack
         host.set(Timer.timeout, at: host.now + turn * Int64(rank - 1))

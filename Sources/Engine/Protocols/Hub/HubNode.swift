@@ -7,6 +7,7 @@
 /// A receipt says how long the report waited at the hub. From that, the spoke works out the round
 /// trip, and times its next report to arrive just before a batch. A value thus waits for about one
 /// `interval` rather than two. An idle hub sends heartbeats, which are batches without values.
+/// In a cluster of n nodes, each batch costs the hub n-1 messages.
 ///
 /// An entry is a value with its origin and sequence number. At a spoke, a client's entry is first
 /// `pending`, and then `unacknowledged` from its report until it comes back in a batch. If the
@@ -171,8 +172,7 @@ struct HubNode: DisseminationStrategy {
     /// Handles one of the three `Timer`s.
     ///
     /// Just after a switch of protocols, a timer that the previous protocol has set may still fire
-    /// under one of these numbers. That does no harm: `handleTimeout` does nothing unless a report
-    /// is outstanding, and in the other cases the node at most sends a batch or report early.
+    /// under one of these numbers.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         if timer == Timer.timeout {
             handleTimeout(on: &host)

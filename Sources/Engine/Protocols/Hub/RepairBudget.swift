@@ -14,7 +14,8 @@
 ///         ─── push: entries, unasked, after a miss ─────▶    limited by `nextPush`
 ///
 /// Without limits, values could be sent in vain for ever: behind a one-way cut, a peer keeps
-/// requesting values that never reach it, and a silent peer may be dead.
+/// requesting values that never reach it, and a silent peer may be dead. QUIC's anti-amplification
+/// limit follows the same reasoning.
 struct RepairBudget: Sendable {
     /// The bytes of values that a peer must confirm before it gets another answer.
     private static let unconfirmedBytesLimit = 16_000

@@ -1,5 +1,5 @@
 /// A message of the failure detector SWIM (see `SWIMNode`), without the membership updates and
-/// values that ride on it. A reply repeats the sequence number of the message that it answers.
+/// values that ride on it. An `ack` or `nack` repeats the sequence number of its request.
 enum SWIMMessage: Hashable, Sendable {
     /// Asks the receiver for an `ack`.
     case ping(sequenceNumber: Int)

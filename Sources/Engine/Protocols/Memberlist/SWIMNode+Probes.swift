@@ -6,7 +6,7 @@
 ///                         ask helpers to ping the        suspect the target, unless
 ///                         target, and try TCP            it has acknowledged
 ///
-/// An `ack`, direct or through a helper, finishes the probe early. Each probe also changes the
+/// An `ack`, direct or through a helper, finishes the probe early. A probe can also change the
 /// node's `healthScore`, which is 0 at best. A higher score gives the next targets more time.
 ///
 /// A *stalled* node is paused while its timers keep running. It cannot send, so its probe waits at
@@ -87,8 +87,8 @@ extension SWIMNode {
             sequenceNumber: current.sequenceNumber, target: current.target)
         for helper in helpers { send(request, to: helper, on: &host) }
 
-        // Also ping over TCP. That adds nothing if every packet already uses TCP, so only the
-        // legacy model does it then.
+        // Also ping over TCP. That adds nothing if every packet already uses TCP, as in dskit,
+        // so only the legacy model does it then.
         let triesTCPPing = gossip.isLegacy || !host.opensConnections
         if triesTCPPing { probe?.connection.start(at: host.now) }
         attemptDueConnections(on: &host)

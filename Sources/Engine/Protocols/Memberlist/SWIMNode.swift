@@ -13,7 +13,7 @@
 /// push/pull with a node that was declared dead is a *rejoin*.
 ///
 /// This file has the state, the start, and the handling of membership updates. The rest is in
-/// `SWIMNode+Timers`, `+Probes`, `+Packets` and `+Streams`.
+/// `SWIMNode+Timers`, `+Probes`, `+Packets`, `+Streams` and `+AntiEntropy`.
 ///
 /// Where the library differs from the papers, the node follows the library's source at commit
 /// 1b4c746.

@@ -62,7 +62,7 @@ struct PushSumMonitor: ProtocolMonitor {
         if sample.isSettled { return .shifted }
 
         // `finalParts` are the groups of live nodes that can exchange messages from now on. They
-        // are nil before the first fault, and while a fault is due to end.
+        // are nil, for example, before the first fault and while a fault is due to end.
         guard let parts = cluster.finalParts(),
             parts.allSatisfy({ averaging.isSettled($0, of: cluster) })
         else { return nil }
