@@ -42,8 +42,8 @@ package struct ValueStates: Hashable, Sendable {
     /// is active. The groups are disjoint, and a paused node is a group of its own.
     ///
     /// They normally cover all live nodes. The exception is a one-way cut: a group that may still
-    /// receive messages is then left out. The queries below draw no conclusion about a node in no
-    /// part, so they count it neither as blocked nor as reachable.
+    /// receive messages is then left out, and in a large cluster all groups are. The queries below
+    /// count a node in no part neither as blocked nor as reachable.
     var parts: [NodeSet] = []
     /// Entry i is the kind of fault that keeps values from `parts[i]`.
     var obstacles: [ValueState.Obstacle] = []

@@ -8,8 +8,9 @@
 /// The order of events matters: a delivery is followed by one learning for each new value in the
 /// message. `carrier` and `creditedValue` connect those learnings to their message.
 ///
-/// A *period* is the part of a run between two changes of settings. A *protocol file* is a protocol
-/// that is not built in. An *uplink* is a node's outgoing queue under a bandwidth limit.
+/// A *period* begins with a change of topology, protocol, network or rate (see `beginsPeriod`). A
+/// *protocol file* is a protocol that is not built in. An *uplink* is a node's outgoing queue under
+/// a bandwidth limit.
 struct WatchLog: Sendable {
     /// The latest events, which are numbered from the start of the run.
     private(set) var journal = Journal()

@@ -93,8 +93,8 @@ struct Network: Sendable {
     /// Returns the time at which the latency of a message sent at `now` is over; nil if the model
     /// loses the message. Faults are not considered here.
     ///
-    /// The latency is drawn even for a lost message, so a loss does not shift the random numbers of
-    /// later messages.
+    /// The random draws do not depend on blocked or lost messages, so a cut does not change the
+    /// fate of other messages.
     @inline(__always)
     mutating func dueTime(
         ofMessageSentAt now: Instant, from source: NodeID, to destination: NodeID

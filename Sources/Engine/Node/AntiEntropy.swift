@@ -72,9 +72,6 @@ public struct AntiEntropy: Hashable, Sendable {
 
 /// An anti-entropy mode that users choose by name: one of the cases of `AntiEntropy.Mode`, or
 /// version vectors.
-///
-/// The vectors are not a case of `AntiEntropy.Mode`, because that enum is public, and a new case
-/// would break the exhaustive switches of the library's users.
 package struct AntiEntropyMode: Hashable, Sendable {
     /// The value for `AntiEntropy.mode`. In `all`, version vectors go with `pushPullDigest`.
     fileprivate let mode: AntiEntropy.Mode

@@ -22,8 +22,8 @@ extension AntiEntropyCapability {
 
 /// A strategy's reaction to the crashes and pauses of its own node. By default, it has none.
 protocol FaultCapability {
-    /// Tells other nodes that this node has restarted. Called a moment after the restart, if the
-    /// rule has the trait `announcesRestarts`.
+    /// Tells other nodes that this node has restarted. Called a moment after the restart, when all
+    /// other nodes are sure to be listening, if the rule has the trait `announcesRestarts`.
     mutating func announceRestart(on host: inout some NodeHost)
 
     /// Tells the strategy that its node is paused, but that `unpausedTimer` will go on firing.
@@ -41,7 +41,7 @@ protocol FaultCapability {
 /// failure detector of memberlist uses it.
 ///
 /// The simulation recognizes this timer by its number alone, so no other strategy may use that
-/// number. The offset is arbitrary: it leaves them four timers, and none needs more than three.
+/// number. The offset leaves them four timers below it.
 let unpausedTimer = firstStrategyTimer + 4
 
 extension FaultCapability {
@@ -71,9 +71,8 @@ protocol InspectionCapability {
     /// True if a pending timer may still send values that `unsent` does not list.
     var maySendLater: Bool { get }
 
-    /// The total length of the lists that the node searches when it handles a message: `unsent`,
-    /// and any lists such as cached values or peers. `MeteredRun` estimates the work of a run from
-    /// it.
+    /// The total length of the lists that the node searches when it handles a message, such as
+    /// `unsent`, cached values or peers. `MeteredRun` estimates the work of a run from it.
     var backlog: Int { get }
 
     /// The approximate size of the node's state, if that grows with the cluster or the run. It

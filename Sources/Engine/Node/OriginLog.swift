@@ -15,8 +15,8 @@ struct OriginLog: Sendable {
     /// The number of this node's next broadcast; nil before the first.
     private var nextNumber: Int?
 
-    /// The values of broadcasts with consecutive sequence numbers. They take far less memory this
-    /// way than in a dictionary from numbers to values.
+    /// The values of broadcasts with consecutive sequence numbers. A dictionary from numbers to
+    /// values would take ten times the memory.
     private struct Segment: Sendable {
         /// The sequence number of `values[0]`.
         let start: Int

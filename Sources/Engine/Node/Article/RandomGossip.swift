@@ -1,8 +1,8 @@
 /// Random gossip, or anti-entropy: on a timer, a node exchanges its values with a few random nodes.
 ///
 /// The exchanges never stop, so every missing value arrives once a partition has healed. In the
-/// basic mode, `push`, the node sends all its values, and needs no reply. In `pull` and `pushPull`,
-/// the peer replies with all of its own.
+/// article's mode, `push`, the node sends all its values, and needs no reply. In `pull` and
+/// `pushPull`, the peer replies with all of its own.
 ///
 /// The mode `pushPullDigest` transfers only the values that are missing. It begins with a digest,
 /// which names a node's values without carrying them. If the node holds 1 and 2, and the peer holds

@@ -20,8 +20,10 @@ extension SimulatedCluster {
     /// the topology that the scenario gives them; nil if there is no such topology.
     ///
     /// - If the nodes have `chosen` no links, it is the built-in topology that their messages have
-    ///   formed, if any, unless that is the complete graph. `UsedLinks` records those messages.
-    /// - If all chosen links are among the given links, as with a mesh, there is none.
+    ///   formed, if any, unless that is the complete graph. `UsedLinks` records those messages,
+    ///   only for a file that ignores the topology, and for up to `UsedLinks.maxNodes` nodes.
+    /// - If the file uses the topology, and all chosen links are within it, as with a mesh, there
+    ///   is none. Nor is there one for more than `maxRecognizedNodes` nodes.
     /// - Otherwise it is the built-in topology or the tree that the chosen links form, if any.
     func overlayOfFile(chosen: [[NodeID]]?) -> Overlay? {
         guard let chosen else { return watchLog.usedLinks?.sparseOverlay(at: now) }
