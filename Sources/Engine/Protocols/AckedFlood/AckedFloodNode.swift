@@ -78,8 +78,8 @@ struct AckedFloodNode: DisseminationStrategy {
         if let interval = batching.interval {
             sendBatches(every: interval, on: &host)
         } else if hasFreshValues {
-            // Retries are left to the timer. A real node that resent many overdue values after each
-            // input would have no time left to read its acknowledgements.
+            // Retries are left to the timer, which the host of a real node backs off under load.
+            // Retrying after each input would let a long backlog starve the input.
             sendSingly(withRetries: false, on: &host)
         }
     }
