@@ -29,9 +29,9 @@ package struct Script: Hashable, Sendable {
     /// The number of events after which the run stops, even if more are due at its `end`; nil to
     /// run them all. A stored session may have ended between two events of one instant.
     package var lastEventCount: Int?
-    /// The time after which no command can come that would end a fault: the time of the last step.
-    /// Nil if that is not certain: there are no steps, or the run goes on until its `end`, as a
-    /// session of the dashboard does, where the user may still give commands.
+    /// The time after which no command can come that would end a fault, usually that of the last
+    /// step. Nil if there are no steps, or if the run waits for its `end`, as a session of the
+    /// dashboard does.
     package var finalCommandTime: Instant?
 
     package init(_ text: String, lines: [String] = [], steps: [Step], end: Instant?) {

@@ -86,9 +86,9 @@ extension Simulation {
             return latency - margin
         }
 
-        // On Maelstrom's network, messages wait for each other in the inboxes. As a precaution, we
-        // try only in the simplest case, and leave the others to `NodeLookahead`: all nodes run,
-        // and all messages fare alike, without loss, faulty links or a bandwidth limit.
+        // On Maelstrom's network, messages wait for each other in the inboxes. All nodes must run,
+        // and all messages must fare alike, without loss, faulty links or a bandwidth limit. Other
+        // cases are left to `NodeLookahead`.
         guard !outages.areAnyStopped, let latency = network.uniformLatency else { return nil }
         return latency - margin
     }

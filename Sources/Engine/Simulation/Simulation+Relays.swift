@@ -1,6 +1,6 @@
 /// The fast path of flooding. A `Relay` stands for all messages by which one node forwards one
-/// value to its neighbours. On an ideal network where all messages take the same time and none is
-/// lost, relays travel in batches (`RelayBatch`), each of which is a single event in the queue.
+/// value to its neighbours. On an ideal network with equal latencies, no loss and no faulty links,
+/// relays travel in batches (`RelayBatch`), each of which is a single event in the queue.
 ///
 /// There are then fewer events, but the messages arrive in exactly the same order.
 ///

@@ -16,7 +16,7 @@ extension Simulation {
         let broadcastProtocol = current.broadcastProtocol
 
         // A protocol file (written in Python) may never read its neighbours. Then take the links
-        // that it has used, unless they already connect every node to every other.
+        // that it has used, if they have settled into a known topology other than the complete one.
         if broadcastProtocol.fileIgnoresTopology {
             let usedOverlay = watchLog.usedLinks?.sparseOverlay(at: now)
             return usedOverlay?.neighbors(nodeCount: current.nodeCount)

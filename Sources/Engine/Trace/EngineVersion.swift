@@ -1,6 +1,10 @@
 /// The version of the simulation engine, which determines whether a scenario still gives the same
 /// run.
 ///
+/// The number increases only when the same scenario and commands give different events or a
+/// different digest. A correction of a single protocol keeps the number, because all other runs
+/// stay the same.
+///
 /// A stored run records its engine, so that a later engine knows how to replay it, and whether to
 /// compare its *digest*, the hash of the run's events. These are the engines so far:
 ///
@@ -44,9 +48,6 @@ public struct EngineVersion: Hashable, Sendable {
     }
 
     /// The earliest engine whose digests are compared with those of later engines.
-    ///
-    /// Engine 1 is left out because it computes digests in another way. Engine 2 computes them as
-    /// today, so leaving it out is stricter than the format requires: it only forgoes a check.
     private static let firstWithComparableDigests = 3
 
     /// The latest engine that counts as having the same events as engine 1.
