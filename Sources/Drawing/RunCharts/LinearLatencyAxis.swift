@@ -12,6 +12,9 @@ import Text
 ///  │ bar 0 │ bar 1 │ bar 2 │
 ///      0      100     200     ms
 /// ```
+///
+/// This works out exactly for a hop that is a round number. Any other hop is rounded down: with
+/// hops of 150 ms, bars of 100 ms still keep the hops apart, but do not centre them all.
 struct LinearLatencyAxis: LatencyAxis, Hashable {
     /// The span of a bar; the middle of bar i is i times this.
     let barMilliseconds: Int
@@ -43,7 +46,8 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
             roundSpan = Self.roundNumber(after: roundSpan)
         }
 
-        // 2. If that has merged hops into one bar, look for a better span, round or not.
+        // 2. If the span had to grow, a bar may now mix deliveries of different hops. Narrower bars
+        // or a span that is not round may allow more detail, or a better use of the columns.
         var span = roundSpan
         if hasConstantHop, roundSpan > hopSpan {
             span = Self.spanForHops(of: hopSpan, near: roundSpan, upTo: maximum, columns: columns)
@@ -62,15 +66,16 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         // 4. Choose the ticks: the closest that leave room for any label and two blank columns.
         let longestLabel = (span * (barCount - 1)).grouped
         let labelColumns = longestLabel.columns + 2
+        // The time that so many columns stand for, rounded up.
         let minTickMilliseconds = (labelColumns * span + barColumns - 1) / barColumns
         tickMilliseconds = Self.tickDistance(atLeast: minTickMilliseconds, roundSpan: roundSpan)
     }
 
     /// Returns the least round number from `minimum` on that is a multiple of `roundSpan`.
     ///
-    /// Bars of that span then have the ticks in their middles: bars of 20 ms get ticks every 100 ms
-    /// rather than every 50. Bars with a span from `spanForHops` may not, since round labels matter
-    /// more.
+    /// If the bars have that span, each tick is then in the middle of a bar: bars of 20 ms get
+    /// ticks every 100 ms rather than every 50. If step 2 of `init` has chosen another span, the
+    /// ticks stay round, and can be off the middles.
     private static func tickDistance(atLeast minimum: Int, roundSpan: Int) -> Int {
         var tick = roundSpan
         while tick < minimum || !tick.isMultiple(of: roundSpan) {
@@ -112,13 +117,16 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
     /// only one column wide; `roundSpan` if it finds none.
     ///
     /// For example, 50 bars of one 100 ms hop each fill 60 columns well, and keep the hops apart.
-    /// The result can also be coarser than `roundSpan`, because a bar takes whole columns: of 80
-    /// columns, 27 bars use only 54, whereas 26 bars use 78.
+    ///
+    /// The result can also be coarser than `roundSpan`, because all bars have the same whole number
+    /// of columns. In 80 columns, 27 bars get 2 each and fill only 54, but 26 get 3 and fill 78.
     private static func spanForHops(
         of hopSpan: Int, near roundSpan: Int, upTo maximum: TimeSpan, columns: Int
     ) -> Int {
-        // Try a limited number of spans: for 10 and 200, they are 20, 40, 60 and so on up to 400.
-        let step = hopSpan * max(1, roundSpan / hopSpan / 10)
+        // Try spans up to twice `roundSpan`. To keep them few, go in steps of about a tenth of
+        // `roundSpan`, but of at least `hopSpan`.
+        let hopsPerRoundSpan = roundSpan / hopSpan
+        let step = hopSpan * max(1, hopsPerRoundSpan / 10)
         let spans = stride(from: step, through: 2 * roundSpan, by: step)
         return spans.first { fills(columns, upTo: maximum, span: $0) } ?? roundSpan
     }
@@ -132,10 +140,12 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         return 4 * usedColumns >= 3 * columns
     }
 
+    /// Returns the width of each of `count` bars that share `columns`.
     private static func barColumns(count: Int, in columns: Int) -> Int {
         max(1, min(maxBarColumns, columns / count))
     }
 
+    /// Returns the number of bars that latencies from zero to `maximum` need.
     private static func barCount(upTo maximum: TimeSpan, span: Int) -> Int {
         nearestBar(to: maximum, span: span) + 1
     }

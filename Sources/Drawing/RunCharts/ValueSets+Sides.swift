@@ -35,8 +35,12 @@ extension ValueSets {
     /// Returns entries for the values on both sides, an entry for the values of each side and, if
     /// there is room, one that repeats the highlighted value. Returns nil if there is no partition,
     /// the user is browsing the values, `count` is too low, or no side has values of its own.
+    ///
+    /// In `shown`, the caller has already split off the highlighted value as a range of its own.
     func entriesBySide(of shown: [HeldRange], atMost count: Int) -> [Entry]? {
-        let isUserBrowsing = end != nil || selected != nil
+        // `end` limits the chart to older values, and is set only if the user has scrolled back.
+        let hasScrolledBack = end != nil
+        let isUserBrowsing = hasScrolledBack || selected != nil
         guard let partition, !isUserBrowsing, count >= Self.minEntriesBySide else { return nil }
 
         // 1. Sort the ranges by the side that holds them.
@@ -73,12 +77,14 @@ extension ValueSets {
     }
 
     /// Returns the labels for the values that only the side called `name` holds, longest first.
+    /// They are alternatives, of which the chart picks one that fits.
     private func labels(ofSide name: String, in partition: Partition) -> [String] {
         // The chart also names nodes, so a bare list of nodes would not read as a label for values.
         // Its long label therefore begins with "from".
         let longLabel = partition.areNamesPlaces ? "\(name) only" : "from \(name)"
 
-        // A narrow chart has room for "left" and "right". Longer names need a last resort.
+        // A narrow chart has room for "left" and "right". Longer names need a last resort. It is
+        // the same for both sides, whose entries must then be told apart by their holders.
         let areNamesShort = partition.names.allSatisfy {
             $0.columns <= ValueSetChart.minLabelColumns
         }

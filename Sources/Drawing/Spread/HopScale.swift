@@ -58,9 +58,10 @@ package struct HopScale {
         let deepestPossible = nodeCount - 1
         let reservedDepth = max(1, depth, otherDepth, min(Self.usualDepth, deepestPossible))
         let hasBars = trees.contains(where: Self.isDrawnAsBars)
-        pitch = Self.pitch(
+        let spacing = Self.spacing(
             depth: depth, reservedDepth: reservedDepth, lines: linesBelowOrigin,
             atMost: hasBars ? Self.spacedPitch : Self.maxPitch)
+        pitch = spacing.pitch
 
         // 2. Let hops share rows if there are too few lines.
         let sharesRows = depth > linesBelowOrigin
@@ -72,14 +73,12 @@ package struct HopScale {
         if sharesRows {
             hasHeadingLine = true
         } else if pitch == 1 {
-            // The spare lines have become `extraLines`.
+            // Lines are scarce, and any spare ones have become `extraLines`, in which the branches
+            // of the first hops are drawn. The heading only hides the labels of the lone origin.
             hasHeadingLine = false
         } else {
-            // The heading needs a line that the deepest tree to expect leaves free. That tree has
-            // the reserved depth, unless step 1 had to give up the reserve.
-            let isReserveKept = pitch * reservedDepth <= linesBelowOrigin
-            let depthToFit = isReserveKept ? reservedDepth : depth
-            hasHeadingLine = pitch * depthToFit < linesBelowOrigin
+            // The heading gets a line if the rows leave one over.
+            hasHeadingLine = pitch * spacing.plannedDepth < linesBelowOrigin
         }
 
         // 4. Measure the rows and their labels.
@@ -101,23 +100,33 @@ package struct HopScale {
     private static func hopsPerSharedRow(depth: Int, lines: Int) -> Int {
         // The heading and the origin take a line each.
         let rowCount = max(1, lines - 2)
-        // In a picture of a single line, even one hop is too deep, and the step would be 1. That
-        // would wrongly tell the picture that each hop has a row.
-        return max(2, roundStep(toFit: depth, into: rowCount))
+        // `SpreadPicture` takes `hopsPerRow == 1` to mean that there is room for a row per hop.
+        // Here there is not, so return at least 2, even for a tree of one hop in a single line.
+        return max(2, roundHopsPerRow(toFit: depth, into: rowCount))
     }
 
-    /// Returns the widest pitch at which `reservedDepth` rows fit into `lines`. If that leaves no
+    /// A pitch, and the depth of tree for which it was chosen.
+    private struct Spacing {
+        let pitch: Int
+        let plannedDepth: Int
+    }
+
+    /// Chooses the widest pitch at which `reservedDepth` rows fit into `lines`. If that leaves no
     /// free line between the rows, the reserve is given up, and only the actual `depth` counts.
-    private static func pitch(depth: Int, reservedDepth: Int, lines: Int, atMost limit: Int) -> Int
-    {
+    private static func spacing(
+        depth: Int, reservedDepth: Int, lines: Int, atMost limit: Int
+    ) -> Spacing {
         let reservedPitch = min(limit, lines / reservedDepth)
-        if reservedPitch >= spacedPitch { return reservedPitch }
-        return spacedPitch * depth <= lines ? spacedPitch : 1
+        if reservedPitch >= spacedPitch {
+            return Spacing(pitch: reservedPitch, plannedDepth: reservedDepth)
+        }
+        let pitch = spacedPitch * depth <= lines ? spacedPitch : 1
+        return Spacing(pitch: pitch, plannedDepth: depth)
     }
 
     /// Returns the least round number of hops per row with which `depth` hops fit into `rowCount`.
     /// A round number is a digit followed by any number of zeros, so 23 becomes 30.
-    private static func roundStep(toFit depth: Int, into rowCount: Int) -> Int {
+    private static func roundHopsPerRow(toFit depth: Int, into rowCount: Int) -> Int {
         let least = (depth + rowCount - 1) / rowCount
         var unit = 1
         while least > 10 * unit { unit *= 10 }

@@ -10,6 +10,10 @@ import Text
 /// ┊n5           412
 /// ┊n6           ░░░░░░
 /// ```
+///
+/// The list has every node that is not in the tree. The count leaves out two kinds of them, which
+/// wait for nothing: nodes that are down, and nodes that got the value by an unknown path. The tree
+/// `hasReached` the latter, but has no parent to put them under, and so does not contain them.
 extension SpreadPicture {
     /// Returns the places of the nodes that are not in the tree; empty if they are only counted.
     func waitingPlaces(in geometry: Geometry) -> [Place] {
@@ -62,7 +66,8 @@ extension SpreadPicture {
 
     /// Writes `all 25` into `area` if all 25 nodes of the cluster have the value.
     private func drawCompletion(on canvas: inout Canvas, in area: Rect) {
-        // For an old value, assume that all live nodes still have it.
+        // `holding` is the snapshot's record of the nodes that hold the value now. Snapshots keep
+        // it only for recent values. For an older value, assume that all live nodes have it.
         let holderCount = holding?.holderCount ?? map.snapshot.liveCount
         guard holderCount == tree.nodeCount else { return }
         let words = "all \(tree.nodeCount.grouped)"

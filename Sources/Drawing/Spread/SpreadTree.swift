@@ -118,17 +118,21 @@ extension ClusterSnapshot {
     /// Returns the *nominal* time of an arrival after `hop` hops: the `measured` time without the
     /// jitter of delivery. Six hops of 100 ms may take 603 ms, which the screen shows as 600.
     fileprivate func withoutJitter(_ measured: TimeSpan, atHop hop: Int) -> TimeSpan {
-        // Ask the snapshot how the other panes show this time. Where they keep the jitter, as in a
-        // test with limits on the latency, the tree keeps it too.
-        let inOtherPanes = self.nominalTime(measured)
-        if inOtherPanes == measured { return measured }
+        // The other panes round a time to the nearest multiple of a hop's time. If they leave it as
+        // it is, so does the tree: it is an exact multiple already, or it must not be rounded.
+        let nearestMultiple = self.nominalTime(measured)
+        guard nearestMultiple != measured else { return measured }
 
-        // The other panes round to the nearest multiple of a hop's time. On a long path, the jitter
-        // can add up to a whole hop, so prefer the time of exactly `hop` hops. The scenario returns
-        // `measured` instead if the difference is too large to be jitter. The number of hops then
-        // does not explain the time, and is of no help.
-        let timeOfHops = scenario.nominalTime(measured, hops: hop)
-        let doHopsExplainTime = timeOfHops != measured
-        return doHopsExplainTime ? timeOfHops : inOtherPanes
+        // On a long path, the jitter can add up to a whole hop, so that the nearest multiple is one
+        // too many. The tree knows the real number of hops, and prefers that.
+        return rounded(measured, toHops: hop) ?? nearestMultiple
+    }
+
+    /// Returns the time of exactly `hops` hops; nil if `measured` is too far from that time for the
+    /// difference to be jitter. `measured` must not be an exact multiple of a hop's time.
+    private func rounded(_ measured: TimeSpan, toHops hops: Int) -> TimeSpan? {
+        // The scenario returns the time unchanged if it declines to round it.
+        let rounded = scenario.nominalTime(measured, hops: hops)
+        return rounded == measured ? nil : rounded
     }
 }

@@ -5,8 +5,7 @@
 /// to the first, so values that travel together share their messages. Any other message, such as an
 /// empty batch, an acknowledgement or one of anti-entropy, is charged to the newest value.
 ///
-/// A message is *useful* if it brings its receiver a new value. It is *credited* to the first new
-/// value that it brings. `WatchLog` picks that value, and calls `countUseful`.
+/// A message is *useful* if it brings its receiver a new value.
 ///
 /// A *change* is a change of topology, protocol, network or rate. The cost can be computed for the
 /// whole run, or for the time since the last change.
@@ -16,8 +15,8 @@ struct CostLog: Sendable {
         /// True once a node has accepted the value from a client.
         var isAccepted = false
         /// The messages that are charged to the value.
-        var sentCount: Int32 = 0
-        /// The useful messages that are credited to the value.
+        var chargedCount: Int32 = 0
+        /// The useful messages in which this was the first value that was new to the receiver.
         var usefulCount: Int32 = 0
         /// The new values in those useful messages, including this one.
         var newValueCount: Int32 = 0
@@ -30,13 +29,13 @@ struct CostLog: Sendable {
     /// The sums over some entries.
     private struct Sums {
         var valueCount = 0
-        var sentCount = 0
+        var chargedCount = 0
         var usefulCount = 0
         var newValueCount = 0
 
         mutating func add(_ entry: Entry) {
             valueCount += 1
-            sentCount += Int(entry.sentCount)
+            chargedCount += Int(entry.chargedCount)
             usefulCount += Int(entry.usefulCount)
             newValueCount += Int(entry.newValueCount)
         }
@@ -63,7 +62,7 @@ struct CostLog: Sendable {
     /// Counts a message that was sent.
     @inline(__always)
     mutating func countSent(_ content: Message.Content) {
-        update(content.chargedValue) { $0.sentCount += 1 }
+        update(content.chargedValue) { $0.chargedCount += 1 }
 
         switch content.payload {
         case .one(let value): update(value) { $0.copyCount += 1 }
@@ -78,12 +77,12 @@ struct CostLog: Sendable {
         }
     }
 
-    /// Credits a useful message to `value`.
+    /// Counts a useful message whose first new value is `value`.
     mutating func countUseful(_ value: ValueID) {
         update(value) { $0.usefulCount += 1 }
     }
 
-    /// Counts one of the new values in a message that is credited to `value`.
+    /// Counts one of the new values in a useful message whose first new value is `value`.
     mutating func countNewValue(inMessageOf value: ValueID) {
         update(value) { $0.newValueCount += 1 }
     }
@@ -129,6 +128,10 @@ struct CostLog: Sendable {
     /// no value has spread. Those values have only sent some of their messages, and would lower the
     /// mean.
     ///
+    /// The basic figure is a total of `traffic`, less the share of the `spreading` values, divided
+    /// by the number of finished values. A `sample` of the newest finished values supplies the
+    /// figures that the totals lack, or would get wrong.
+    ///
     /// - Parameters:
     ///   - traffic: The counts since the last change if `isSinceChange`, or else of the whole run.
     ///   - isOver: True if the run has ended. No value then counts as still spreading.
@@ -146,21 +149,22 @@ struct CostLog: Sendable {
 
         // Take the values that are still spreading out of the totals.
         let valueCount = totalValueCount - spreading.valueCount
-        let messageCount = traffic.serverSendCount - spreading.sentCount
+        let messageCount = traffic.serverSendCount - spreading.chargedCount
         let usefulCount = traffic.outcomes[.useful] - spreading.usefulCount
         guard sample.valueCount > 0, valueCount > 0 else { return nil }
 
-        // All traffic counts as cost, whichever value it serves.
+        // The cost is all that the nodes have sent in this time, whichever value it served.
         let messagesPerValue = Double(max(0, messageCount)) / Double(valueCount)
 
-        // The useful messages, however, should be those of the counted values. After a change, the
-        // total also has some that delivered earlier values.
+        // The useful messages are different, since a value needs at most one for each other node:
+        // 24 among 25 nodes. But after a change, the total includes deliveries of earlier values.
+        // With 12 of those and 2 new values, it would give an impossible (48 + 12) / 2 = 30.
         let usefulPerValue: Double
         if sample.valueCount < Self.sampleSize {
-            // Among few values, those extra messages would be a large error. The sample lacks them.
+            // So while the values are few, use their own counts.
             usefulPerValue = Double(sample.usefulCount) / Double(sample.valueCount)
         } else {
-            // Among many values they hardly matter, and the total covers more than the sample.
+            // Among many values the error is small, and the total covers more than the sample.
             usefulPerValue = Double(max(0, usefulCount)) / Double(valueCount)
         }
 

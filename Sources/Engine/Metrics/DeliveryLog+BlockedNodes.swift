@@ -13,11 +13,15 @@
 /// have it. A *repair* is an exchange that makes up for missed values, such as anti-entropy.
 extension DeliveryLog {
     /// Marks the nodes that the active faults keep from a value as `blocked`.
+    ///
+    /// It is called when the value begins, and again whenever a fault starts or ends while the
+    /// value is spreading. `instant` is the time of that event.
     mutating func markBlockedNodes(of spread: ValueSpread, at instant: Instant) {
         guard !obstacles.isEmpty else { return }
 
         // Leave out the holders, and the nodes that will be late anyway: because of an earlier
-        // fault, or because they have restarted from a crash since the value began.
+        // fault, or because they have restarted from a crash since the value began. A node that is
+        // still down stays a candidate: it can be spared if it is back before the value gets there.
         let entry = self[spread.value] ?? Entry()
         let restarted = crashedNodes(for: spread).subtracting(downNodes)
         let candidates = spread.holders.union(entry.expectedLate).union(restarted)
@@ -30,20 +34,27 @@ extension DeliveryLog {
             .nodesCutOff(from: onTimeHolders, by: obstacles)
             .intersection(candidates)
 
-        // Inexact routes may miss nodes that the fault delays, so add time limits for all nodes.
-        if !routes.areExact {
-            setDeadline(of: spread)
-
-            // Repairs also deliver values when nothing is wrong. So for a value that begins during
-            // the fault, a repair counts as late only once `recordDrop` has seen a dropped copy.
-            let wasSpreading = spread.acceptedAt < instant
-            if wasSpreading { countRepairsAsLate(of: spread.value, after: instant) }
-        }
+        if !routes.areExact { setTimeLimits(of: spread, at: instant) }
 
         guard !blocked.isEmpty else { return }
         update(spread.value) { [routeVersion] in
             $0.block(blocked, at: instant, routeVersion: routeVersion)
         }
+    }
+
+    /// Makes up for inexact routes, with which `blocked` may miss nodes that a fault delays. Any
+    /// node then counts as late if it gets the value after one of the times that are set here.
+    private mutating func setTimeLimits(of spread: ValueSpread, at instant: Instant) {
+        // The deadline is the time by which values usually have reached all nodes.
+        setDeadline(of: spread)
+
+        // A value that begins during a fault gets no limit for repairs here, because repairs also
+        // deliver values when nothing is wrong. `recordDrop` sets one if a copy is dropped.
+        let wasAlreadySpreading = spread.acceptedAt < instant
+        guard wasAlreadySpreading else { return }
+
+        // The faults have changed while the value was under way. Blame them for later repairs.
+        countRepairsAsLate(of: spread.value, after: instant)
     }
 
     /// Moves each node that the `previous` faults have blocked to `spared` if those faults have
@@ -70,7 +81,8 @@ extension DeliveryLog {
     private mutating func nodesReachedWithoutWaiting(
         by spread: ValueSpread, _ entry: Entry, despite previous: Obstacles, at instant: Instant
     ) -> NodeSet {
-        // A value that has come to a halt is waiting at the fault.
+        // If the value has reached no new node for unusually long, assume that it has gone as far
+        // as it could and stands at the fault. All blocked nodes have then lost time.
         guard !entry.hasHalted(at: instant, hopTime: routes.hopTime) else { return NodeSet() }
         // The search below needs the routes by which the nodes were found to be blocked.
         guard entry.routeVersion == routeVersion else { return NodeSet() }
@@ -90,5 +102,4 @@ extension DeliveryLog {
         }
         return reachedOnTime.intersection(entry.blocked)
     }
-
 }

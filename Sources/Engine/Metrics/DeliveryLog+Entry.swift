@@ -10,9 +10,14 @@ extension DeliveryLog {
     ///     blocked ─ fault ends ──┤
     ///                            └─▶ spared
     ///
-    /// **Time limits.** A dropped message sets a limit for its receiver. Some faults are also
-    /// *untraced*: it is unknown which further nodes they delay, as after a random loss. Such a
-    /// fault sets the two limits that apply to all nodes. Missing any limit makes a delivery late.
+    /// **Time limits.** A delivery is also late if it comes after any of these times:
+    ///
+    /// * `droppedCopyDueTimes`, for a node whose copy of the value was dropped;
+    /// * `deadline`, for every node;
+    /// * `repairsAreLateAfter`, for every node, but only if a *repair* such as anti-entropy brings
+    ///   the value.
+    ///
+    /// The last two are set if the log cannot tell which nodes a fault delays.
     struct Entry: Sendable {
         // MARK: Sets of nodes
 
@@ -20,7 +25,8 @@ extension DeliveryLog {
         var blocked = NodeSet()
         /// The nodes that were blocked, and have lost time by it.
         var expectedLate = NodeSet()
-        /// The nodes that were blocked, but have lost no time by it.
+        /// The nodes that were blocked, but have lost no time by it. The log needs them to excuse
+        /// a node that crashed, but was back before the value would have reached it.
         var spared = NodeSet()
         /// The nodes that have got the value, and got it late.
         var arrivedLate = NodeSet()
@@ -44,8 +50,8 @@ extension DeliveryLog {
 
         /// For each receiver of a dropped copy, the time by which that copy would have arrived.
         var droppedCopyDueTimes: [NodeID: Instant] = [:]
-        /// The limit for all deliveries by a repair, such as anti-entropy: the time from which the
-        /// fault may have made a repair necessary. `distantFuture` for no limit.
+        /// The time after which a delivery by a repair is blamed on a fault, and so is late.
+        /// `distantFuture` for no limit.
         var repairsAreLateAfter = Instant.distantFuture
         /// The limit for all deliveries: the time by which a value that met no fault would have
         /// reached every node. `distantFuture` for no limit.
@@ -58,7 +64,8 @@ extension DeliveryLog {
             blocked.contains(node) || expectedLate.contains(node)
         }
 
-        /// Returns the time after which a delivery to `node` is late, however it comes.
+        /// Returns the time after which a delivery to `node` is late, however it comes. This
+        /// leaves out `repairsAreLateAfter`, which depends on the kind of message.
         func dueTime(at node: NodeID) -> Instant {
             min(droppedCopyDueTimes[node] ?? .distantFuture, deadline)
         }
@@ -90,8 +97,8 @@ extension DeliveryLog {
             blocked = NodeSet()
         }
 
-        /// Records that the value has arrived at `node`. The node is not taken out of `waiting`;
-        /// `heldUpNodes` itself leaves out the nodes that hold the value.
+        /// Records that the value has arrived at `node`. The node stays in `waiting`, so a caller
+        /// that wants the nodes that still wait must subtract those that hold the value.
         mutating func recordDelivery(to node: NodeID, isLate: Bool, at instant: Instant) {
             if isLate {
                 arrivedLate.insert(node)

@@ -5,12 +5,16 @@
 ///     limit                 applies to                        is the time at which
 ///     droppedCopyDueTimes   the receiver of a dropped copy    that copy would have arrived
 ///     deadline              all nodes                         values usually have reached all
-///     repairsAreLateAfter   all nodes, if a repair (such as   the fault took effect
-///                           anti-entropy) brings the value
+///     repairsAreLateAfter   all nodes, if a repair (such as   a dropped copy would have arrived,
+///                           anti-entropy) brings the value    or the faults changed, if earlier
 ///
-/// The last two are for *untraced* faults, of which the log cannot tell which nodes they delay: a
-/// message lost at random, or any fault while the paths of values, the `routes`, are not exactly
-/// known.
+/// The last two are for *untraced* faults, of which the log cannot tell all the nodes that they
+/// delay. It finds the nodes behind a cut by searching the usual paths of values, the `routes`, for
+/// those that the cut blocks. That search is of no help in two cases:
+///
+/// * A message is lost at random. Its receiver is known, but no path is blocked, so the search does
+///   not find the nodes beyond the receiver.
+/// * The paths are not exactly known, as with random peers.
 extension DeliveryLog {
     /// Records that `message` will never arrive. Each of its values that the receiver lacks becomes
     /// due there at the time by which the message would have arrived.
@@ -56,7 +60,8 @@ extension DeliveryLog {
 
     /// Makes deliveries of `value` late if a repair brings them after `instant`.
     mutating func countRepairsAsLate(of value: ValueID, after instant: Instant) {
-        // If the periodic exchanges are the protocol itself, they are no sign of a delay.
+        // `routes` also records how the protocol normally spreads values. If it does so by periodic
+        // exchanges alone, those are no repairs, and no sign of a delay.
         guard routes.hasRepairs else { return }
         update(value) { $0.repairsAreLateAfter = min($0.repairsAreLateAfter, instant) }
     }

@@ -1,10 +1,12 @@
 import Engine
 import Text
 
-/// The name of a node in a `MarkingOverlay`, which fits it into the node's box. The box may also
-/// show a symbol for the node's state, in its top right cell:
+/// The name of a node, fitted into the node's box in a `MarkingOverlay`. The overlay draws the rest
+/// of the box: a symbol for the node's state (`▲`) in the top right cell, and a figure (`42.50`)
+/// below the name. Here is the node n12 in boxes of three heights:
 ///
 /// ```
+/// 3 rows       2 rows       1 row
 /// ░░░░░░▲      ░n12░░▲      ░n12░░▲
 /// ░░n12░░      ░42.50░
 /// ░42.50░
@@ -27,17 +29,17 @@ struct MarkedNodeName {
     func draw(
         on canvas: inout Canvas, in area: Rect, row: Int, style: Style, symbol: Unicode.Scalar?
     ) {
-        // In a box of one or two rows, the name is in the top row, and must end before the symbol.
         let sharesRowWithSymbol = symbol != nil && area.rows <= 2
         let room = area.columns - (sharesRowWithSymbol ? 1 : 0)
 
+        // Only a box of one row adapts the form of the name to the symbol. Taller boxes use the
+        // same form with and without a symbol, and cut it short if it would run into the symbol.
         let name: String
         if let symbol, area.rows == 1 {
             name = form(before: symbol, within: room)
         } else {
             name = form(within: area.columns)
         }
-        // A box of two rows has chosen the form for its whole width, so it may lose a column here.
         let text = name.shortened(to: room)
         canvas.write(text, column: area.column + (room - text.columns) / 2, row: row, style: style)
     }
@@ -52,11 +54,15 @@ struct MarkedNodeName {
         return name.isEmpty ? name : (name + ":").rightAligned(to: room)
     }
 
-    /// Returns the full name if it fits, and otherwise the node's number or the name cut short.
+    /// Returns the form of the name that fits into `room` columns. The first rule that applies:
+    ///
+    /// 1. The full name, if it fits.
+    /// 2. The node's number, for a default name (`n12` becomes `12`) or in very little room. If not
+    ///    even the number fits, the result is empty.
+    /// 3. The name cut short.
     private func form(within room: Int) -> String {
         guard fullName.columns > room else { return fullName }
 
-        // `n12` becomes `12`. If not even that fits, the node shows no name.
         var name = fullName
         let digits = "\(number)"
         let hasDefaultName = fullName == "n\(digits)"

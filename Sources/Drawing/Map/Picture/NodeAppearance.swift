@@ -25,23 +25,25 @@ struct NodeAppearance {
     var colorIndex: Int?
     /// The arrival time as a digit, in a terminal that has too few colours for it; otherwise nil.
     var digit: Unicode.Scalar?
-    /// The style of a filled tile, and of a filled dot that has a `colorIndex`.
+    /// The style of a filled tile. A dot uses it if the dot is filled and has a `colorIndex`.
     var fillStyle = Style.holder
-    /// The style of a dot that has no arrival colour, and of a `sign` outside its tile.
+    /// The style of a glyph that stands on the plain background of the map: any dot that does not
+    /// use `fillStyle`, or a `sign` beside its tile.
     var lineStyle: Style
     /// The style of the name in a tile that is not filled.
     var textStyle = Style.label
     /// The symbol for an outage, a mistake, isolation or a *repair*, which is a delivery by
     /// anti-entropy; nil for none.
     var sign: Unicode.Scalar?
+    /// True if the tile has a plain grey background while it is not filled. That takes a terminal
+    /// with all colours, and a node without the sign of a mistake, isolation or an outage.
+    private(set) var hasGreyGround = false
 
     /// True if the arrival time is known, but the terminal has too few colours to show it.
     var needsArrivalAsText: Bool { digit != nil }
 
-    /// True if the tile is plain grey while it is not filled. That takes a terminal with all
-    /// colours, and a node without a mistake, isolation or an outage.
-    var hasGreyGround: Bool { textStyle == .tile }
-
+    /// The fill of a node that has made a mistake.
+    private static let mistakeFill = Style.outdated
     /// The least width of a node in a group for which the node shows the sign of a repair.
     private static let minColumnsForRepairSign = 4
 
@@ -54,16 +56,18 @@ struct NodeAppearance {
         let outage = snapshot.nodeStates[node.index].sign(in: picture.glyphs)
         isFilled = isHolder && outage == nil
         isPresumed = picture.pane.focus?.presumedHolders.contains(node) ?? false
-        if picture.hasAllColors { textStyle = .tile }
+        if picture.hasAllColors {
+            hasGreyGround = true
+            textStyle = .tile
+        }
         lineStyle = isHolder ? .informed : .frame
 
         // 1. The arrival time.
         if isHolder { showArrival(at: node, in: picture) }
 
-        // 2. A mistake, whose colour replaces that of the arrival time. Despite its name,
-        // `.outdated` is simply the fill of a bad node: one that erred, or was declared dead.
+        // 2. A mistake, whose colour replaces that of the arrival time.
         if picture.pane.misbehaving.contains(node) {
-            fillStyle = .outdated
+            fillStyle = Self.mistakeFill
             colorIndex = nil
             markFault(with: picture.glyphs.mistake, style: .fail)
         }
@@ -72,7 +76,7 @@ struct NodeAppearance {
         if picture.isolatedNodes.contains(node) {
             if picture.layout.size == .dot, !picture.layout.isGrouped {
                 // The sign of isolation is a cross. It would take the only cell of a dot, and the
-                // node would look dead. So only the colour changes.
+                // node would look dead. So only the colour changes, in both of a dot's styles.
                 fillStyle = .cut
                 lineStyle = .cut
             } else {
@@ -119,6 +123,7 @@ struct NodeAppearance {
         self.sign = sign
         lineStyle = style
         textStyle = style
+        hasGreyGround = false
     }
 }
 

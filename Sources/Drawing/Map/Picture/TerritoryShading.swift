@@ -9,9 +9,10 @@ import Engine
 /// The first rule that applies decides what a cell shows:
 ///
 /// 1. Fewer than half of its nodes are holders: a dot if the cell is in a tree and has any holder,
-///    `░` if a message is bringing the value, and otherwise `lackingFill`.
-/// 2. Some node lacks the value: a half block, `▀` or `▄`. Nodes that are down are ignored here, so
-///    that a crashed node does not keep its cell from being completed.
+///    `░` if a message is bringing the value, and otherwise `lackingFill`. Nodes that are down
+///    count like any others, so a region that has crashed without the value looks empty.
+/// 2. Some node that is not down lacks the value: a half block, `▀` or `▄`. A few crashed nodes
+///    thus do not keep their cell from being completed.
 /// 3. The cell is complete: the latest arrival time of its nodes, or else `█`.
 struct TerritoryShading {
     private let glyphs: ClusterGlyphs
@@ -73,45 +74,63 @@ struct TerritoryShading {
         // of the upper levels do not hide how far a value has spread. But if the picture shows
         // which nodes are up to date, all levels are counted: any of them may have missed a value.
         let countedRows = isTree && !isAboutAllValues ? nodeRows.suffix(1) : nodeRows[...]
-        var nodeCount = 0
-        var holderCount = 0
-        var isValueArriving = false
-        // The uppermost row with a node that is neither a holder nor down.
-        var firstLackingRow: Range<Int>?
-        for row in countedRows {
-            nodeCount += row.count
-            for index in row {
-                if holders.contains(NodeID(index)) {
-                    holderCount += 1
-                } else if states[index] != .down {
-                    firstLackingRow = firstLackingRow ?? row
-                }
-                if isArriving[index] { isValueArriving = true }
-            }
+        let tally = tally(of: countedRows)
+
+        // Rule 1: fewer than half of the nodes are holders.
+        if 2 * tally.holderCount < tally.nodeCount {
+            return mostlyEmptyCell(for: nodeRows, tally)
         }
 
-        // Fewer than half of the nodes are holders.
-        if 2 * holderCount < nodeCount {
-            // A tree's cells have a ground of their own, which a sign must keep. In a grid, the
-            // sign is grey on blank.
-            let emptyStyle = isTree ? lackingFill.style : .frame
-            // The first hops in a tree reach single nodes, far apart, and would fill no cell. So a
-            // dot shows that the cell has a holder, even if it is in a level that was not counted.
-            if isTree, holderCount > 0 || nodeRows.dropLast().contains(where: hasHolder) {
-                let dot = glyphs.useful
-                return Cell(glyph: dot, style: emptyStyle)
-            }
-            return isValueArriving ? Cell(glyph: "░", style: emptyStyle) : lackingFill
+        // Rule 2: at least half are holders, but some node still lacks the value.
+        if let firstLackingRow = tally.firstLackingRow {
+            let topRowOfCell = nodeRows.first
+            return halfBlock(lacksInTopRow: firstLackingRow == topRowOfCell)
         }
 
-        // At least half are holders, but some node still lacks the value.
-        if let firstLackingRow {
-            return halfBlock(lacksInTopRow: firstLackingRow == nodeRows.first)
-        }
-
-        // All nodes are holders, or down.
+        // Rule 3: all nodes are holders, or down.
         return arrivalMap?.cell(forLatestOf: countedRows, among: holders, scale)
             ?? TerritoryPicture.filledCell
+    }
+
+    /// The facts about the counted rows of a cell.
+    private struct Tally {
+        var nodeCount = 0
+        var holderCount = 0
+        /// True if a message in flight is about to deliver the value to one of the nodes.
+        var isValueArriving = false
+        /// The uppermost row with a node that is neither a holder nor down.
+        var firstLackingRow: Range<Int>?
+    }
+
+    private func tally(of rows: ArraySlice<Range<Int>>) -> Tally {
+        var tally = Tally()
+        for row in rows {
+            tally.nodeCount += row.count
+            for index in row {
+                if holders.contains(NodeID(index)) {
+                    tally.holderCount += 1
+                } else if states[index] != .down {
+                    tally.firstLackingRow = tally.firstLackingRow ?? row
+                }
+                if isArriving[index] { tally.isValueArriving = true }
+            }
+        }
+        return tally
+    }
+
+    /// Returns the cell for nodes of which fewer than half are holders.
+    private func mostlyEmptyCell(for nodeRows: [Range<Int>], _ tally: Tally) -> Cell {
+        // In a tree, a dot or `░` takes the colours of the empty cells around it. In a grid, it is
+        // plain grey.
+        let style = isTree ? lackingFill.style : .frame
+
+        // The first hops in a tree reach single nodes, far apart, and would fill no cell. So a dot
+        // shows any holder, even one in the upper levels, which the tally may have left out.
+        if isTree, tally.holderCount > 0 || nodeRows.dropLast().contains(where: hasHolder) {
+            let dot = glyphs.useful
+            return Cell(glyph: dot, style: style)
+        }
+        return tally.isValueArriving ? Cell(glyph: "░", style: style) : lackingFill
     }
 
     /// Returns the cell for nodes of which some, but not all, are holders.
