@@ -73,6 +73,8 @@ public struct RunHistory: Sendable {
     public var live: WatchedRun {
         guard !isLive else { return run }
         var history = self
+
+        // `go` replays up to `end`, but stops before the commands given at that very moment.
         history.go(to: end)
         while history.appliedCount < entries.count { history.replayNextCommand() }
         return history.run
@@ -138,7 +140,11 @@ public struct RunHistory: Sendable {
 
     // MARK: Running
 
-    /// Runs to `moment`, or until the run is over if that comes first.
+    /// Runs forward to `moment`, or until the run is over if that comes first.
+    ///
+    /// This is for extending the run, as when a history is rebuilt command by command. It does not
+    /// repeat recorded commands of the moment's own instant. To revisit a moment of the recorded
+    /// run, use `go(to:)`, which does.
     public mutating func advance(to moment: WatchedRun.Moment) {
         // Advancing to the instant itself would run all its events, and so could pass the moment.
         // Advance to just before the instant, and run the rest by the count of events.

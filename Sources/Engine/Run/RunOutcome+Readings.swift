@@ -1,15 +1,17 @@
-/// Adds values to an outcome beyond the metrics that every outcome stores. A sweep needs them for
-/// the user's goals, such as `detect <= 5s`, and for the axes of its chart.
+/// Adds further measurements to a `RunOutcome`, the small summary that is kept of a run once its
+/// full `RunReport` is discarded. An outcome stores a fixed list of metrics. A sweep over many runs
+/// may need others, for the user's goals, such as `detect <= 5s`, and for the axes of its chart.
 ///
 /// A `Quantity` is a metric at some time, and a *reading* is its value in one run. Some readings
 /// are in the run's report. The others, such as `reached at 1.5`, take a second simulation of the
 /// same run.
 extension RunOutcome {
-    /// Creates the outcome of the run in `report`, with the values of `quantities`. If the report
-    /// lacks some of them, the run is simulated again. That simulation is cancelled as soon as
-    /// `isWanted` returns false, and the result is then nil.
+    /// Summarizes `report`, and adds readings for `quantities`. If the report lacks some of them,
+    /// the run is simulated again. That simulation is cancelled as soon as `isWanted` returns
+    /// false, and the result is then nil.
     package init?(_ report: RunReport, measuring quantities: [Quantity], while isWanted: () -> Bool)
     {
+        // This copies only the fixed list of metrics, although the report can answer more.
         self.init(report)
 
         // Take what the report has, and leave the rest to `measure`. Unlike a subscript,
@@ -43,9 +45,10 @@ extension RunOutcome {
 
     /// Returns what has yet to be measured for `quantities`.
     ///
-    /// A formula such as `max / median` needs each of its operands. If the run is invalid, a
-    /// goal reads a latency in a variant that also counts missing deliveries, so that is needed
-    /// too. `judged` returns that variant, or else the operand itself.
+    /// A formula such as `max / median` needs each of its operands, and perhaps a variant of each.
+    /// A latency covers only the deliveries that happened, so a run whose values missed some nodes
+    /// could look fast. Such a run is *invalid*, and a goal then reads a variant in which a missing
+    /// delivery is infinitely late. `judged` returns that variant, or else the operand itself.
     private func unmeasured(among quantities: [Quantity]) -> [Quantity] {
         let operands = quantities.flatMap(\.operands)
         let needed = operands.flatMap { operand in [operand, judged(operand)] }
@@ -61,7 +64,8 @@ extension Quantity {
 
     /// True if the report on a finished run has the value.
     fileprivate var isInReport: Bool {
-        // A sweep's report has no sample of the cluster's state, nor the messages of each value.
+        // A sweep's report has no sample of the cluster's state, and does not count the messages
+        // for each broadcast separately.
         if case .sample = metric.formula { return false }
         if metric.subject == .valueCosts { return false }
 

@@ -1,13 +1,14 @@
 /// A small summary of a `RunReport`. It is kept of each run where many runs are compared: in a
 /// series (one scenario under many seeds), a sweep (many scenarios) or a race.
 ///
-/// A run ends in one of four ways. It *ends early* if its script stops it before it can be judged.
+/// A run *ends early* if its script stops it before it can be judged. It gets no verdict then, and
+/// `isValid` means "not judged invalid". That gives four cases:
 ///
 ///     the run                                  isValid   endsEarly   hasFailed
 ///     passed                                   true      false       false
 ///     did not pass                             false     false       true
 ///     ended early, with nothing wrong so far   true      true        false
-///     ended early, after a value had stopped   true      true        true
+///     ended early, but a value was stuck       true      true        true
 ///
 /// To find the runs that went wrong, ask `hasFailed`. To count those that passed, first leave out
 /// the runs that ended early, with `judged`.
@@ -25,7 +26,8 @@ public struct RunOutcome: Hashable, Sendable {
     public let isValid: Bool
     /// True if the scenario's script ended the run before it could be judged.
     package var endsEarly = false
-    /// True if the run ended early, and a missing value had already stopped spreading.
+    /// True if the run ended early with a value stuck: some node lacked it, and it had stopped
+    /// spreading.
     package var hasStoppedValues = false
 
     /// `values[i]` is the value of `Metric.stored[i]`; nil if there was nothing to measure, or if
@@ -56,8 +58,9 @@ public struct RunOutcome: Hashable, Sendable {
 
     /// Creates an outcome, calling `value` for each metric of `Metric.stored`.
     ///
-    /// With a trailing closure, a call may also fit the older `init(seed:digest:isValid:value:)` in
-    /// RunFigure.swift. The attribute makes the compiler choose that one.
+    /// The public `init(seed:digest:isValid:value:)` is the same, but passes its closure a
+    /// `RunFigure`, the public name for some of the metrics. A call that ends in `{ _ in 10 }` fits
+    /// both, and the attribute resolves that ambiguity in favour of the public one.
     @_disfavoredOverload
     package init(seed: UInt64, digest: UInt64, isValid: Bool, measuring value: (Metric) -> Double?)
     {
@@ -69,9 +72,12 @@ public struct RunOutcome: Hashable, Sendable {
 
     /// Creates the outcome of the run that `report` describes.
     public init(_ report: RunReport) {
+        // `report.isValid` may be false merely because the script stopped the run while values were
+        // in flight. That is no verdict against the run.
+        let isJudgedInvalid = !report.isValid && !report.endsEarly
         self.init(
             seed: report.scenario.seed, digest: report.digest,
-            isValid: report.isValid || report.endsEarly, measuring: { $0.value(in: report) })
+            isValid: !isJudgedInvalid, measuring: { $0.value(in: report) })
         endsEarly = report.endsEarly
         hasStoppedValues = endsEarly && report.stoppedCount > 0
         unusedCommands = report.scriptResult.unusedCommands

@@ -8,12 +8,12 @@
 /// clients' reads, and `propagation` as it really happened.
 ///
 /// A node is *live* unless it has crashed and not restarted. The *judged nodes* are those that must
-/// hold every value at the end. Usually these are all nodes. A *run until convergence*, which
-/// spreads one value and ends when the gossip does, judges only the live nodes
-/// (`Scenario.judgesLiveNodes`), unless it follows the legacy rules of version 0.7.0.
+/// hold every value at the end:
 ///
-/// A value is *missing* if a live node lacks it, and *incomplete* if a judged node lacks it. So if
-/// a judged node is down at the end, a value that all others hold is incomplete, but not missing.
+/// * Usually these are all nodes.
+/// * A *run until convergence* spreads one value, and ends when the gossip does. It judges only the
+///   live nodes (`Scenario.judgesLiveNodes`), unless it follows *legacy rules*, under which all
+///   nodes restart for the verdict.
 public struct RunReport: Sendable {
     /// The scenario that was run.
     public let scenario: Scenario
@@ -94,7 +94,7 @@ public struct RunReport: Sendable {
     package private(set) var missingExample: ValueID?
     /// The value with the highest latency; nil if none has reached all nodes.
     package let slowestValue: ValueID?
-    /// The number of values that a live node lacks.
+    /// The number of *missing* values: those that a live node lacks.
     let missingCount: Int
     /// The cost of the values that have spread; nil unless the run keeps a `WatchLog`, as the
     /// dashboard's runs do.
@@ -156,18 +156,24 @@ public struct RunReport: Sendable {
         nodeCount = measurements.participantCount
         deliveredShare = measurements.deliveredShare
 
-        // The ledger knows which nodes hold each value. Its `nodeCount` is the whole cluster.
+        // The ledger knows which nodes hold each value. It counts the values that a live node
+        // lacks, whichever nodes are judged.
         let allValues = 0..<Int.max
         missingCount = ledger.incompleteCount(among: allValues)
         slowestValue = ledger.slowestValue
+
+        let clusterSize = ledger.nodeCount
+        let judgedNodeCount = scenario.judgesLiveNodes ? max(1, ledger.liveCount) : clusterSize
         let latencies = ledger.latencies
-        let judgedNodeCount = scenario.judgesLiveNodes ? max(1, ledger.liveCount) : ledger.nodeCount
+        // The argument `never` is the time to list for a value that did not get that far.
+        let timesUntilAll = ledger.waits(forNearlyAll: false, never: TimeSpan.never)
+        let timesUntilNearlyAll = ledger.waits(forNearlyAll: true, never: TimeSpan.never)
         propagation = Propagation(
             completeCount: ledger.count(heldBy: judgedNodeCount),
             incomplete: ledger.values(heldByFewerThan: judgedNodeCount),
             latencies: Quantiles(sorted: latencies), latencyCount: latencies.count,
-            waits: Quantiles(sorted: ledger.waits(forNearlyAll: false, never: .never)),
-            nearlyAllLatencies: Quantiles(sorted: ledger.waits(forNearlyAll: true, never: .never)))
+            waits: Quantiles(sorted: timesUntilAll),
+            nearlyAllLatencies: Quantiles(sorted: timesUntilNearlyAll))
 
         // Each value is due at all judged nodes except its origin.
         let acceptedCount = propagation.completeCount + propagation.incomplete.count
@@ -181,7 +187,14 @@ public struct RunReport: Sendable {
         addReach(from: measurements)
     }
 
-    /// Adds the share of the nodes that values have reached, and the nodes that it leaves out.
+    /// Adds the share of the nodes that values have reached. An *epidemic*, a run that gossips in
+    /// rounds or until convergence, gives it among the live nodes. Other runs give it among all
+    /// nodes, to agree with the results in stored files. If 10 of 100 nodes are down, and the rest
+    /// are reached:
+    ///
+    ///                   downCount   excludedCount   reachedShare
+    ///     an epidemic      10            10            100 %
+    ///     another run      10             0             90 %
     private mutating func addReach(from measurements: Measurements) {
         let ledger = measurements.ledger
 
@@ -190,9 +203,6 @@ public struct RunReport: Sendable {
             epidemic.downCount = ledger.nodeCount - ledger.liveCount
         }
 
-        // The share has two conventions. Epidemics, which gossip in rounds or until convergence,
-        // give it among the live nodes: reaching all 90 survivors of 100 nodes is 100 %. Other runs
-        // give it among all nodes, here 90 %, to agree with the results in stored files.
         let gossipsInRounds = scenario.broadcastProtocol.roundInterval != nil
         let isEpidemic = scenario.endsAtConvergence || gossipsInRounds
         if isEpidemic { epidemic.excludedCount = epidemic.downCount }

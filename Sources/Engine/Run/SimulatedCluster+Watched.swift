@@ -10,6 +10,8 @@ extension SimulatedCluster: WatchedCluster {
     /// With `inFlight: nil`, the method collects the messages in flight itself.
     var valueStates: ValueStates { valueStates(inFlight: nil) }
 
+    /// Returns the nodes that hold `value`. A durable node keeps its own clients' values on disk.
+    /// It counts as a holder even if it has restarted and has yet to load them.
     func spread(of value: ValueID) -> ValueSpread {
         simulation.includingStoredCopy(simulation.measurements.ledger.spread(of: value))
     }
@@ -78,9 +80,10 @@ extension SimulatedCluster: WatchedCluster {
             }
         }
 
-        // 2. The exact links that the protocol reports. A built-in protocol may come with a
-        //    topology of its own, such as a hub's star. Its links are drawn only if the scenario
-        //    has that same topology.
+        // 2. The exact links that the protocol reports. For example, `hub` sends over a star
+        // whatever the scenario's topology is. If that is a star too, the reported links replace
+        // it, because they show which node is the hub at present. If it is a grid, the neighbours
+        // remain those of the grid. The links of a protocol file are taken in any case.
         guard let chosenLinks = snapshot.protocolState.links else { return }
         let runsOnOwnTopology = broadcastProtocol.routing == .own(current.overlay)
         if runsOnOwnTopology || isProtocolFile { snapshot.neighbors = chosenLinks }

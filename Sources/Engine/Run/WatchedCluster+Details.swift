@@ -63,9 +63,10 @@ extension WatchedCluster {
             of: traffic, isSinceChange: start > .zero, isOver: phase == .finished,
             hasSpread: { status(of: $0).hasSpread })
 
-        // If values come one at a time, a single spreading value can halve the mean of the
-        // redundant copies, so it is left out there too. With a stream of overlapping values, or
-        // once the clients have stopped, the metrics use the plain mean over all values.
+        // `mean` gives the messages per value, and leaves `redundantCount`, the redundant copies
+        // per value, nil. The metrics then take the plain mean over all values. That will do unless
+        // values come one at a time: with one finished value and one that has just begun, it would
+        // be half the true figure. So in that case we supply a mean without the spreading values.
         let doValuesComeSingly = !current.workload.isConcurrent
         if phase == .operating, doValuesComeSingly {
             cost?.redundantCount = settledRedundantCount(of: traffic, status: status)
@@ -83,9 +84,9 @@ extension WatchedCluster {
         let log = watchLog.redundancy
 
         // Redundant copies keep arriving after the last node has a value. If the clients' newest
-        // value counted at once, the mean would dip with each new value, until its copies had
-        // arrived.
-        // Even if clients broadcast one value at a time, a `rate` of 0 turns them off.
+        // value counted at once, the mean would dip with each new value. So it counts only when the
+        // next has begun. If the clients are off (a `rate` of 0), no next value is due, and the
+        // newest could be left out for ever. It then counts as soon as it has spread.
         let doClientsBroadcast = current.workload.rate > 0
         let newestOfClients = doClientsBroadcast ? log.newestValues.last : nil
         let unsettled = log.newestValues.map(ValueID.init).filter { value in
@@ -114,6 +115,8 @@ extension WatchedCluster {
         let settledCount = isSimulated ? min(ledger.firstOpen, ledger.valueCount) : 0
         var ranges: [HeldRange] = []
         if settledCount > 0 {
+            // `firstOpen` moves only past values that all live nodes hold, so never past one that
+            // was not accepted. They all have the same holders, and the first can stand for them.
             ranges = [
                 HeldRange(values: 0...settledCount - 1, holders: ledger.holders(of: ValueID(0)))
             ]

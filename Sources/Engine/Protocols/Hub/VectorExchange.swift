@@ -16,7 +16,8 @@
 ///
 /// The budget divides the node's entries at its `offeredCount`. The older ones are *offered*: they
 /// were pushed to the peer, or it has had the chance to request them. A push carries about 16 kB of
-/// the entries that were never offered, but repeats only about 1 kB of the offered ones.
+/// the other entries, but repeats only about 1 kB of the offered ones. The count is an estimate
+/// that steers pushes, not a record of what has arrived, and may go down as well as up.
 struct VectorExchange: Sendable {
     /// A vector that was sent to a peer, and awaits its reply.
     private struct Comparison {
@@ -86,8 +87,10 @@ struct VectorExchange: Sendable {
         outstanding.removeAll { [round] in $0.deadline <= round }
 
         for peer in silentPeers {
-            // Every miss is counted, but the peer's time-out adapts only to its latest comparison:
-            // if that is missed and a reply still comes, the time-out doubles.
+            // A reply that comes after a miss shows a slow peer, and doubles its time-out. But
+            // replies do not say which comparison they answer. While a later comparison is still
+            // open, the next reply may be a punctual answer to that, so only a miss of the latest
+            // can make a reply count as late.
             let isLatest = !outstanding.contains { $0.peer == peer }
             self[budgetOf: peer].recordMiss(isLatest: isLatest)
         }
@@ -103,10 +106,15 @@ struct VectorExchange: Sendable {
             answerComparison(vector, from: peer, log: log, on: &host)
 
         case .tell(let received, let request):
+            // A `tell` with values and no request may be a reply, or a push from the peer: the two
+            // look alike. Each of the next two steps must guess.
+            //
+            // 1. Take it for a reply, so that a peer that has replied gets no push. If that is
+            // wrong, our push waits until the peer misses another comparison.
             endComparisons(with: peer)
 
-            // A reply shows that the peer can receive, and so renews its budget. A push from the
-            // peer shows no such thing. A `tell` with values and no request could be either.
+            // 2. Renew the budget only for a sure reply, which shows that the peer can receive.
+            // Otherwise, a peer behind a one-way cut could renew it for ever with its pushes.
             let mayBePush = request == nil && !received.isEmpty
             if !mayBePush { self[budgetOf: peer].recordReply(in: round) }
 
@@ -131,10 +139,12 @@ struct VectorExchange: Sendable {
 
     /// Ends all outstanding comparisons with `peer`, which has sent a `tell`.
     private mutating func endComparisons(with peer: NodeID) {
-        // A `tell` does not say which comparison it answers, so assume the oldest. If that vector
-        // had 40 entries and the node now has 45, the peer could request only those 40. The other 5
-        // count as never offered, even if `offeredCount` was already higher. At worst, a push then
-        // carries entries that the peer has.
+        // A `tell` does not say which comparison it answers, so assume the oldest, whose vector
+        // offered the least. If it had 40 entries and the node now has 45, the peer could request
+        // those 40, and the next push begins with the other 5.
+        //
+        // This replaces even a higher count, which is safe: a count that is too low only makes a
+        // push carry entries that the peer may have already.
         guard let oldest = outstanding.first(where: { $0.peer == peer }) else { return }
         self[budgetOf: peer].offeredCount = oldest.entryCount
         outstanding.removeAll { $0.peer == peer }

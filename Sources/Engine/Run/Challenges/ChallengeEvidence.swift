@@ -4,6 +4,10 @@
 ///
 /// A *failure* is a condition that the run has missed. A *gap* is a reason why the run cannot show
 /// whether it meets a condition.
+///
+/// A challenge sets upper limits on three metrics: the messages per operation, and the median and
+/// maximum *stable latency*. A value's stable latency is the time until the clients' reads stop
+/// missing it; it is 0 if no read has missed the value.
 package struct ChallengeEvidence {
     let scenario: Scenario
     /// The changes and faults that have occurred.
@@ -65,14 +69,17 @@ package struct ChallengeEvidence {
         if !isFinished { gaps = [.unfinished] }
 
         let statistics = snapshot.statistics
-        // Each value that reaches all nodes adds a stable latency. Before the first, there is no
-        // latency to judge, and the count of messages is still too low.
+        // The statistics record a value's stable latency, be it 0 or more, when the value has
+        // reached all nodes. Until one has, there is no latency to judge, and the count of messages
+        // is still too low.
         let hasCompleteValue = statistics.stable.count > 0
         // The statistics begin at the last change, so they cannot judge a whole run with changes.
         let isFinishedWithChanges = isFinished && snapshot.disturbances.hasChanges
         if hasCompleteValue, !isFinishedWithChanges {
-            // The statistics give nil for stable latencies that are all 0, which happens if no read
-            // has missed a value. Values have spread here, so 0 is a result, and keeps the limits.
+            // The fallback is for the two stable latencies, which the statistics give as nil if all
+            // are 0. Values have spread and no read has missed them, so the challenge should see a
+            // latency of 0, and not a gap. The third metric has a value from the clients' first
+            // operation on.
             measure = { $0.value(in: statistics) ?? 0 }
         } else {
             measure = { _ in nil }

@@ -1,25 +1,29 @@
-/// Measures the effect of a changed setting, by running the values since the change again with the
-/// old setting. That second run is the *control run*, and supplies the baseline of the comparison.
+/// Measures the effect of a setting that the user has changed, by simulating the same broadcasts
+/// with and without the change. The values from before the change would not be a fair comparison,
+/// because they also differ in their origins, load and gossip.
 ///
-/// The values before the change would not be a fair baseline, because they also differ in their
-/// origins, load and gossip. Instead, two copies of the cluster continue from before the change,
-/// with the same requests. The *baseline* side keeps the old setting, and the *changed* side gets
-/// the new one. The *live run*, which the user watches, is never touched.
+/// Three runs are involved. The two *sides* are copies of the cluster from before the change, and
+/// get the same requests:
 ///
-/// A value that spans the change or meets a fault is left out on both sides. A loss rate and nodes
-/// that stay down do not count as faults here. Leaving out the values that they delay would hide
-/// the failures of the more fragile setting.
+///     live run        the run that the user watches; it is only read here
+///     changed side    gets the new setting, and so repeats the live run
+///     baseline side   keeps the old setting; it is the experiment's *control*
 ///
 /// Both sides run ahead of the live run's clock, because a value's course depends on later
 /// requests, which may share its batches. They assume that the user gives no further command. If
-/// the user does, both sides return to a checkpoint before that command.
+/// the user does, they return to a checkpoint before that command.
 ///
 /// `PairedRun` simulates the two sides, and groups their finished values into *samples*: one or
-/// more values that began together. This type adds up the samples into a `ControlledResult`:
+/// more values that began together. It omits values that meet a fault. This type adds up the
+/// samples into a `ControlledResult`:
 ///
 ///     runs.samples    0   1   2   3   4   5   6   7
 ///     latencies       ─────────▶|                       those that the live run has finished
-///     messages        ─────────────────────▶|           the *forecast*, which looks further
+///     messages        ─────────────────────▶|           the forecast
+///
+/// The *forecast* predicts the cost in messages. The values that the user has seen are too few for
+/// a steady count, so it takes the first few hundred values, whether the live run has reached them
+/// or not, or fewer if they take too much work to simulate (see `CostForecast`).
 ///
 /// The result depends only on the commands up to the moment shown, so the experiment remains usable
 /// after any seek or command.
@@ -32,7 +36,7 @@ package struct ControlledExperiment: Sendable {
         var lastDelivery = Instant.zero
     }
 
-    /// The largest cluster that gets a control. Merely copying a larger one would stall the screen.
+    /// The largest cluster for an experiment. Merely copying a larger one would stall the screen.
     private static let maxNodeCount = 20_000
 
     private(set) var runs: PairedRun
@@ -63,10 +67,7 @@ package struct ControlledExperiment: Sendable {
     /// Simulates in small steps while `shouldContinue` returns true, and returns the result for the
     /// moment that `history` shows. If the steps were too few, it has fewer values.
     ///
-    /// If `countsMessages`, the result also has the costs in messages. They are counted over the
-    /// forecast, up to a few hundred values, because the values that the user has seen would be too
-    /// few. In slow motion, the first of them takes ten seconds with long batches, and the share of
-    /// anti-entropy settles only after a whole gossip interval.
+    /// If `countsMessages`, the result also has the forecast of the costs in messages.
     package mutating func result(
         for history: RunHistory, countsMessages: Bool, while shouldContinue: () -> Bool
     ) -> ControlledResult {
@@ -119,8 +120,8 @@ package struct ControlledExperiment: Sendable {
 
     /// Returns the sum of the samples that the live `run` has finished.
     ///
-    /// Both sides know each sample's whole course. But the changed side stands for the live run, so
-    /// the result hides its deliveries after now, which the user has not seen yet. A sample that is
+    /// `ControlledResult.add(_:at:)` takes all of a sample's deliveries on the baseline, but on the
+    /// changed side only those up to now, which the user has seen in the live run. A sample that is
     /// still spreading would thus lack its slowest deliveries on that side alone, and make the new
     /// setting look faster. The sum therefore ends before the first such sample.
     private mutating func finishedSamples(in run: WatchedRun) -> Tally {
@@ -129,7 +130,8 @@ package struct ControlledExperiment: Sendable {
         if let old = tally {
             // After a rewind, the tally may contain values that have not finished yet.
             let isFromFuture = old.lastDelivery > now
-            // An empty tally may date from before the first value, whose number a result needs.
+            // `emptyResult` fixes the number of the first compared value, and uses 0 while none has
+            // begun. So an empty tally is made anew, in case one has begun since.
             let isEmpty = old.sampleCount == 0
             if isFromFuture || isEmpty { tally = nil }
         }
@@ -166,7 +168,8 @@ package struct ControlledExperiment: Sendable {
         guard count > 0 else { return nil }
         let totals = runs.samples[count - 1].totals
 
-        // The totals may still be empty, because they skip a warm-up (`PairedRun.isInWarmUp`).
+        // If clients send a fast stream of values, the totals skip the first ones, during which the
+        // traffic is still building up. So far there may be no others.
         return totals.changed.valueCount > 0 ? totals : nil
     }
 

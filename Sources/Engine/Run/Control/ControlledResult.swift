@@ -96,22 +96,23 @@ extension ControlledResult.Figures {
         if isOver, !record.reachedByGossip.isEmpty { hasShortcut = true }
 
         let lackingCount = record.receiverCount - latencies.count
-        if !isOver {
+        guard isOver else {
             backlog.addPending(lackingCount)
-        } else if record.outcome == .complete {
-            addCompletion(of: record)
-        } else if record.outcome == .stopped {
-            backlog.addMissing(lackingCount)
-        } else {
-            backlog.addHeldUp(lackingCount)
+            return
+        }
+        switch record.outcome {
+        case .complete: addCompletion(of: record)
+        case .stopped: backlog.addMissing(lackingCount)
+        // Of these three, only `stalled` occurs: a sample has no spreading or disturbed values.
+        case .stalled, .spreading, .disturbed: backlog.addHeldUp(lackingCount)
         }
     }
 
     /// Records that a value, whose deliveries are in `period` already, has reached all live nodes.
     private mutating func addCompletion(of record: ValueRecord) {
-        // A period keeps extra figures for *timely* values, which have met no fault. All compared
-        // values are timely, and any list other than nil says so. The list's elements would only
-        // fill a histogram that is read for the live run, not for an experiment.
+        // `period` keeps separate figures for *timely* values, which have met no fault, as is true
+        // of all compared values. Passing `[]` rather than nil as `timelyLatencies` counts the
+        // value as timely. Its single deliveries are not needed for those figures here.
         period.record(
             RunPeriod.Completion(value: record.value, latency: record.latencies.last ?? .zero),
             stableLatency: record.stableLatency, timelyLatencies: [])
@@ -121,8 +122,12 @@ extension ControlledResult.Figures {
     }
 }
 
-/// Each method adds one value that `count` nodes lack, with all these deliveries in the same group.
-/// A detour is a way around a fault, so the compared values have none.
+/// A backlog sorts the deliveries that have not happened into `pending`, `heldUp` and `missing`.
+/// Each method adds one value that `count` nodes lack to the group in its name.
+///
+/// `Backlog.add` chooses the group from its arguments: `missing` if the value `hasStopped`, and
+/// otherwise `heldUp` for the delayed deliveries and `pending` for the rest. Its `detourCount` is
+/// for deliveries that go around a fault, which the compared values have not met.
 extension Backlog {
     fileprivate mutating func addPending(_ count: Int) {
         add(lackingCount: count, delayedCount: 0, detourCount: 0, hasStopped: false)

@@ -5,8 +5,10 @@
 /// records of values that no longer spread, and removes finished records with `takeRecords` once
 /// `hasSettled` is true.
 ///
-/// A value that meets a *fault* is left out of the comparison. Faults are cuts, crashes and the
-/// like, and also the user's *message commands*, such as "drop the next message from n1 to n2".
+/// A value that meets a *fault* is left out of the comparison. Faults are cuts, pauses and the
+/// like, and also the user's *message commands*, such as "drop the next message from n1 to n2". A
+/// crash or a restart affects the values that are spreading at that moment. Values that begin at a
+/// running node while another is down are compared: both sides simply have one node less.
 ///
 /// Some methods that only read are `mutating`, for speed. A mutating method works in place, whereas
 /// an unoptimized build makes a temporary copy of the large `cluster` struct to read from it.
@@ -90,15 +92,17 @@ struct ExperimentArm: Sendable {
     /// Tells the recorder what a new value would meet now.
     private mutating func updateConditions() {
         let broadcastProtocol = cluster.simulation.current.broadcastProtocol
-        // Nodes that stay down do not count as a fault: both sides simply have fewer nodes.
         let hasFaultOtherThanKill = cluster.simulation.faults.contains { $0.killed == nil }
         // A command such as "drop" may still be waiting for its message.
         let hasMessageCommand = !cluster.simulation.pendingCommands.isEmpty
-        // The recorder marks the values that anti-entropy has brought ahead of the protocol's own
-        // forwarding. If the protocol forwards nothing, there is no such shortcut to mark.
+        // The screen points out when anti-entropy has overtaken the protocol's own forwarding, as
+        // that helps to explain the latencies. So the recorder watches for it, unless the protocol
+        // forwards nothing that could be overtaken.
         let forwardsValues = !broadcastProtocol.rule.sendsNothing
         let antiEntropyBesideForwarding = forwardsValues ? broadcastProtocol.antiEntropy : nil
 
+        // In a *stream*, clients send values at a short fixed interval. The recorder then charges
+        // messages to values in another way.
         recorder.conditions = ValueRecorder.Conditions(
             nodeStates: cluster.simulation.outages.states,
             hasFault: hasFaultOtherThanKill || hasMessageCommand,
@@ -132,20 +136,22 @@ struct ExperimentArm: Sendable {
         }
     }
 
-    /// Asks the simulation for the state of each value of `records`, such as in flight or blocked.
+    /// Returns the state of each value of `records`, such as in flight or blocked. `ValueSurvey`
+    /// works that out from the cluster's messages and nodes.
+    ///
+    /// It also serves the dashboard, and so takes two inputs that do not matter here:
+    ///
+    /// * The time of a value's acceptance, with which it searches the log of past faults. An arm
+    ///   passes an empty log, so the time of the request will do.
+    /// * The number of accepted values, which it merely copies into its result.
     private mutating func surveyStates(of records: [ValueRecord]) -> ValueStates {
-        // The survey needs the time of acceptance only to search the log of past faults, and an arm
-        // keeps no such log. So `requestedAt` will do, which unlike `acceptedAt` is never nil.
         let spreads = records.map {
             ValueSpread(
                 value: $0.value, origin: $0.origin, acceptedAt: $0.requestedAt,
                 holders: cluster.simulation.holdings.holders(of: $0.value))
         }
-        // The survey also takes the number of accepted values, which does not affect the states of
-        // the listed values.
-        let acceptedCount = spreads.count
         return ValueSurvey.states(
-            of: spreads, among: acceptedCount, in: cluster, faults: FaultLog())
+            of: spreads, among: spreads.count, in: cluster, faults: FaultLog())
     }
 
     /// Returns the time without a delivery after which a value in `state` counts as stalled. Values

@@ -1,9 +1,15 @@
 /// The collection of finished values from the two sides of a `PairedRun`: the *changed* side, which
-/// has a new setting, and the *baseline*, which has the old one.
+/// has a new setting and repeats the run that the user watches, and the *baseline*, which has the
+/// old setting.
 ///
 /// Each side keeps a `ValueRecord` for each of its values, oldest first. Once the oldest records
 /// are final on both sides, they are removed and become a `Sample`. If one of them has met a
 /// fault, they are omitted instead.
+///
+/// The first samples form the `forecast`, from which the screen predicts the messages per value
+/// under each setting. It has *room* for more samples until it has 250 values, or until the sides
+/// have spent a fixed allowance of `work` (simulated events and messages) on it. The allowance is
+/// granted anew when work may have gone into values that do not count, so room can come back.
 ///
 /// Some members that only read are `mutating`, which keeps an unoptimized build from making
 /// temporary copies of the clusters.
@@ -17,7 +23,7 @@ extension PairedRun {
         let totals: Pair<SpreadingCost>
 
         var start: Instant { records.changed[0].requestedAt }
-        /// The time of the last delivery in the live run.
+        /// The time of the last delivery on the changed side.
         var end: Instant { records.changed.map(\.progressAt).reduce(start, max) }
     }
 
@@ -30,8 +36,8 @@ extension PairedRun {
         baseline.giveUpIdleValues(at: now)
         while !isHalted, takeSample(at: now) {}
 
-        // The forecast (the first samples, over which messages are counted) is complete if it is
-        // full, or if no value is open and none is to come.
+        // The forecast is complete if it has no room left, or if no value is open and none is to
+        // come.
         if let oldestOpenRecord = changed.recorder.records.first {
             sampledUntil = oldestOpenRecord.requestedAt
             forecast.isComplete = !hasRoomInForecast
@@ -71,7 +77,8 @@ extension PairedRun {
 
     /// Appends a sample, and counts it towards the costs, the forecast and the limit of values.
     private mutating func addSample(of records: Pair<[ValueRecord]>, beginningAt start: Instant) {
-        // The messages of the warm-up do not count, and do not use up the forecast.
+        // A sample of the warm-up adds nothing to the totals, so it uses none of the forecast's 250
+        // values. The work that it took is forgiven too.
         var totals = samples.last?.totals ?? Pair { _ in SpreadingCost() }
         if isInWarmUp(start) {
             forecast.renewWorkAllowance(at: work)
@@ -80,7 +87,8 @@ extension PairedRun {
             for record in records.changed { totals.changed.add(record.cost) }
         }
 
-        // The forecast has no holes: it extends to this sample, over any that had no room before.
+        // `sampleCount` marks where the forecast ends in `samples`, so it covers all earlier
+        // samples: those of the warm-up, and any that came while the allowance was used up.
         if hasRoomInForecast { forecast.sampleCount = samples.count + 1 }
         samples.append(Sample(records: records, totals: totals))
         valueCount += records.changed.count
@@ -105,14 +113,20 @@ extension PairedRun {
         }
     }
 
-    /// True if clients will send more. If they send requests at a rate (`isConcurrent`), that
-    /// includes their final reads.
+    /// True if requests are still to come that would add to the samples or to their costs.
     private var expectsRequests: Bool {
         mutating get {
             let phase = changed.cluster.simulation.phase
+
+            // If clients send requests at a rate, wait for the reads with which a run ends too:
+            // they count as operations in the messages per operation. Each side makes these reads
+            // itself, so both must have finished.
             if changed.cluster.simulation.current.workload.isConcurrent {
                 return phase != .finished || baseline.cluster.simulation.phase != .finished
             }
+
+            // Otherwise only the clients' next request matters. The baseline has no clients, and
+            // merely repeats the requests of the changed side.
             return phase == .operating && changed.cluster.simulation.nextOperation != nil
         }
     }

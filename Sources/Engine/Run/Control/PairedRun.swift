@@ -16,6 +16,9 @@
 /// * Neither side passes `horizon`, so a command after `horizon` leaves the whole pair valid. That
 ///   is why a copy of the pair can serve as a checkpoint.
 ///
+/// A value is *omitted* from the samples if it meets a fault, such as a partition, because its
+/// latency then says little about the setting.
+///
 /// This file advances the two sides. `PairedRun+Samples.swift` collects their finished values.
 struct PairedRun: Sendable {
     /// The simulated time between two looks for finished values.
@@ -42,7 +45,8 @@ struct PairedRun: Sendable {
     /// The time before which every value is in a sample or omitted. It is the start of the oldest
     /// value that is still open or, without such a value, the end of the latest slice.
     var sampledUntil = Instant.zero
-    /// The choice of the first samples over which messages are counted.
+    /// The first samples, from which the screen predicts the messages per value on each side. It
+    /// takes samples until it has enough values, or has used up an allowance of `work`.
     var forecast = CostForecast()
 
     /// True if the runs will go no further: they have reached the `limit`, or a protocol file (a
@@ -55,8 +59,10 @@ struct PairedRun: Sendable {
     init(of change: SettingChange, in history: RunHistory) {
         self.change = change
         let scenario = history.run.scenario
-        let checkpoint = history.checkpoint(beforeCommand: change.commands.lowerBound)
-        let isNewRun = change.commands.isEmpty
+        // The commands that made the change, as a range of indices into the history's commands.
+        let commandIndices = change.commands
+        let checkpoint = history.checkpoint(beforeCommand: commandIndices.lowerBound)
+        let isNewRun = commandIndices.isEmpty
         // Copies of a protocol file's node would all share one object in the Python process.
         let canCopyNodes = scenario.broadcastProtocol.traits.file == nil
 
@@ -147,8 +153,9 @@ struct PairedRun: Sendable {
             return
         }
 
-        // The command may lead to values that the samples lack, so even a complete forecast is open
-        // again until the end of the slice.
+        // The command may start a value right now, as a broadcast does. So we can no longer claim
+        // that the forecast has all its values, or that the samples cover any time after now. The
+        // end of the slice works both out again.
         forecast.isComplete = false
         sampledUntil = min(sampledUntil, changed.cluster.now)
 
@@ -156,8 +163,8 @@ struct PairedRun: Sendable {
         if case .broadcast = command { return }
         if let counterpart = counterpart(of: command) { baseline.apply(counterpart) }
 
-        // The command may end a long partition, whose values were all omitted. The work spent on
-        // them must not keep later values out of the forecast.
+        // The command may end a long partition, whose values were all omitted. Simulating them may
+        // have used up the forecast's allowance of work, and would keep later values out of it.
         forecast.renewWorkAllowance(at: work)
 
         let isLastOfChange = commandCount == change.commands.upperBound
@@ -179,17 +186,26 @@ struct PairedRun: Sendable {
         case .broadcast, .change(.rate), .change(.pace), .message: return nil
         // The baseline keeps the old topology and network.
         case .change(.overlay), .change(.network): return nil
-        // It also keeps the old protocol, with one exception. The dashboard switches anti-entropy
-        // on by itself at the first fault. That is not the change to be measured, so if the old
-        // protocol has none and the new one spreads by the same rule, `difference` adds it to both.
-        case .change(.broadcastProtocol):
-            let difference = change.difference(in: changed.cluster.current)
-            let baselineProtocol = difference.scenarios.baseline.broadcastProtocol
-            let isNew = baselineProtocol != baseline.cluster.current.broadcastProtocol
-            return isNew ? .change(.broadcastProtocol(baselineProtocol)) : nil
+        // It also keeps the old protocol, except that it may have to gain anti-entropy.
+        case .change(.broadcastProtocol): return protocolChangeForBaseline()
         case .change(.nemesis), .partition, .strike, .heal, .healLinks, .restart, .resume:
             return command
         }
+    }
+
+    /// Returns the command that gives the baseline the protocol that it should have, now that the
+    /// changed side has switched its own; nil if the baseline has that protocol already.
+    ///
+    /// Whatever the changed side switches to, the baseline should have the protocol from before the
+    /// measured `change`, with one exception. The dashboard switches anti-entropy on by itself at
+    /// the first fault, and that is not the change to be measured. So if the old protocol lacks
+    /// anti-entropy, and the changed side spreads by the same rule and has it, the baseline gets it
+    /// too. `ScenarioDifference` applies this rule.
+    private mutating func protocolChangeForBaseline() -> LiveCommand? {
+        let difference = change.difference(in: changed.cluster.current)
+        let dueProtocol = difference.scenarios.baseline.broadcastProtocol
+        let isNew = dueProtocol != baseline.cluster.current.broadcastProtocol
+        return isNew ? .change(.broadcastProtocol(dueProtocol)) : nil
     }
 
     /// Starts the comparison. From now on, the baseline gets its requests from the changed side.

@@ -119,7 +119,14 @@ struct ValueRecorder: Sendable {
         records[index].stableLatency = checker.stableLatency(ofComplete: value)
     }
 
-    /// Adds a message to the cost of the value that it disseminates, or else of the newest value.
+    /// Adds a message to the cost of a value:
+    ///
+    ///     the message disseminates     it is charged to
+    ///     no value (gossip, say)       the newest value
+    ///     a value without a record     no value
+    ///     a value with a record        that value; in a stream, the newest value
+    ///
+    /// For a batch, its first value decides.
     private mutating func charge(_ content: Message.Content) {
         let newest = records.count - 1
         guard newest >= 0 else { return }
@@ -128,17 +135,19 @@ struct ValueRecorder: Sendable {
             records[newest].cost.messageCount += 1
             return
         }
-        // A value from before the recording, or one whose record has been taken, is not charged.
+        // This message serves a value from before the recording, or one whose record has been
+        // taken. It is no cost of the present records, not even in a stream.
         guard let index = index(of: value) else { return }
 
-        // A batch is charged to its first value. In a stream, a few values happen to be first in
-        // most batches, so the costs of single values would be erratic. Charging the newest value
-        // instead counts the messages by their time of sending, which is steady.
+        // In a stream, a few values happen to be first in most batches, so the costs of single
+        // values would be erratic. Charging the newest value counts the messages by their time of
+        // sending, which is steady.
         records[conditions.isStream ? newest : index].cost.messageCount += 1
     }
 
     /// Returns true if a message belongs to the anti-entropy that runs beside the dissemination.
     private mutating func isGossip(_ content: Message.Content) -> Bool {
+        // `kind` tells only dissemination from all the rest, which is sorted out below.
         if case .dissemination = content.kind { return false }
         guard let gossip = conditions.gossip else { return false }
 
@@ -146,8 +155,9 @@ struct ValueRecorder: Sendable {
         // sends plain values and digests, without one.
         if content.controlMessage == nil { return true }
 
-        // Anti-entropy with version vectors is carried out by the protocol itself, so it does use
-        // verbs (`compare` and `tell`). Then every repair counts, but no mere acknowledgement.
+        // Anti-entropy with version vectors does use verbs (`compare` and `tell`). `purpose()`
+        // looks up what the protocol declares a verb to be for. Any verb for repair counts here, so
+        // the protocol's other repairs are not told apart from anti-entropy.
         return gossip.usesVectors && content.purpose() == .repair
     }
 }

@@ -41,7 +41,7 @@ extension Condition {
             case .number(let number): MeanEstimate(meanAllowingInfinity: [number])
             case .quantity(let other): estimate(other)
             }
-        guard left.count > 0, right.count > 0 else { return .infinity }
+        guard left.isMeasuredForGoal, right.isMeasuredForGoal else { return .infinity }
 
         // An estimate without an interval, such as that of a single run, is taken as exact.
         let typical = left.typicalValue
@@ -75,7 +75,9 @@ extension Condition {
         switch relation {
         case .atMost, .below: max(0, value) / limit
         case .atLeast, .above: limit / max(0, value)
+        // Goals such as `lost = 0` are divided by 1 instead of 0, so 2 lost values rank before 5.
         case .equal: 1 + abs(value - limit) / max(1, limit)
+        // The divisor is the tolerance itself, so that the ratio is 1 at its edge.
         case .near: abs(value - limit) / (abs(limit) / 10)
         }
     }
@@ -112,8 +114,17 @@ extension Quantity {
     }
 }
 
+/// A goal reads an estimate in one of three states:
+///
+///     count     mean       meaning
+///     0         nil        not measured, which fails the goal
+///     above 0   nil        infinite, such as the time for a value that never arrives
+///     above 0   a number   that number
 extension MeanEstimate {
-    /// Creates the p95 of the times until all nodes knew of a crash; 0 if there are none.
+    /// Creates the 95th percentile of the times until all nodes knew of a crash.
+    ///
+    /// Without a crash, nothing was detected late, so the result is 0 and meets an upper limit. The
+    /// percentile is stored as a sample of one number, and so counts as measured even then.
     package init(detectionTimes times: [Double]) {
         let p95 = times.isEmpty ? 0 : times.sorted()[(times.count - 1) * 95 / 100]
         self.init(withoutInterval: p95, count: 1)
@@ -134,6 +145,8 @@ extension MeanEstimate {
         mean = value.isFinite ? value : nil
         interval = nil
     }
+
+    fileprivate var isMeasuredForGoal: Bool { count > 0 }
 
     /// The estimated number of a sample that is not empty; it may be infinite.
     fileprivate var typicalValue: Double { mean ?? .infinity }

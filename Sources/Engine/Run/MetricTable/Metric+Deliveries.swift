@@ -2,7 +2,8 @@
 /// redundant copies, and about each kind of message.
 ///
 /// A row lists its name, unit, title, path in the JSON report, definition for the guide, and
-/// formula.
+/// formula. A row that the JSON report lacks has no path, and may name with `of:` the data that it
+/// needs. A *redundant copy*, or duplicate, is a value that arrives at a node which has it already.
 extension Metric {
     /// The mean latency per delivery, and its quantiles from the minimum to the maximum.
     static let ofDeliveries: [Metric] = [deliveryMean] + Quantiles<Int>.shares.map(delivery)
@@ -30,11 +31,15 @@ extension Metric {
         "duplicates-per-node", .decimal, "duplicates per node",
         path: ["propagation", "duplicates-per-node"],
         "The redundant copies per node and value, without nodes that never ran.",
-        .statistics {
-            let pairCount = $0.nodeCount * $0.traffic.broadcastCount
-            return pairCount == 0 ? nil : Double($0.traffic.redundantCopies) / Double(pairCount)
+        .statistics { run in
+            // The statistics' `nodeCount` already leaves out the nodes that never ran.
+            let pairCount = run.nodeCount * run.traffic.broadcastCount
+            return pairCount == 0 ? nil : Double(run.traffic.redundantCopies) / Double(pairCount)
         })
 
+    /// Like `duplicatesPerNode`, but steady while the user watches values spread one at a time. A
+    /// value that has just begun has caused few duplicates yet, and would pull the mean down.
+    /// Leaving it out needs the counts for single values (`.valueCosts`).
     package static let settledDuplicates = Metric(
         "settled-duplicates", .decimal, "duplicates per node", of: .valueCosts,
         "The redundant copies per node and value. Unless requests come at a rate, it leaves out "
@@ -42,16 +47,18 @@ extension Metric {
         .statistics { run in
             guard run.nodeCount > 0 else { return nil }
 
-            // `redundantCount` is the number of copies per value, without the values named above.
-            if let copiesPerValue = run.valueCost?.redundantCount {
-                return copiesPerValue / Double(run.nodeCount)
+            // The mean over the *settled* values, whose duplicates are taken to have arrived.
+            if let duplicatesPerValue = run.valueCost?.redundantCount {
+                return duplicatesPerValue / Double(run.nodeCount)
             }
 
-            // Where it is not available, use all values.
+            // There is no such mean if requests come at a rate, if the clients have stopped, or if
+            // no value has settled yet. Take the mean over all values then.
             let traffic = run.traffic
             guard traffic.broadcastCount != 0 else { return nil }
-            let copiesPerValue = Double(traffic.redundantCopies) / Double(traffic.broadcastCount)
-            return copiesPerValue / Double(run.nodeCount)
+            let duplicatesPerValue =
+                Double(traffic.redundantCopies) / Double(traffic.broadcastCount)
+            return duplicatesPerValue / Double(run.nodeCount)
         })
 
     /// The keys in the JSON report under which each kind of message has its counts.

@@ -13,27 +13,32 @@
 /// The latencies come in families, with one metric for each quantile. In this file, `share` always
 /// means that quantile: 0.5 for the median, and 1 for the maximum.
 ///
-///     family           the time until                          a miss is
+///     family           the time until                          a miss is         its variant
 ///     untilAll         all live nodes have a value             infinitely late
 ///     untilNearlyAll   99 % of them have it                    infinitely late
-///     latency          all live nodes have a value             left out
-///     stable           clients' reads keep showing a value     left out
-///     delivery         one node has a value                    left out
+///     latency          the same as for `untilAll`              left out          `untilAll`
+///     stable           clients' reads keep showing a value     left out          made below
+///     delivery         one node has a value                    left out          made below
+///
+/// Two single metrics also leave misses out, and get variants below: `deliveryMean`, and `rounds`,
+/// the gossip rounds until convergence.
 extension Metric {
     /// Returns true if two reaches differ by at most 1 % of the larger.
     package static func isSameReach(_ one: Double, _ other: Double) -> Bool {
         min(one, other) >= 0.99 * max(one, other)
     }
 
-    /// True if a goal on this metric already demands some reach. That holds for the metrics of
-    /// reach and coverage themselves, and for the times that become infinite if values miss nodes.
+    /// True if a goal on this metric already demands some reach, so that the second defence is not
+    /// needed. This goes by the metric alone, whether the goal is for the end of a run or not.
     package var boundsReach: Bool {
         if Self.ofReach.contains(self) || Self.coverageColumns.contains(self) { return true }
 
+        // These metrics leave misses out, but a goal on them does not: at the end of a run with
+        // misses, it reads their variant instead (the first defence).
         let hasVariantWithMisses = Self.variantsWithMisses[self] != nil
         if hasVariantWithMisses { return true }
 
-        // These families have metrics for the quantiles above 0, from the median to the maximum.
+        // These two families count misses themselves. They have no metric for the minimum.
         return Self.sharesAboveMinimum.contains { share in
             self == Self.untilAll(share) || self == Self.untilNearlyAll(share)
         }

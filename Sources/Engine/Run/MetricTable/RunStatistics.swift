@@ -15,7 +15,7 @@ protocol RunStatistics {
     var missingCount: Int { get }
     /// The number of values that some node lacks, be it live or down. A crash erases a node's
     /// values, so with 10 values that have reached everyone and one node down, this is 10 and
-    /// `missingCount` is 0. (The report on a run until convergence ignores nodes that are down.)
+    /// `missingCount` is 0.
     var incompleteAtAnyNodeCount: Int { get }
 
     /// Returns a quantile of the times until all live nodes had a value, in milliseconds.
@@ -26,6 +26,9 @@ protocol RunStatistics {
 }
 
 extension RunReport: RunStatistics {
+    /// One kind of run is an exception to the rule above. If it spreads a single value and is
+    /// judged by its live nodes alone (`Scenario.judgesLiveNodes`), the report ignores nodes that
+    /// are down, and this equals `missingCount`.
     var incompleteAtAnyNodeCount: Int { propagation.incomplete.count }
 
     func latency(at share: Double) -> Double? { propagation.latencies[share]?.inMilliseconds }
@@ -36,11 +39,12 @@ extension RunReport: RunStatistics {
 }
 
 extension RunFigures: RunStatistics {
-    /// `RunFigures.incompleteCount` looks only at live nodes, unlike a report's `incomplete`.
+    /// `RunFigures` has the same number under another name: the values that a live node lacks.
     var missingCount: Int { incompleteCount }
 
     var incompleteAtAnyNodeCount: Int {
-        // A node that is down lacks every accepted value.
+        // A node that is down lacks every accepted value. `countIfAnyNodeIsDown` is the number of
+        // accepted values in that case, and nil if all nodes are live.
         if let acceptedValueCount = countIfAnyNodeIsDown { return acceptedValueCount }
 
         // All nodes are live, so the two counts agree.

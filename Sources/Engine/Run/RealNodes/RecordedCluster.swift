@@ -95,7 +95,9 @@ struct RecordedCluster: WatchedCluster {
         now = max(now, min(instant, recording.end))
         let hasReplayedAll = nextInstant == nil
 
-        // The recording may go on for a moment after the event that ends the run.
+        // The recording may go on for a moment after the event that ends the run. Jump to its end,
+        // even past `instant`: `RunHistory` stops advancing a finished run, and would otherwise
+        // stay short of the end, as if the user were looking at the past.
         if phase == .finished && hasReplayedAll { now = max(now, recording.end) }
 
         // A closed recording gets no more events, so its end finishes the run in any case.
@@ -112,7 +114,8 @@ struct RecordedCluster: WatchedCluster {
 
     /// Updates all fields with the next event of the recording.
     private mutating func replay(_ next: RecordedEvent) {
-        // This must precede `measurements.fold`, which adds the change to the earlier ones.
+        // `applyChange` asks the measurements whether the topology has changed before. It must do
+        // so before `measurements.fold` below, or it would find this very change.
         if case .changed(let change) = next.event { applyChange(change) }
 
         // The measurements work out which nodes a fault cuts off from a value, by following the
@@ -189,12 +192,15 @@ struct RecordedCluster: WatchedCluster {
         change.apply(to: &current)
         guard change.overlay != nil else { return }
 
-        // Each earlier change has ended one of the run's periods.
-        let replacesFirstTopology = measurements.periods.ended.allSatisfy {
-            $0.change.overlay == nil
+        // The measurements divide the run into periods. Each earlier change of settings has ended
+        // one, and is stored with it.
+        let hasTopologyChangedBefore = measurements.periods.ended.contains { period in
+            period.change.overlay != nil
         }
-        // Save the finding on the first topology, before `usedLinks` forgets it.
-        if replacesFirstTopology { hasIgnoredFirstTopology = !usedLinks.followsSuggestion }
+
+        // If the nodes have ignored their first topology, that counts for the whole run (see
+        // `ignoresTopology`). Save the finding before `usedLinks` forgets it.
+        if !hasTopologyChangedBefore { hasIgnoredFirstTopology = !usedLinks.followsSuggestion }
         usedLinks = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)
     }
 
