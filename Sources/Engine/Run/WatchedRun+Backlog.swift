@@ -13,16 +13,21 @@ package struct UndisturbedValues: Hashable, Sendable {
 /// arrival of one value at one node, and a `Backlog` counts the deliveries that have not happened.
 /// A value is *complete* once every live node holds it.
 ///
-/// The backlog shows a delivery that a fault has delayed as *held up*, also after the fault has
-/// ended. The exception is a *detour*: the fault is still there, but the value can get around it to
-/// the node. Such a delivery is shown as under way.
+/// The missing deliveries of a value nest as follows. If the value has stopped for good, the
+/// backlog shows them all as never to happen instead.
+///
+///     lacking: the live nodes that do not hold the value
+///     ├─ not delayed by any fault                          shown as under way
+///     └─ delayed by a fault, which may have ended since
+///        ├─ on a detour around a fault that still lasts    shown as under way
+///        └─ without a detour                               shown as held up
 extension WatchedRun {
     /// Returns the missing deliveries of the values with the numbers `values`. `snapshot` must be
     /// that of this moment. O(incomplete values).
     ///
-    /// The `earlier` values add only those deliveries that a fault delays. When the dashboard
-    /// compares the times before and since a cut, it charges them to the time since the cut, even
-    /// though their values began before it.
+    /// Of the `earlier` values, only the delayed deliveries are added. For example, a value is
+    /// still spreading when a cut begins, and the cut keeps it from three nodes. The dashboard
+    /// counts these three deliveries for the time since the cut, although the value is older.
     package func backlog(
         of values: Range<Int>, andDelaysOf earlier: Range<Int> = 0..<0, in snapshot: ClusterSnapshot
     ) -> Backlog {
@@ -56,20 +61,18 @@ extension WatchedRun {
     package func undisturbedValues(of period: RunPeriod, in snapshot: ClusterSnapshot)
         -> UndisturbedValues
     {
-        // Start with the complete values that no fault delayed at any node. The period calls them
-        // *whole*, and has one entry for each in `timely.propagation`.
-        var undisturbed = UndisturbedValues(
-            count: period.timely.propagation.count,
-            deliveries: period.timely.deliveriesOfWholeValues)
+        // 1. The complete values. The period has already summed up those that were undisturbed.
+        let completeCount = period.timely.propagation.count
+        let latenciesOfComplete = period.timely.deliveriesOfWholeValues
+        var undisturbed = UndisturbedValues(count: completeCount, deliveries: latenciesOfComplete)
 
-        // Add the incomplete values. If the settings have changed since `period`, its incomplete
-        // values have met that change, and `sinceChange` is empty. Otherwise it is all the period's
-        // values. (A change of the load alone ends a period, but disturbs no value.)
+        // 2. The incomplete values. Those that began under earlier settings were still spreading
+        //    when the settings changed, so they are disturbed. Look only at the later ones.
         let latenciesByValue = cluster.measurements.undisturbedLatencies
-        let firstSinceChange = cluster.measurements.periods.firstValueOfSettings
-        let sinceChange = period.values.clamped(to: firstSinceChange..<Int.max)
+        let valuesOfPresentSettings = cluster.measurements.periods.firstValueOfSettings..<Int.max
+        let candidates = period.values.clamped(to: valuesOfPresentSettings)
 
-        for value in incompleteValues(among: sinceChange, in: snapshot) {
+        for value in incompleteValues(among: candidates, in: snapshot) {
             // Skip a value if a fault delays one of its missing deliveries, or has delayed one that
             // has since happened. In the second case, `latenciesByValue` has no entry for it.
             guard value.delayedNodes.isEmpty, let latencies = latenciesByValue[value.entry.value]

@@ -23,21 +23,21 @@ extension WatchedRun {
     /// later.
     package func messages(_ count: Int, from start: Int, _ filter: MessageFilter) -> [MessageRecord]
     {
-        // Start at the latest of three lower bounds: the caller's, the filter's and the log's.
         let (since, isMatch) = criteria(for: filter)
-        let first = max(start, log.firstEvent(since: since), firstShownEvent(for: filter))
+        let firstPossibleMatch = log.firstEvent(since: since)
+        let first = max(start, firstPossibleMatch, firstShownEvent(for: filter))
         return withBodies(log.records(count, from: first, where: isMatch))
     }
 
     /// Returns the last `count` messages that pass `filter` and were sent before the event `end`.
     package func messages(_ count: Int, before end: Int, _ filter: MessageFilter) -> [MessageRecord]
     {
-        // The same lower bounds apply as above. The backward search takes only the filter's, so the
-        // log's is applied afterwards.
         let (since, isMatch) = criteria(for: filter)
-        let first = firstShownEvent(for: filter)
         let found = log.records(count, before: end, since: since, where: isMatch)
-        return withBodies(found.filter { $0.event >= first })
+
+        // The search may have gone further back than a diagram may show.
+        let firstShown = firstShownEvent(for: filter)
+        return withBodies(found.filter { $0.event >= firstShown })
     }
 
     /// Returns the time for which the oldest value of a batch had waited at its sender; nil for
@@ -67,7 +67,8 @@ extension WatchedRun {
         Uplink(cluster.watchLog.uplinks[node], ledger: cluster.measurements.ledger)
     }
 
-    /// Returns true if any copy of the message with this number is in flight.
+    /// Returns true if the message with this number is in flight. If the network has duplicated the
+    /// message, one copy in flight is enough.
     package func isInFlight(message number: Int) -> Bool {
         if let record = log[number: number] { return record.copiesInFlight > 0 }
 

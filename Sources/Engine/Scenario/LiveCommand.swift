@@ -33,11 +33,15 @@ package enum LiveChange: Hashable, Sendable {
     case broadcastProtocol(BroadcastProtocol)
     /// The latency and loss of messages.
     case network(NetworkModel)
-    /// The number of requests that clients send per second, at random times. Zero silences the
-    /// clients.
+    /// The number of requests that clients send per second. The effect depends on their state:
+    ///
+    /// - Clients that are sending drop their `pace`, if they have one, even if the new rate is
+    ///   zero. From then on they send at random times, at the new rate.
+    /// - Silent clients (at a rate of zero) keep their `pace`. If they have one, any positive rate
+    ///   just starts them on that schedule.
     case rate(Double)
-    /// A schedule by which clients broadcast, in place of requests at random times. While there is
-    /// a pace, the rate is only a switch: zero is off, and any positive rate is on.
+    /// A schedule by which clients broadcast, such as one value every second, in place of requests
+    /// at random times. Clients follow it while their rate is above zero.
     case pace(Workload.Pace)
     /// The faults that occur at random.
     case nemesis(Nemesis)
@@ -62,9 +66,8 @@ package enum LiveChange: Hashable, Sendable {
         case .broadcastProtocol(let newProtocol): scenario.broadcastProtocol = newProtocol
         case .network(let network): scenario.network = network
         case .rate(let rate):
-            // A new rate for clients that are sending asks for requests at random times, so it
-            // removes their pace. For silent clients, it only switches them on, and they follow
-            // their pace if they have one. The clusters of the dashboard's race begin in this way.
+            // Silent clients keep their pace, so that a scenario can set one in advance and have a
+            // later command start the clients.
             let areClientsSending = scenario.workload.rate > 0
             if areClientsSending { scenario.workload.pace = nil }
             scenario.workload.rate = rate
@@ -82,9 +85,8 @@ extension Scenario {
     /// version vectors and the clients' turns all assume a fixed size. A new node would also need a
     /// join protocol to get the earlier values, which a flood does not have.
     ///
-    /// The result never contains `.pace`, because the public `changes(from:)` converts it to
-    /// `ScenarioChange`s, which have no such case. A different pace therefore needs a restart too,
-    /// unless a new rate simply removes the pace (see `LiveChange.apply`).
+    /// A new pace needs a restart too. This method also serves the public `changes(from:)`, whose
+    /// `ScenarioChange` has no case for a pace.
     package func liveChanges(from previous: Scenario) -> [LiveChange]? {
         // Collect the differences that a running cluster can adopt. The overlay is passed without
         // its seed, because a scenario puts its own seed into any overlay that it gets.

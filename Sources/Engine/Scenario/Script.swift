@@ -29,9 +29,14 @@ package struct Script: Hashable, Sendable {
     /// The number of events after which the run stops, even if more are due at its `end`; nil to
     /// run them all. A stored session may have ended between two events of one instant.
     package var lastEventCount: Int?
-    /// The time after which no command can come that would end a fault, usually that of the last
-    /// step. Nil if there are no steps, or if the run waits for its `end`, as a session of the
-    /// dashboard does.
+    /// The time after which the run may assume that no command will end its faults; nil if the
+    /// script gives no such assurance.
+    ///
+    /// It is the time of the last step, unless the script has an `end`. A session of the dashboard
+    /// is saved with an `end`, and its user could have healed a fault at any time until then. To
+    /// behave as the session did, such a script has nil here.
+    ///
+    /// The code that replays a stored run may overwrite it, to match what that run assumed.
     package var finalCommandTime: Instant?
 
     package init(_ text: String, lines: [String] = [], steps: [Step], end: Instant?) {
@@ -80,7 +85,11 @@ extension Scenario {
     }
 
     /// True if the script starts faults, and the run may treat them as permanent after the last
-    /// command. A run until convergence may then end early, instead of waiting for a repair.
+    /// command.
+    ///
+    /// This concerns a run that broadcasts one value, and ends once the nodes that are not down
+    /// have it or cannot get it (`judgesLiveNodes`). After `kill 30%@0s`, such a run need not wait
+    /// for a restart. Other runs do not ask whether a fault is permanent.
     package var hasFinalScriptedFaults: Bool {
         guard judgesLiveNodes, let script else { return false }
         let isLastCommandKnown = script.finalCommandTime != nil

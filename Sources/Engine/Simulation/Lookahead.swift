@@ -30,10 +30,11 @@ struct Lookahead: Sendable {
     mutating func requestAttempt(in simulation: inout Simulation) -> Bool {
         guard simulation.eventCount >= nextAttempt else { return false }
 
-        // Maelstrom's network has an `Inbox` for each node, which is busy while a message is on its
-        // way to that node. An idle inbox would react at once to a newly sent message, by drawing
-        // random delays, and that would shift the delays of other events. An ideal network has no
-        // inboxes, so it always passes that part of the test.
+        // On Maelstrom's network, the messages to a node queue in its `Inbox`, and all inboxes draw
+        // small delays from one random stream. A *busy* inbox, which is waiting to deliver a
+        // message, merely queues a new one. An idle inbox draws its delay at once, which changes
+        // the later draws of all others. We do not know yet what the handlers will send, so all
+        // inboxes must be busy. (The search stops when one falls idle. An ideal network has none.)
         let isSpanKnown = simulation.lookaheadSpan != nil
         isAttemptPending = isSpanKnown && simulation.inboxes.allSatisfy { $0.isBusy }
         if !isAttemptPending {
@@ -64,7 +65,9 @@ struct Lookahead: Sendable {
         let baseCount = hasComputedAll ? wantedCount : max(computedCount, worthwhileCount)
         wantedCount = min(Self.maxWantedCount, 2 * baseCount)
 
-        // The next attempt comes after the simulation has passed the last computed event.
+        // The next attempt comes after the simulation has passed the last computed event. The
+        // runner counts only calls of handlers, whereas `eventCount` counts the simulation's events
+        // of all kinds. `eventCountAfter` converts from the first count to the second.
         prefetchedEventCount =
             computedCount > 0 ? certain.eventCountAfter[computedCount - 1] : cluster.eventCount
         nextAttempt = prefetchedEventCount + backoff
@@ -86,9 +89,10 @@ extension Simulation {
             return latency - margin
         }
 
-        // On Maelstrom's network, messages wait for each other in the inboxes. All nodes must run,
-        // and all messages must fare alike, without loss, faulty links or a bandwidth limit. Other
-        // cases are left to `NodeLookahead`.
+        // On Maelstrom's network, messages wait for each other in the inboxes, so more is needed.
+        // All nodes must run, and there must be no loss, faulty link or bandwidth limit.
+        // `uniformLatency` is the `constantLatency` if the network has none of these, and otherwise
+        // nil. Other cases are left to `NodeLookahead`.
         guard !outages.areAnyStopped, let latency = network.uniformLatency else { return nil }
         return latency - margin
     }

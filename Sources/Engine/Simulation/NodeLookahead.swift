@@ -11,10 +11,12 @@
 struct NodeLookahead: Sendable {
     /// The time of the latest event that the runner has been told about.
     private(set) var latestAnnouncedTime = Instant.zero
-    /// Entry i is the time of the latest event that was found for node i.
-    private var announcedTimes: [Instant] = []
+    /// Entry i is the time of the latest event that was predicted for node i, whether or not
+    /// `announceEvent` could pass it on to the runner.
+    private var predictedTimes: [Instant] = []
     /// The time of the next command or other event that may change any node, such as a fault. Only
-    /// earlier events are announced.
+    /// earlier events are announced. It starts at zero, and is renewed when the clock has passed
+    /// it.
     private var horizon = Instant.zero
     /// The simulation's `eventCount` at which all nodes are looked at again.
     private var nextSweep = 0
@@ -26,52 +28,56 @@ struct NodeLookahead: Sendable {
     ) {
         // The run is about to end with its last reply, so further events may never happen.
         guard !simulation.awaitsLastReplies else { return }
-        // Several events can share an instant, so the one that set `horizon` may still be to come.
-        // The next horizon is found once the clock has moved on.
-        guard simulation.now != horizon else { return }
 
-        if announcedTimes.isEmpty {
-            announcedTimes = Array(repeating: .zero, count: nodes.all.count)
-        }
+        // At the horizon itself, no earlier event is left to announce.
+        if simulation.now == horizon { return }
         if simulation.now > horizon { horizon = min(nextCommandTime, simulation.nextDisturbance) }
 
-        // A node with an idle inbox is left alone until `idleUntil`: the earliest arrival of a
-        // message that is sent now, or the next request of a client. This network may deliver a
-        // millisecond early, as Maelstrom does. With random latencies there is no such guarantee:
-        // `idleUntil` is then in the past, and nothing is announced for idle nodes.
+        if predictedTimes.isEmpty {
+            predictedTimes = Array(repeating: .zero, count: nodes.all.count)
+        }
+
+        // Nothing can reach a node with an idle inbox before the next request of a client, or the
+        // arrival of a message that is sent now. This network may deliver a millisecond early, as
+        // Maelstrom does. With random latencies, `earliestNewInput` is in the past, so that nothing
+        // is announced for idle nodes.
         let shortestTrip = (simulation.network.constantLatency ?? .zero) - .milliseconds(1)
-        let idleUntil = min(
+        let earliestNewInput = min(
             simulation.now + shortestTrip, simulation.nextOperation ?? .distantFuture)
 
         // Look at the node that has just acted and, now and then, at all nodes. Such a sweep takes
         // O(nodes), so a larger cluster waits longer for the next.
         var indices = simulation.actingNode.index..<(simulation.actingNode.index + 1)
         if simulation.eventCount >= nextSweep {
-            indices = announcedTimes.indices
-            let sweepDistance = 8 + announcedTimes.count / 16
+            indices = predictedTimes.indices
+            let sweepDistance = 8 + predictedTimes.count / 16
             nextSweep = simulation.eventCount + sweepDistance
         }
 
         for index in indices {
-            // The event that was found last for this node has yet to happen.
-            if announcedTimes[index] > simulation.now { continue }
+            // Predict only one event ahead for each node.
+            if predictedTimes[index] > simulation.now { continue }
 
             // The next event is the protocol's timer or the taken message, whichever is strictly
-            // earlier. For an idle node, only a timer before `idleUntil` is predictable.
+            // earlier. For an idle node, the next input is unknown, so only a timer that is sure to
+            // precede it can be predicted.
             let isBusy = simulation.inboxes[index].isBusy
-            let arrival = isBusy ? simulation.inboxes[index].wakeTime : idleUntil
+            let inputTime = isBusy ? simulation.inboxes[index].wakeTime : earliestNewInput
             // All timers that the Python code sets share the number `firstStrategyTimer`. If
             // another timer of the node comes first, the prediction may be wrong, which is
             // harmless.
             let timer = simulation.timers[firstStrategyTimer, of: NodeID(index)] ?? .distantFuture
-            let isTimerNext = timer < arrival
-            let isMessageNext = isBusy && arrival < timer
-            let instant = min(arrival, timer)
+            let isTimerNext = timer < inputTime
+            let isMessageNext = isBusy && inputTime < timer
+            let instant = min(inputTime, timer)
             let isPredictable = (isTimerNext || isMessageNext) && instant < horizon
-            let isAlreadyAnnounced = instant == announcedTimes[index]
-            guard isPredictable, !isAlreadyAnnounced else { continue }
+            guard isPredictable else { continue }
 
-            announcedTimes[index] = instant
+            // The event that was predicted last may be due at this very instant, and still be in
+            // the queue. Do not announce it twice.
+            if instant == predictedTimes[index] { continue }
+
+            predictedTimes[index] = instant
             latestAnnouncedTime = max(latestAnnouncedTime, instant)
             simulation.announceEvent(of: NodeID(index), at: instant, isTimer: isTimerNext, &nodes)
         }

@@ -14,9 +14,13 @@ extension SimulatedCluster {
 
     /// Returns the certain events up to `limit`.
     ///
-    /// On Maelstrom's network, every node's `Inbox` must be busy, that is, waiting to deliver a
-    /// message. An idle inbox would react at once to a newly sent message, by drawing random
-    /// delays, and that would shift the delays of other events.
+    /// On Maelstrom's network, the caller must make sure that every node's `Inbox` is *busy*, that
+    /// is, waiting to deliver a message. `Lookahead.requestAttempt` tests this.
+    ///
+    /// The reason is that inboxes imitate the timing of Maelstrom's threads with small delays,
+    /// which they all draw from one random stream. A busy inbox merely queues a new message. An
+    /// idle one draws a delay at once, which changes all later draws, and so the times of other
+    /// events.
     func certainEvents(atMost count: Int, until limit: Instant) -> CertainEvents {
         guard let span = simulation.lookaheadSpan, let start = nextInstant else {
             return CertainEvents()
@@ -40,8 +44,8 @@ extension SimulatedCluster {
                 eventCountAfter.append(future.simulation.eventCount)
             }
 
-            // Stop once an inbox is idle. An inbox runs empty by delivering its last message, so we
-            // check the node that has just acted. An ideal network has no inboxes.
+            // All inboxes were busy at the start. Stop once one has delivered its last message,
+            // which is the inbox of the node that has just acted. An ideal network has no inboxes.
             let node = future.simulation.actingNode
             if !simulation.isIdeal, !future.simulation.inboxes[node.index].isBusy { break }
         }

@@ -37,9 +37,10 @@ struct SimulatedCluster: Sendable {
     mutating func recordLateDeliveries() {
         let nodeCount = simulation.scenario.nodeCount
         simulation.measurements.deliveryLog = DeliveryLog(nodeCount: nodeCount)
-        // Late deliveries are judged from the log, and the latencies of the other deliveries are
-        // collected for each value. A value that was broadcast at time zero, before the log
-        // existed, has no such collection yet.
+
+        // From now on, the measurements begin a list of latencies for each value that a node
+        // accepts, to report on the values that no fault delays. The initializer may already have
+        // broadcast a value, so begin its list here.
         for spread in simulation.measurements.ledger.incompleteSpreads() {
             simulation.measurements.undisturbedLatencies.begin(spread.value, nodeCount: nodeCount)
         }
@@ -113,7 +114,8 @@ struct SimulatedCluster: Sendable {
                 break
             }
 
-            // Only a sample can still be due. A sample at `limit` itself is left for a later call.
+            // Only a sample can still be due. One at `limit` itself is left for a later call,
+            // because the caller may yet give a command at that instant, and commands come first.
             guard nextSample < limit else { return false }
             // With neither a limit nor another event, the samples would go on for ever.
             guard limit < .distantFuture || nextInstant != nil else { return false }
@@ -188,9 +190,9 @@ struct SimulatedCluster: Sendable {
     /// Sets `nextCommandTime` to the time of the next command or, after the last, to the script's
     /// end.
     ///
-    /// A stored session of the dashboard may have ended between two events of one instant. Its
-    /// `lastWholeInstant` is then a microsecond before its `end`, so that `followScript` takes over
-    /// in time to run only some of that instant's events.
+    /// The end normally comes after all events of its instant. But a stored session of the
+    /// dashboard may have ended after, say, two of the five events at 3 s. Its `lastWholeInstant`
+    /// is then 2.999999 s. There, `stopAtEnd(of:)` takes over, and runs just those two events.
     private mutating func scheduleNextCommand() {
         let givenCount = scriptProgress.eventCounts.count
         let next = scriptedCommands.dropFirst(givenCount).first?.instant
@@ -207,12 +209,15 @@ struct SimulatedCluster: Sendable {
             scriptProgress.eventCounts.append(eventCount)
             apply(scriptedCommands[givenCount].command)
             scheduleNextCommand()
-            return
+        } else {
+            stopAtEnd(of: script)
         }
+    }
 
-        // All commands are given, so this is the end of the script. For a stored session, run
-        // exactly as many events as it had. Clearing `nextCommandTime` keeps `step` from coming
-        // back here.
+    /// Finishes the run at the end of `script`, whose commands have all been given.
+    private mutating func stopAtEnd(of script: Script) {
+        // For a stored session, run exactly as many events as it had. `run` calls `step`, which
+        // would come back here unless `nextCommandTime` is cleared.
         if let end = script.end, let lastEventCount = script.lastEventCount {
             nextCommandTime = .distantFuture
             run(to: end, eventCount: lastEventCount)
@@ -227,7 +232,12 @@ struct SimulatedCluster: Sendable {
     // MARK: Protocol files
 
     /// Handles the events of a protocol file. A round trip to Python is slow, so between the steps
-    /// `lookahead` tells the `runner` of coming events, which it can compute several at a time.
+    /// `lookahead` tells the `runner` of coming events, which it can compute several at a time. It
+    /// combines two ways to do so:
+    ///
+    /// - `prefetch` passes on the coming events of the whole cluster, when `update` asks for that.
+    /// - In between, `update` itself passes on the next event of single nodes. Those may be
+    ///   computed out of order, which not every run allows (`allowsNodeLookahead`).
     private mutating func runWithLookahead(by runner: any ProtocolRunner, until instant: Instant) {
         let allowsNodeLookahead = simulation.allowsNodeLookahead
         while step(until: instant) {

@@ -10,8 +10,9 @@ extension Simulation {
         case .change(let change):
             changeScenario(change, &nodes)
         case .partition(let kind):
-            // The new partition replaces the cuts that `heal` would end. They are only taken off
-            // the list here: `begin` then updates the blocked links in one change.
+            // The new partition replaces the cuts that `heal` would end. Remove them from `faults`
+            // without updating the network. `begin` does that next, so that the links go from the
+            // old partition to the new one in a single change.
             faults.removeAll { $0.cut != nil && $0.isManuallyHealable }
             begin(.partition(kind), cause: .command, &nodes)
         case .strike(let fault):
@@ -47,7 +48,9 @@ extension Simulation {
             faults[index].release(node, from: stoppage, nodeCount: scenario.nodeCount)
         }
         faults.removeAll(where: \.isEmpty)
-        // To tell which deliveries a fault delays, the dashboard needs the links that values take.
+
+        // As at every change of faults, refresh the links that values normally take, which the
+        // protocol may have changed. The dashboard tells from them which deliveries are late.
         updateRoutes(of: nodes)
         applyNodeFaults(&nodes)
     }
@@ -91,13 +94,16 @@ extension Simulation {
 
     /// Times the operations by the current workload. The wait for the next operation begins now.
     private mutating func adoptWorkload() {
-        // There is a pacer only if values are sent one at a time. It must count the live nodes.
+        // There is a pacer only if values are sent one at a time. A new pacer assumes the start of
+        // a run, so tell it to wait from now on for its first value, and how many nodes are live.
         pacer = ValuePacer(current)
         pacer?.postpone(at: now)
         pacer?.count(outages.states, holdings)
         clients.setRate(current.workload.rate, at: now)
 
-        // An overdue operation waits for an idle client, and then schedules its successor.
+        // Queue the next operation. One that was queued for another time will then be ignored. If
+        // an operation is already overdue because all clients are busy, there is nothing to do: it
+        // begins when a client is free, and then queues the next by the new workload.
         if phase == .operating && !isOperationOverdue { scheduleOperation() }
     }
 

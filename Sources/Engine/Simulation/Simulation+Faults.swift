@@ -41,6 +41,7 @@ extension Simulation {
 
     /// Lets the nemesis begin or end a fault on one of its `timelines`, and queues its next turn.
     private mutating func takeTurn(on timeline: Int, _ nodes: inout some ClusterNodes) {
+        // A *family* is a kind of fault, such as partitions, crashes or pauses.
         let (family, startsFault) = timelines[timeline].takeTurn(random: &faultRandom)
         if startsFault {
             let fault = family.drawFault(nodeCount: scenario.nodeCount, random: &faultRandom)
@@ -77,7 +78,9 @@ extension Simulation {
     /// Updates links and nodes to the combined effect of the active faults, after those in
     /// `changed` have begun or ended.
     private mutating func applyFaults(_ changed: [ActiveFault], _ nodes: inout some ClusterNodes) {
+        // Count the change for the estimate of the run's work. An end costs work as a start does.
         effort.faultCount += 1
+
         // To tell which deliveries a fault delays, the dashboard needs the links that values take.
         updateRoutes(of: nodes)
 
@@ -89,15 +92,21 @@ extension Simulation {
         if changesNodes { applyNodeFaults(&nodes) }
     }
 
+    /// Blocks exactly the links that some active fault cuts.
     private mutating func applyCuts() {
         let links = BlockedLinks.union(of: faults.compactMap(\.cut))
         guard links != network.blockedLinks else { return }
+
+        // `connectionVersion` numbers the changes of links and of the nodes' states.
         connectionVersion += 1
 
-        // In a protocol with a mesh, such as GossipSub, nodes check their connections only now and
-        // then. Remember the old cut, so that they notice it even though it is over by then.
+        // In a protocol with a mesh of standing connections, such as GossipSub, a node asks only
+        // now and then what has happened since the version that it saw last. It must also learn of
+        // a cut that is over by then. So put the set of blocked links that is being replaced into
+        // the history, which ignores an empty set.
         if current.broadcastProtocol.traits.sending.hasMesh {
-            connectionHistory.recordEnd(of: network.blockedLinks, at: connectionVersion)
+            let previousLinks = network.blockedLinks
+            connectionHistory.recordEnd(of: previousLinks, at: connectionVersion)
         }
 
         network.blockedLinks = links
@@ -128,8 +137,9 @@ extension Simulation {
             queue.insert(.finalReads, at: now + scenario.recovery)
         }
 
-        // Without a recovery period, the nodes that are down now have no time to catch up before
-        // the final reads. Note which nodes they are.
+        // Without a recovery period, a node that restarts below has no time to catch up before the
+        // final reads. Note the nodes that are down, so that `NodeCensus` leaves them out of its
+        // statistics. If they stay down, it leaves them out anyway.
         if scenario.recovery == .zero {
             convergence.lateRestarts = nodeSet(of: faults.compactMap(\.killed))
         }

@@ -10,13 +10,16 @@ extension Simulation {
             hasRealNodes ? nil : current.broadcastProtocol.traits.reporting.monitor
         convergence.monitor?.restart(at: now)
 
-        // Samples are taken only if someone will see them. The dashboard (`isObserved`) does. A run
-        // that is not measured instead keeps its events as a trace for its owner, and is sampled if
-        // the protocol is a Python file that declares `records`, quantities of its own.
+        // The monitor stores its samples itself, and they are taken only if someone will read them:
+        //
+        // - The dashboard does (`isObserved`).
+        // - A run that hands out its single events, such as a `TracedRun`, may be asked for the
+        //   curves of its `records`: the quantities that a protocol written in Python declares.
+        //   Such a run buffers its events instead of measuring them, so `isMeasured` is false.
         let records = current.broadcastProtocol.traits.file?.declarations?.records ?? []
-        let keepsTrace = !isMeasured
-        let tracesRecords = keepsTrace && !records.isEmpty
-        let first = (isObserved || tracesRecords) ? convergence.monitor?.nextSample : nil
+        let handsOutEvents = !isMeasured
+        let needsCurves = handsOutEvents && !records.isEmpty
+        let first = (isObserved || needsCurves) ? convergence.monitor?.nextSample : nil
         convergence.nextSample = first ?? .distantFuture
     }
 
@@ -56,12 +59,20 @@ extension Simulation {
     /// Returns the cluster as a monitor sees it.
     func monitored(_ nodes: some ClusterNodes) -> MonitoredCluster {
         // A restarted node is dormant until its first input, so the monitor cannot count on it to
-        // send. Durable nodes, which have a disk, soon start by themselves, and are not listed.
+        // send. A durable node is different: it has values on its disk to send, so the simulation
+        // soon starts it even without an input.
         let areNodesDurable = !stores.isEmpty
         let nodesAwaitingInput = areNodesDurable ? NodeSet() : dormantNodes
 
         // These nodes were down until the end, and have restarted only to answer the final reads.
         let restartedForFinalReads = convergence.lateRestarts
+
+        // A protocol may run without any broadcasts. Its monitor then shows nothing about values.
+        let hasValues = current.hasClients || measurements.traffic.broadcastCount > 0
+
+        // The monitor of a Python protocol warns if there is a handler for the end of the run, but
+        // no time limit.
+        let hasTimeLimit = scenario.workload.timeLimit != nil
 
         return MonitoredCluster(
             now: now, broadcastProtocol: current.broadcastProtocol, nodes: nodes.all,
@@ -72,9 +83,9 @@ extension Simulation {
             dormantNodes: nodesAwaitingInput,
             // Once no fault is due to end: the groups of nodes that can still reach each other.
             finalParts: { areFaultsFinal ? liveParts() : nil },
-            hasValues: current.hasClients || measurements.traffic.broadcastCount > 0,
+            hasValues: hasValues,
             inFlightCount: max(0, measurements.traffic.inFlightCount),
-            hasTimeLimit: scenario.workload.timeLimit != nil, lateRestarts: restartedForFinalReads
+            hasTimeLimit: hasTimeLimit, lateRestarts: restartedForFinalReads
         )
     }
 }

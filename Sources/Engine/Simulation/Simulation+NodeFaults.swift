@@ -1,7 +1,8 @@
 /// The effects of faults on nodes: crashes, restarts, pauses and resumptions.
 ///
-/// Each change is recorded in the trace, and reported to the nodes with `carryOut`. Messages and
-/// requests for a paused node wait in `outages`.
+/// Each change is recorded in the trace, and reported to the nodes with `carryOut`. That method
+/// also gets `current`, the scenario with its present settings, from which it builds a restarted
+/// node anew. Messages and requests for a paused node wait in `outages`.
 extension Simulation {
     /// Updates the states of nodes. A node is down or paused as long as at least one fault keeps it
     /// so.
@@ -9,6 +10,8 @@ extension Simulation {
         let changes = outages.change(
             down: nodeSet(of: faults.compactMap(\.killed)),
             paused: nodeSet(of: faults.compactMap(\.paused)))
+
+        // This counter tells nodes that the links or the states of their peers may have changed.
         connectionVersion += 1
 
         if !changes.killed.isEmpty { kill(changes.killed, of: &nodes) }
@@ -31,14 +34,19 @@ extension Simulation {
 
     /// Crashes nodes. Their timers and everything that waits for them are lost.
     private mutating func kill(_ killed: NodeSet, of nodes: inout some ClusterNodes) {
+        // `effort` estimates the run's work. It counts nodes that crash together as one crash.
         effort.crashCount += 1
+
         recordCrash(of: killed)
         holdings.clear(killed)
         nodes.carryOut(.killed, of: killed, in: current)
 
         for node in killed {
             connectionHistory.recordCrash(of: node, at: connectionVersion)
-            // The node will restart as a new node, so it needs no late start and no missed changes.
+
+            // The node will restart from scratch, with the settings of that time. So forget that it
+            // was yet to start after an earlier restart (dormant), or had missed a change of
+            // protocol or topology during a pause (outdated).
             dormantNodes.remove(node)
             outdatedNodes.remove(node)
             for timer in 0..<timers.count { timers[timer, of: node] = nil }
@@ -47,7 +55,8 @@ extension Simulation {
     }
 
     /// Restarts crashed nodes. They are *dormant* at first: their code starts only when something
-    /// reaches them. A node with work of its own also starts by itself after a delay.
+    /// reaches them. A node also starts by itself, after a delay, if it has work of its own: to
+    /// send the values on its disk, to watch its peers for failures, or to announce its restart.
     private mutating func restart(_ restarted: NodeSet, of nodes: inout some ClusterNodes) {
         record(.nodes(restarted, .restarted))
         nodes.carryOut(.restarted, of: restarted, in: current)
@@ -60,8 +69,8 @@ extension Simulation {
         }
     }
 
-    /// Resumes nodes. They get the changes that they missed, fire each timer that has become due
-    /// once, and receive the waiting items in the order of arrival.
+    /// Resumes nodes. They learn of the changes of settings that they missed, fire their overdue
+    /// timers, and receive the waiting messages and requests in the order of arrival.
     private mutating func resume(_ resumed: NodeSet, of nodes: inout some ClusterNodes) {
         record(.nodes(resumed, .resumed))
         nodes.carryOut(.resumed, of: resumed, in: current)
@@ -73,6 +82,7 @@ extension Simulation {
             }
             actingNode = node
             nodes.resume(node, on: &self)
+            // `fire` skips a timer that is not set or not yet due.
             for timer in 0..<timers.count { fire(timer, of: node, of: &nodes) }
         }
         for item in outages.takeWaiting(for: resumed) { deliverWaiting(item, to: &nodes) }

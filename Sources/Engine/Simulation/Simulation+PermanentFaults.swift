@@ -6,8 +6,12 @@
 extension Simulation {
     /// True if the run is judged by its live nodes, has had a fault, and no fault is due to end.
     var areFaultsFinal: Bool {
+        // `faultCount` counts the starts and ends of faults so far.
         let hasHadFault = effort.faultCount > 0
-        return scenario.judgesLiveNodes && hasHadFault && current.nemesis.families.isEmpty
+        // The nemesis begins and ends faults at random. It is off if the `current` settings give it
+        // no families (kinds) of faults to choose from.
+        let isNemesisOff = current.nemesis.families.isEmpty
+        return scenario.judgesLiveNodes && hasHadFault && isNemesisOff
             && faults.allSatisfy(isPermanent)
     }
 
@@ -36,9 +40,9 @@ extension Simulation {
         return (now + roundLength).sinceStart >= limit
     }
 
-    /// Returns the nodes that should not get the run's value, because of the faults at time zero.
-    /// Even a short crash would lose the value. A paused node keeps it and goes on later, so a
-    /// pause counts only if it is permanent.
+    /// Returns the nodes that the faults at time zero make unfit as the *origin*, the node at which
+    /// a client broadcasts the run's value. Even a short crash of the origin would lose the value.
+    /// A paused origin keeps it and goes on later, so a pause counts only if it is permanent.
     ///
     /// These faults are still in the queue and may choose nodes at random, so a copy of the
     /// simulation carries them out.
@@ -60,18 +64,22 @@ extension Simulation {
         return failing
     }
 
-    /// True if the faults stay in force when the clients stop, so that the final reads and the
-    /// report show the cluster as it was when the gossip ended. In a run that is judged by its live
-    /// nodes, that is so in three cases:
+    /// True if the faults stay in force when the clients stop.
+    ///
+    /// Normally `endOperations` ends all faults then, so that every node can answer a final read of
+    /// its values. A run that is judged by its live nodes keeps them in three cases, so that the
+    /// report shows the cluster as it was when the gossip ended:
     ///
     /// - A node is down.
     /// - Faults have made some node unreachable.
-    /// - The gossip has died out while a node is paused for good.
+    /// - The gossip has died out while a node is paused for good. (If the pause is due to end
+    ///   anyway, it is merely ended early.)
     var keepsFaults: Bool {
         guard scenario.judgesLiveNodes else { return false }
         if outages.states.contains(.down) || convergence.ending == .unreachable { return true }
 
         // A stopped node is down or paused, and here none is down.
-        return convergence.ending == .diedOut && areFaultsFinal && outages.areAnyStopped
+        let isAnyNodePaused = outages.areAnyStopped
+        return convergence.ending == .diedOut && areFaultsFinal && isAnyNodePaused
     }
 }

@@ -23,15 +23,19 @@ extension Simulation {
             let counts = RelayCounts(sentCount: count, digitCount: digitCount)
             measurements.record(counts, of: value, at: now)
         }
-        digest.foldRelay(of: value, by: relay.node, messageCount, at: now)
+
+        // Messages are numbered in the order of sending. `digest` is the fingerprint of the run.
+        let firstSentNumber = messageCount
+        digest.foldRelay(of: value, by: relay.node, firstSentNumber, at: now)
 
         guard let latency = network.uniformLatency else { return sendSeparately(relay, count) }
 
-        // No message is lost, and all are due at the same time, so they are queued together. The
-        // totals above are enough for measurements. But the dashboard (`isObserved`) shows each
-        // message, and a run that is not measured keeps a trace of each instead.
-        let needsEachMessage = isObserved || !isMeasured
-        if needsEachMessage {
+        // No message is lost, and all are due at the same time, so they are queued together. Two
+        // kinds of run still need a record of each message: one that the dashboard shows
+        // (`isObserved`), and one that hands its raw events to the caller instead of measuring
+        // them.
+        let handsOutEvents = !isMeasured
+        if isObserved || handsOutEvents {
             forEachMessage(of: relay) { simulation, message in
                 simulation.recordSendingInRelay(of: message, value)
             }
@@ -83,7 +87,8 @@ extension Simulation {
         messageCount += count
     }
 
-    /// Makes each receiver's inbox begin its next delivery, unless it is already busy with one.
+    /// Makes each receiver's inbox begin its next delivery, unless it is already busy with one. In
+    /// Maelstrom, a thread serves each inbox; `wakeThread` simulates it by queuing an event.
     private mutating func wakeReceivers(of relay: Relay) {
         for index in links.indices(of: relay.node) where links[index] != relay.source {
             if !inboxes[links[index].index].isBusy { wakeThread(links[index]) }
@@ -149,7 +154,7 @@ extension Simulation {
         // The topology may have changed since the batch was sent. Its messages arrive over the old
         // `batchLinks`, and are forwarded over the present `links`.
         let batchLinks = relayBatches.arriving.links
-        var number = relayBatches.arriving.number
+        var arrivingNumber = relayBatches.arriving.number
         eventCount += relayBatches.arriving.remainingCount
 
         // Consecutive relays often carry the same value. Its `row`, which says which nodes hold it,
@@ -170,8 +175,8 @@ extension Simulation {
                 if receiver == relay.source { continue }
 
                 // 1. The message arrives, as in `deliver`.
-                digest.addDelivery(number, from: relay.node, to: receiver, at: now)
-                number &+= 1
+                digest.addDelivery(arrivingNumber, from: relay.node, to: receiver, at: now)
+                arrivingNumber &+= 1
                 counts.arrivedCount &+= 1
 
                 // 2. The receiver learns the value if it is new, as in `learn`.
@@ -184,8 +189,9 @@ extension Simulation {
                 let (count, digitCount) = links.tally(of: receiver, excluding: relay.node)
                 if count == 0 { continue }
                 counts.sentCount &+= count
-                counts.digitCount &+= digitCount
-                digest.foldRelay(of: relay.value, by: receiver, messageCount, at: now)
+                counts.digitCount &+= digitCount  // For the size of the messages in bytes.
+                let firstSentNumber = messageCount
+                digest.foldRelay(of: relay.value, by: receiver, firstSentNumber, at: now)
                 addToBatch(Relay(relay.value, by: receiver, excluding: relay.node), count, due: due)
             }
         }

@@ -2,8 +2,15 @@
 /// spreading.
 ///
 /// The value is *complete* if all live nodes, those that are not down, hold it. Once the gossip is
-/// over, a complete value has *converged*, and an incomplete value has *died out*. A node's
-/// `unsent` values are those that its protocol has yet to send.
+/// over, a complete value has *converged*, and an incomplete value has *died out*.
+///
+/// An empty network does not prove that the gossip is over, since a node may send again later. How
+/// to find that out depends on the protocol:
+///
+///     anti-entropy, or batches            step 1: it is not asked; only completeness counts
+///     GossipSub, or a protocol in Python  step 2: on timers of its own (`maySendLater`)
+///     acked-flood                         step 3: a retry, while the value is `unsent`
+///     gossip in rounds of a fixed length  step 4: in the next round, while the value is `unsent`
 extension Simulation {
     /// Returns whether the run's only value has converged or died out; nil if the run should go on.
     /// The first step that applies decides.
@@ -12,6 +19,9 @@ extension Simulation {
         let broadcastProtocol = current.broadcastProtocol
         let states = outages.states
         let live = (0..<scenario.nodeCount).lazy.filter { states[$0] != .down }
+
+        // With all nodes down, the value would count as complete, so give no verdict. Runs stored
+        // by older versions, for which `judgesLiveNodes` is false, are replayed without this rule.
         if scenario.judgesLiveNodes && live.isEmpty { return nil }
         let isComplete = live.allSatisfy { holdings.contains(value, at: NodeID($0)) }
 
@@ -22,7 +32,7 @@ extension Simulation {
             return isComplete ? .converged : nil
         }
 
-        // 2. A node that chooses its own times to send may send again.
+        // 2. A node with timers of its own may send again.
         if broadcastProtocol.traits.sending.decidesWhenToSend,
             live.contains(where: { nodes.all[$0].maySendLater })
         {
@@ -73,7 +83,8 @@ extension Simulation {
 
         let inFlight = messagesInFlight().messages
         guard ignoresFailedPeers else { return inFlight.isEmpty }
-        // An isolated node goes on sending to its failed peers, so those messages do not count.
+        // An isolated node goes on sending to peers that are down or paused, so those messages do
+        // not count. A message in flight to a running node does count, even if a cut will drop it.
         return inFlight.allSatisfy { outages.isStopped($0.message.destination) }
     }
 }

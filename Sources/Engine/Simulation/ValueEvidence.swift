@@ -17,7 +17,8 @@ final class ValueEvidence {
     ///
     /// The protocol GossipSub, for example, offers values on a timer only to peers outside its
     /// *mesh*, a changing set of preferred peers. A peer in the mesh is skipped, unless it leaves
-    /// the mesh before the timer fires. That is too uncertain to count the value as waiting.
+    /// the mesh before the timer fires. That is too uncertain to count the value as waiting, or as
+    /// stopped. Without better evidence, the survey reports the state of such a value as unknown.
     private(set) var valuesForSkippedPeers = ValueSet()
 
     private let simulation: Simulation
@@ -93,10 +94,12 @@ final class ValueEvidence {
             runsProtocolFile && named.isEmpty && content.valueCount == 0
         let mayBringAnyValue = content.kind == .request || isFileMessageWithoutValues
 
-        // While the protocol has a repair, the survey expects any value to be sent anyway. Without
-        // one, it would declare values stopped that the reply is about to bring. (A request can
-        // still be in flight after the user has switched anti-entropy off.)
-        if mayBringAnyValue && !protocolInUse.repairsLosses { hasUnforeseeableSends = true }
+        // Such a reply must keep the survey from declaring a value stopped. If the protocol repairs
+        // losses, that needs no flag, since the survey lets the value wait for the repair. But
+        // suppose that the user switches anti-entropy off while a request is in flight. Nothing
+        // else then shows that its reply may still bring values.
+        let isCoveredByRepair = protocolInUse.repairsLosses
+        if mayBringAnyValue && !isCoveredByRepair { hasUnforeseeableSends = true }
     }
 
     /// Passes the `state` of a message, in flight or blocked, on to the values that it carries.
@@ -153,8 +156,12 @@ final class ValueEvidence {
         }
     }
 
-    /// Adds the evidence of one plan of `node`. A value waits if the plan can bring it to some node
-    /// that lacks it, and is blocked if a fault is in the way.
+    /// Adds the evidence of one plan of `node`. For each value, every receiver that lacks it gives
+    /// one of three signs, of which `raise` keeps the strongest:
+    ///
+    /// - A fault is in the way: the value is blocked.
+    /// - The plan skips that receiver for now: the value joins `valuesForSkippedPeers`.
+    /// - Otherwise the plan will bring it there: the value is waiting.
     private func addPlan(_ plan: PlannedSend, of node: NodeID, isPaused: Bool) {
         let destination = destination(of: plan, at: node)
         let waiting = ValueState.waiting(for: plan.event)
@@ -169,8 +176,9 @@ final class ValueEvidence {
         }
 
         for index in plan.values.compactMap(entries.index(of:)) {
-            // Skip a value whose evidence is already as strong as this plan could make it.
-            if entries[index].state == .inFlight || entries[index].state == waiting { continue }
+            // The best that this plan can show is `waiting`, so it may have nothing to add.
+            let knownState = entries[index].state
+            if knownState == .inFlight || knownState == waiting { continue }
 
             // Without a list of receivers, the only visible obstacle is a pause of the sender.
             guard case .nodes(let receivers) = destination else {
@@ -183,6 +191,7 @@ final class ValueEvidence {
                 } else if plan.skippedPeers.contains(receiver) {
                     _ = valuesForSkippedPeers.insert(entries[index].value)
                 } else {
+                    // No other receiver can give a stronger sign.
                     raise(index, to: waiting)
                     break
                 }
@@ -190,7 +199,8 @@ final class ValueEvidence {
         }
     }
 
-    /// Returns the nodes that may get the values of a `plan` of `node`.
+    /// Returns the nodes that may get the values of a `plan` of `node`. They include the peers that
+    /// the plan skips for now, since it may no longer skip them when its timer fires.
     private func destination(of plan: PlannedSend, at node: NodeID) -> Destination {
         if let receiver = plan.receiver { return .nodes([receiver]) }
 

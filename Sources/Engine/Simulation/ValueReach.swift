@@ -34,9 +34,10 @@ final class ValueReach {
 
     /// The groups of live nodes that faults or the topology separate from each other.
     ///
-    /// They can be too optimistic. If nodes may contact any peer, the running nodes are grouped by
-    /// the cuts alone. Suppose that only the link A–B is cut, and that the third node C is down. A
-    /// and B then share a part, although their one route, A–C–B, is of no use.
+    /// They can be too optimistic. If nodes may contact any peer, the grouping is a shortcut: it
+    /// first divides all nodes by the cuts, and only then removes the stopped ones. Suppose that
+    /// only the link A–B is cut, and that the third node C is down. The first step joins A and B by
+    /// way of C. They remain one part, although no message can pass between them.
     private lazy var parts: [NodeSet] = cluster.simulation.liveParts().map { NodeSet($0) }
     /// The groups of nodes that have declared each other dead; empty without a split brain.
     private lazy var splitBrainSides: [NodeSet] = (cluster.membership?.sides ?? []).map {
@@ -67,13 +68,15 @@ final class ValueReach {
         guard hasOneWayCut else { return parts }
         guard nodeCount <= Self.maxExaminedCount else { return [] }
         return parts.filter { part in
+            // If all other nodes held a value, could they send it into this part?
             let outsiders = part.complement(nodeCount: nodeCount)
             return canPush(from: outsiders) == .no
         }
     }
 
     /// Answers whether a message of one of the `holders` can reach another node. Only a no is
-    /// certain, since a yes may rest on the optimistic `parts`.
+    /// certain, since a yes may rest on the optimistic `parts`. That is enough for the survey,
+    /// which calls this to rule out a planned send, and acts only on a no.
     func canPush(from holders: NodeSet) -> Answer {
         guard hasOneWayCut else { return Answer(hasMixedGroup(in: parts, holders: holders)) }
         return examinePairs(across: holders, cache: &pushAnswers) { senderIsHolder, _ in
@@ -109,24 +112,33 @@ final class ValueReach {
     // MARK: Repair
 
     /// Answers whether the protocol's repair of losses can take a value from `holders` to another
-    /// node. The usual repair is anti-entropy, a periodic exchange with random peers.
+    /// node. The protocol must have such a repair (`repairsLosses`). The usual one is anti-entropy,
+    /// a periodic exchange with random peers.
+    ///
+    /// A no is certain. On a yes, the survey tells the user that the value waits for its repair, so
+    /// a doubtful yes of the `parts` is checked against the pairs of nodes where possible.
     func canExchange(from holders: NodeSet) -> Answer {
-        // The `parts` ignore the direction of links, which decides who can begin an exchange.
+        // 1. The `parts` ignore the direction of links, which decides who can begin an exchange. If
+        //    direction matters, only the pairs can answer.
         let hasOneWayLinks =
             protocolInUse.gossipsWithNeighbors && !cluster.simulation.current.overlay.isUndirected
         if hasOneWayCut || hasOneWayLinks { return canAnyPairExchange(across: holders) }
 
+        // 2. No part has both holders and other nodes.
         guard hasMixedGroup(in: parts, holders: holders) else { return .no }
 
-        // The parts say yes. But with both a cut and a stopped node, the route within the part may
-        // lead through that node (see `parts`), and the value would wait for its repair in vain.
+        // 3. The parts say yes. That is doubtful if there is both a cut and a stopped node, as in
+        //    the example at `parts`.
         let mayRouteBeBroken =
             cluster.simulation.outages.areAnyStopped
             && !cluster.simulation.network.blockedLinks.isEmpty
         guard mayRouteBeBroken else { return .yes }
 
-        // Only a definite answer of the pairs overrules that of the parts.
-        return canAnyPairExchange(across: holders) == .no ? .no : .yes
+        // 4. Check the doubtful yes. It stands if the pairs give no answer, as in a large cluster.
+        switch canAnyPairExchange(across: holders) {
+        case .no: return .no
+        case .yes, .unknown: return .yes
+        }
     }
 
     /// Answers `canExchange` by examining the pairs of nodes.
@@ -158,7 +170,8 @@ final class ValueReach {
         }
     }
 
-    /// Answers for the two protocols that have a repair of their own: push-sum and the hub.
+    /// Answers `canExchange` for a protocol that repairs losses, as that method requires, but not
+    /// by anti-entropy. There are two: push-sum and the hub.
     private func canRepairWithoutAntiEntropy(from holders: NodeSet) -> Answer {
         // Push-sum computes an average (its `goal`), and repairs by pushing again in each round.
         let isPushSum = protocolInUse.traits.goal != nil

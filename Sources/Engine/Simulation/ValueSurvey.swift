@@ -43,8 +43,9 @@ final class ValueSurvey {
             ? survey.conclude(on: incomplete, faultLog: faults) : survey.evidence.entries
         var states = ValueStates(entries, acceptedCount: acceptedCount)
 
-        // Record which groups of nodes are cut off, and by what kind of fault. A value may be
-        // blocked for such a group while it still spreads elsewhere.
+        // Record the groups of nodes that no message can enter (`closedParts`), and the kind of
+        // fault that is to blame. A value may be blocked for such a group while it spreads
+        // elsewhere.
         if !cluster.simulation.faults.isEmpty, let activeObstacle = survey.activeObstacle {
             states.parts = survey.reach.closedParts
             states.obstacles = states.parts.map {
@@ -98,8 +99,10 @@ final class ValueSurvey {
         // 3. The protocol's repair may spread the value without any plan.
         if let state = stateUnderRepair(holders: spread.holders, others: others) { return state }
 
-        // 4. A node plans to send the value, but at present skips the peer that lacks it. Its
-        // choice of peers may or may not change before the timer fires.
+        // 4. A node has a plan for the value, but unlike in rule 2, the plan leaves out the peer
+        //    that lacks it. GossipSub, for example, offers values on a timer only to peers outside
+        //    a changing set, its mesh. The peer may or may not leave that set before the timer
+        //    fires.
         if evidence.valuesForSkippedPeers.contains(spread.value) { return .unknown }
 
         // 5. A fault holds up a message or a plan.
@@ -138,8 +141,13 @@ final class ValueSurvey {
     private func stateUnderRepair(holders: NodeSet, others: NodeSet) -> ValueState? {
         guard let repair = repairKind, !holders.isEmpty else { return nil }
 
-        // In a *split brain*, the holders and the others have declared each other dead. If that is
-        // for good, the state of the links no longer matters.
+        // In a *split brain*, the holders and the others have declared each other dead.
+        // `splitBrainState` is one of:
+        //
+        // - nil: no split brain is in the way.
+        // - `.waiting(for: .rejoin)`: a timer will make the sides contact each other again.
+        // - `.unknown`: the sides may reunite by chance.
+        // - `.splitBrain`: they will not, so the state of the links no longer matters.
         let splitBrainState = reach.stateInSplitBrain(of: holders)
         let isSplitForGood = splitBrainState == .splitBrain && !evidence.hasUnforeseeableSends
         if isSplitForGood { return .splitBrain }
@@ -158,7 +166,7 @@ final class ValueSurvey {
         case .yes:
             if isUnpredictable(repair, holders: holders) { return .unknown }
 
-            // A split brain that may still end has its own state: waiting for a rejoin, or unknown.
+            // The links are open, but a split brain has to end first.
             if let splitBrainState { return splitBrainState }
             return .waiting(for: spreadsByExchanges ? .round : .antiEntropy)
         }
@@ -239,13 +247,14 @@ final class ValueSurvey {
         return simulation.outages.states.contains(.paused) ? .pause : .crash
     }
 
-    /// Returns the kind of fault that keeps a value from the `others`; nil if no fault is active.
+    /// Returns the kind of fault that keeps an incomplete value from the `others`; nil if no fault
+    /// is active. Since the value is incomplete, at least one of the others is live.
     private func obstacle(before others: NodeSet) -> ValueState.Obstacle? {
         isHeldUpByPause(others) ? .pause : activeObstacle
     }
 
-    /// Returns true if no node of `group` is running, which means that its live nodes are paused.
-    /// Nodes that are down do not matter, since a value can be complete without them.
+    /// Returns true if all live nodes of `group` are paused. The group must have a live node. Its
+    /// nodes that are down do not matter, since a value can be complete without them.
     private func isHeldUpByPause(_ group: NodeSet) -> Bool {
         group.allSatisfy(simulation.outages.isStopped)
     }
