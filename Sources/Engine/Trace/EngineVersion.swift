@@ -1,12 +1,9 @@
-/// The version of the simulation engine, which determines whether a scenario still gives the same
-/// run.
+/// The version of the simulation engine. A stored run records it, so that a later engine knows how
+/// to replay that run, and whether to compare its *digest*, the hash of its events.
 ///
-/// The number increases only when the same scenario and commands give different events or a
-/// different digest. A correction of a single protocol keeps the number, because all other runs
-/// stay the same.
-///
-/// A stored run records its engine, so that a later engine knows how to replay it, and whether to
-/// compare its *digest*, the hash of the run's events. These are the engines so far:
+/// The number increases when the digest is computed in a new way, or when options get a new
+/// meaning. A correction of a single protocol keeps the number, because all other runs stay the
+/// same.
 ///
 ///     engine   first release   change from the engine before
 ///     1        0.4.0
@@ -14,9 +11,9 @@
 ///     3        0.6.0           the options of the memberlist protocol have a new meaning
 ///     4        0.7.0           those options have a new meaning again
 ///
-/// For engines 3 and 4, the number tells the reader of a file which meaning its options have. The
-/// present engine can still run the earlier meanings, so a file of any of the four engines replays
-/// with its original events. In that sense they all have the *same events*.
+/// The present engine still knows the earlier meanings of the options, and picks one by the number
+/// in the file. So it replays a file of any of these four engines with its original events. It
+/// promises the original digest too for files of engines 3 and 4.
 ///
 /// A file may also come from a future engine, which counts as having other events. It is replayed
 /// with a notice, and its digest is not compared. A sweep (a series of runs) from such an engine
@@ -34,8 +31,8 @@ public struct EngineVersion: Hashable, Sendable {
     /// The version of this engine.
     public static let current = EngineVersion(4)
 
-    /// True if both versions give the same events for the same scenario and commands, so that only
-    /// the digests may differ.
+    /// True if a run that was stored by one version replays with its original events on the other.
+    /// The digests may still differ.
     public func hasSameEvents(as other: EngineVersion) -> Bool {
         firstWithSameEvents == other.firstWithSameEvents
     }
@@ -47,7 +44,8 @@ public struct EngineVersion: Hashable, Sendable {
             && min(number, other.number) >= Self.firstWithComparableDigests
     }
 
-    /// The earliest engine whose digests are compared with those of later engines.
+    /// The earliest engine whose digests later engines promise to reproduce. No such promise covers
+    /// engine 2, although the way of computing a digest dates from it.
     private static let firstWithComparableDigests = 3
 
     /// The latest engine that counts as having the same events as engine 1.

@@ -63,59 +63,71 @@ extension DashboardModel {
 
     /// The result of preparing the cluster for the user's commands.
     private struct Preparation {
-        /// The commands to apply now: the user's, adapted to the anti-entropy and the drain.
-        let commands: [LiveCommand]
+        /// The commands still to be applied: the user's, adapted to the anti-entropy and the drain.
+        var commands: [LiveCommand]
         /// The anti-entropy that is switched on; nil if there is none.
-        let antiEntropy: DeferredAntiEntropy?
+        var antiEntropy: DeferredAntiEntropy?
         /// The words about a new pace, the clients' schedule for values; nil if there is none.
-        let paceClause: String?
-        /// True if preparing has already made a fork.
-        let isFork: Bool
+        var paceClause: String?
+        /// True if any step of the preparation has made a fork.
+        var isFork = false
     }
 
     /// Gives the cluster the anti-entropy and the drain that the `requested` commands need, if any.
     private mutating func prepare(for requested: [LiveCommand], drainedCopy: DrainedClusters?)
         -> Preparation
     {
-        // An earlier drain may have stopped the clients at 3 s and restarted them at 4 s. If the
-        // user has rewound to 3.5 s, the fork discards that restart, and the clients would stay
-        // silent for good. So restart them now. At other moments the list is empty.
+        var preparation = Preparation(commands: requested)
+
+        // 1. The user may have rewound into an earlier drain, where the clients are stopped. The
+        //    fork will discard the commands that restart them, so apply those now. Usually there
+        //    are none.
         let clientRestarts = clusters.first.history.pendingResumption
-        var isFork = applyToClusters(clientRestarts)
+        preparation.isFork = applyToClusters(clientRestarts)
 
         let present = clusters.first.scenario
         let wanted = present.applying(requested)
-        var commands = requested
 
-        // The anti-entropy. It is a setting of the protocol, and `antiEntropy.command` sets the
-        // `wanted` protocol with anti-entropy added. If the user sets a protocol too, it takes the
-        // place of the user's command, which would otherwise switch anti-entropy off again.
-        let antiEntropy = deferredAntiEntropy(for: requested, leadingTo: wanted)
-        if let antiEntropy {
-            if changesProtocol(requested) {
-                commands = antiEntropy.merged(into: requested)
-            } else if applyToClusters([antiEntropy.command]) {
-                isFork = true
-            }
+        // 2. Switch anti-entropy on.
+        if let antiEntropy = deferredAntiEntropy(for: requested, leadingTo: wanted) {
+            switchOn(antiEntropy, in: &preparation)
         }
 
-        // The drain. The caller's copy was made before the steps above, and lacks their changes.
-        let usableCopy = clientRestarts.isEmpty && antiEntropy == nil ? drainedCopy : nil
+        // 3. Drain. The caller's copy is out of date if step 1 or 2 had anything to do.
+        let isCopyUpToDate = clientRestarts.isEmpty && preparation.antiEntropy == nil
+        let usableCopy = isCopyUpToDate ? drainedCopy : nil
         if needsDrain(before: ScenarioDifference(from: present, to: wanted)),
             let drained = usableCopy ?? DrainedClusters(clusters)
         {
             clusters = drained.clusters
-            if drained.isFork { isFork = true }
+            if drained.isFork { preparation.isFork = true }
             // If the drain has stopped the clients, add the commands that restart them.
-            commands = drained.resuming(wanted.workload, after: commands)
+            preparation.commands = drained.resuming(wanted.workload, after: preparation.commands)
         }
 
-        var paceClause: String?
         if let pace = wanted.workload.pace, pace != present.workload.pace {
-            paceClause = SteadyLoad.clause(announcing: pace)
+            preparation.paceClause = SteadyLoad.clause(announcing: pace)
         }
-        return Preparation(
-            commands: commands, antiEntropy: antiEntropy, paceClause: paceClause, isFork: isFork)
+        return preparation
+    }
+
+    /// Switches `antiEntropy` on, either at once or along with the user's commands.
+    ///
+    /// Anti-entropy is a part of the protocol, so `antiEntropy.command` sets the whole protocol
+    /// that the user wants, with anti-entropy added.
+    private mutating func switchOn(
+        _ antiEntropy: DeferredAntiEntropy, in preparation: inout Preparation
+    ) {
+        preparation.antiEntropy = antiEntropy
+
+        if changesProtocol(preparation.commands) {
+            // The user's own command would set a protocol without anti-entropy, so replace it.
+            // The replacement contains the user's change, and thus has to wait for any drain
+            // too.
+            preparation.commands = antiEntropy.merged(into: preparation.commands)
+        } else if applyToClusters([antiEntropy.command]) {
+            preparation.isFork = true
+        }
     }
 
     /// Returns true if the values in flight should arrive before the settings change by this
@@ -124,26 +136,32 @@ extension DashboardModel {
         let cluster = state.run.cluster
         guard cluster.isSingleSimulation else { return false }
 
-        // A flood whose links change midway misses nodes, so a new topology needs a drain. But a
-        // drain advances time. While playback is paused and links are only added, it is left out,
-        // and the user keeps the paused picture.
         let usesTopology = !cluster.snapshot.isTopologyUnused
-        if difference.changesTopology, usesTopology {
-            let keepsPausedPicture =
-                state.run.clock.playback == .paused && difference.onlyAddsLinks
-            return !keepsPausedPicture
-        }
+        if difference.changesTopology, usesTopology { return needsDrainForTopology(difference) }
+        return difference.changesBatches && isDrainWorthwhileForBatches
+    }
 
-        // A new batch interval loses no value. The drain only keeps the comparison clean, because a
-        // value that met both intervals would be typical of neither.
-        guard difference.changesBatches else { return false }
+    /// Returns true if the new topology in `difference` needs a drain. It nearly always does,
+    /// because a flood whose links change midway misses nodes.
+    private func needsDrainForTopology(_ difference: ScenarioDifference) -> Bool {
+        // A drain advances time. A user who only adds links while paused keeps the paused
+        // picture.
+        let keepsPausedPicture = state.run.clock.playback == .paused && difference.onlyAddsLinks
+        return !keepsPausedPicture
+    }
 
-        // The drain is thus optional, and in a dense stream of values it is not worth a pause with
-        // an empty map: the few values that met both intervals are soon outnumbered.
+    /// True if a new batch interval should get a drain. No value is lost without one. The drain
+    /// only keeps the comparison clean, because a value that met both intervals would be
+    /// typical of neither.
+    private var isDrainWorthwhileForBatches: Bool {
+        // In a dense stream of values, the few that met both intervals are soon outnumbered.
         if clusters.first.scenario.workload.isStream { return false }
 
-        // Otherwise drain, unless the user has rewound or no demonstration will follow.
-        return !cluster.isPast && demonstratesCommands(in: cluster.snapshot)
+        // A user who has rewound has picked the moment for the change, and a drain would move
+        // it.
+        if state.run.cluster.isPast { return false }
+
+        return demonstratesCommands(in: state.run.cluster.snapshot)
     }
 
     /// Returns the anti-entropy to switch on along with `commands`; nil if there is none.

@@ -12,8 +12,9 @@ import Formats
 /// turns to it. The broadcast is recorded like a command of the user, so this also works in a
 /// replay.
 ///
-/// A *judged* run, which gets a verdict (`state.hasOutcome`), gets no extra broadcast. One of its
-/// clients' values serves as the demonstration.
+/// Such a broadcast is an *extra value*, on top of those that the clients send. A *judged* run,
+/// which gets a verdict (`state.hasOutcome`), accepts no extra values. One of its clients' values
+/// serves as the demonstration.
 ///
 /// Only races and lessons have several clusters. Here, the cluster is `clusters.first`.
 extension DashboardModel {
@@ -54,8 +55,9 @@ extension DashboardModel {
             return nil
         }
 
-        // `difference` lists what is worth comparing. The dashboard adds anti-entropy by itself, so
-        // that change leaves it empty, and only sets `addsRepair`. It still gets a value.
+        // Any other new setting gets a value too. That includes newly added anti-entropy, which
+        // `isEmpty` overlooks: `ScenarioDifference` adds anti-entropy to both of its sides, and
+        // records that in `addsRepair`.
         let changesSettings = !difference.isEmpty || difference.addsRepair
         if changesSettings { demonstrateSetting(after: previous, in: present) }
         return nil
@@ -84,8 +86,9 @@ extension DashboardModel {
         startValue(at: present.nodeMostAffected(byEditOf: previous) ?? usualOrigin, in: present)
     }
 
-    /// Returns the words for a value that starts at the slower topology's *worst origin*, the node
-    /// from which its flood is longest. Nil for another `origin`, or without extra values.
+    /// Returns the words that explain `origin`, the node that `topologies` has chosen. Nil unless
+    /// that node is the slower topology's *worst origin*, from which its flood is longest. Also nil
+    /// if the run accepts no extra values, so that the dashboard has started none there.
     private func clause(
         about origin: NodeID, chosenBy topologies: TopologyComparison, in snapshot: ClusterSnapshot
     ) -> String? {

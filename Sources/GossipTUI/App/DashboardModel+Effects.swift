@@ -13,6 +13,9 @@ import Search
 /// as an `Effect`, because that needs the clusters or files, which only the model has. One kind of
 /// effect is a list of *commands* for the running cluster, such as a new topology or a partition.
 ///
+/// The screen shows one notice at a time, and the latest wins. The state shows the action's own
+/// notice first. `prepare` or `execute` may then replace it with one that says more.
+///
 /// An effect that replaces the run usually pushes the old run on `runStack` first. The user's undo
 /// key pops it.
 ///
@@ -73,10 +76,11 @@ extension DashboardModel {
     /// An effect that is ready to be executed.
     private struct PreparedEffect {
         let effect: Effect
-        /// The notice of the action that has led to the effect.
+        /// The notice so far. For commands, `execute` returns an extended version of it.
         let notice: Notice
-        /// For commands, a copy of the clusters in which the values in flight have arrived, if
-        /// `chooseRun` has made one.
+        /// Before some commands, the values in flight must arrive, which is called a *drain*. If
+        /// `chooseRun` has already tried that on a copy of the clusters, this is the copy.
+        /// `execute` continues from it, and so need not simulate the drain again.
         var drainedCopy: DrainedClusters?
     }
 
@@ -93,8 +97,7 @@ extension DashboardModel {
         case .newRun:
             var notice = notice
             let scenario = prepareNewRun(for: commands, notice: &notice)
-            // The screen has the action's notice already. Replace it by the extended one here,
-            // because `execute` returns no notice for `.restart`.
+            // Show the extended notice now, because `execute` returns no notice for `.restart`.
             announce(notice)
             return PreparedEffect(effect: .restart(scenario), notice: notice)
         }
@@ -109,6 +112,9 @@ extension DashboardModel {
         // cluster is kept on the stack.
         let isWorthKeeping =
             action == .pareto(.run) ? !ranSearchResult : effect.canBeUndone(in: previous.cluster)
+
+        // The mode has a say too. A lesson does not keep a chapter's run when the next chapter
+        // opens, so that undo returns to the run from before the lesson.
         return isWorthKeeping && previous.mode.behavior.isKept(after: effect)
     }
 
@@ -147,8 +153,11 @@ extension DashboardModel {
         case .hideEarlierRun: clusters.first.hideEarlierRun()
         case .closeComparison(let change): clusters.first.comparisons.facts.closedChange = change
 
+        // A variation of the present run, such as another topology, which may be compared with it.
         case .restart(let scenario): restart(as: scenario, after: previous)
+        // An unrelated cluster, which is not compared with the present run.
         case .open(let scenario): clusters = Clusters(ClusterRun(scenario))
+        // One or more prepared clusters, such as those of a race.
         case .start(let scenes): clusters = Clusters(scenes)
         case .replay(let files):
             // The action has already announced the replay, which is wrong if it was cancelled.
@@ -160,10 +169,12 @@ extension DashboardModel {
             if atAnswer { skipToAnswer() }
         // In a puzzle, `playPuzzle` has taken this effect. Elsewhere it means nothing.
         case .puzzle: break
-        case .showMinimalRun(let run):
-            guard let minimalRun else { break }
-            clusters = Clusters(minimalRun)
-            return state.show(run, of: minimalRun.scenario)
+        case .showMinimalRun(let description):
+            // The effect only describes the smallest failing run that a search has found. The model
+            // keeps the cluster that plays it.
+            guard let minimalCluster = minimalRun else { break }
+            clusters = Clusters(minimalCluster)
+            return state.show(description, of: minimalCluster.scenario)
         case .popRun(then: nil): return popRun()
         case .popRun(then: let followUp?):
             popRun()

@@ -25,9 +25,10 @@ extension DashboardModel {
             minimalRunLines = ["# The minimal failing run:", run.command]
         }
 
-        // The rest is only for real nodes that run the user's program. `store` is their folder.
-        let runsUserProgram = clusters.first.canBeRebuilt
-        guard runsUserProgram, let folder = clusters.first.store else {
+        // The rest is only for real nodes that this session has started, and not for a simulation
+        // or the recording of an earlier test. Only such nodes have a program that `canBeRebuilt`.
+        let hasStartedRealNodes = clusters.first.canBeRebuilt
+        guard hasStartedRealNodes, let folder = clusters.first.store else {
             return minimalRunLines
         }
 
@@ -51,7 +52,7 @@ extension DashboardModel {
     /// In a race, the command is for the first cluster. In a lesson, it is for the run that the
     /// user had before the lesson.
     ///
-    /// `keys` are the keys that arrived after the last turn.
+    /// `keys` are the last keys that the user has typed, which the model has not handled yet.
     mutating func exitMessage(after keys: [Key]) throws(SystemFailure) -> [String] {
         for key in keys where !hasQuit { press(key) }
         returnToUserRun()
@@ -70,14 +71,18 @@ extension DashboardModel {
         let isSimulated = run.store == nil && !run.hasRunningNodes
         guard state.run.mode.traits.isUserRun, isSimulated else { return [] }
 
+        // The user can change a run in two ways: by commands to the running cluster, such as a
+        // partition, or by starting a new run with other settings, such as another seed.
         let hasUserCommands = run.hasUserCommands
         let hasUserChanges = hasUserCommands || run.session.scenario != firstScenario
         guard hasUserChanges else { return [] }
 
+        // Run on from 1.187 s to 1.2 s, say, so that the printed command ends at a short time.
         clusters.reachRoundTime(of: state)
         updateState()
 
-        // A run without user commands is not worth a session file.
+        // If the command is too long for a line, it needs a session file. Other settings alone are
+        // not worth that file.
         guard let command = try commandForRun(mayWriteSessionFile: hasUserCommands) else {
             return []
         }

@@ -117,8 +117,8 @@ extension DashboardModel {
         // Run on from 1.187 s to 1.2 s, say, so that the command is recorded with a short time.
         changed.reachRoundTime(of: state)
         let commandTime = changed.now
-        // To alter a message that has arrived, the run goes back to a moment before its arrival.
-        // That fails only if there is no such moment.
+        // To alter a message that has arrived, the run goes back to a moment before its arrival. A
+        // message that was sent at time zero, over a link without latency, has no such moment.
         guard changed.first.alter(command) else {
             return "this message took no time, at the very start: use some latency"
         }
@@ -222,17 +222,26 @@ extension DashboardModel {
         let hasEarlier = !messageSource.messages(1, before: top.event, filter).isEmpty
         let hasLater = !messageSource.messages(1, from: bottom.event + 1, filter).isEmpty
 
-        // The run also forgets its oldest messages, which then count as omitted. This is only an
-        // estimate. Messages of nodes and of clients are kept in separate lists, and
-        // `hasForgottenMessages` does not say which has lost some, so it is taken to mean the
-        // nodes'. A list of the messages in flight is about the present, and lacks no old messages.
-        let startsWithNodeMessage = top.number != nil
-        let mayLackForgotten =
-            messageSource.hasForgottenMessages && filter != .inFlight && startsWithNodeMessage
-
         var parts: [String] = []
-        if hasEarlier || mayLackForgotten { parts.append("earlier") }
+        if hasEarlier || mayLackForgottenMessages(before: top) { parts.append("earlier") }
         if hasLater { parts.append("later") }
         return parts
+    }
+
+    /// Returns true if an export that begins with `top` should say that earlier messages are
+    /// missing, because the run has forgotten its oldest ones.
+    ///
+    /// The run cannot tell whether a forgotten message would have passed the filter, so this is
+    /// a rule of thumb. It reports the loss if the export begins with a message between nodes.
+    /// An export that begins with a client's message may lack forgotten messages without saying
+    /// so.
+    private func mayLackForgottenMessages(before top: MessageRecord) -> Bool {
+        // A list of the messages in flight is about the present, and lacks no old messages.
+        guard messageSource.hasForgottenMessages, state.run.messageFilter != .inFlight else {
+            return false
+        }
+
+        let isBetweenNodes = top.number != nil
+        return isBetweenNodes
     }
 }

@@ -9,7 +9,9 @@ import Engine
 /// * A *judged* run, which ends in a verdict, starts again for a new topology or batch interval.
 /// * A new topology starts a new run in the cases that `chooseRunForTopology` lists.
 ///
-/// Real nodes get a new topology at once, to show how they cope.
+/// Both exceptions are for a single simulated cluster. Real nodes, which are programs under test,
+/// get a new topology at once. But `restart(as:after:)` also serves other actions, such as a new
+/// seed, and those may restart real nodes.
 ///
 /// `perform` first asks `chooseRun`. For a new run, it then calls `prepareNewRun`, which resets the
 /// screen's state, and `restart(as:after:)`, which replaces the clusters.
@@ -24,7 +26,8 @@ extension DashboardModel {
 
     /// Decides whether `commands` are applied to the present run, or start a new run.
     func chooseRun(for commands: [LiveCommand]) -> RunChoice {
-        // The new run serves to demonstrate the change, which a race, for example, does not do.
+        // Only a single simulated cluster gets a new run, and only in a mode that demonstrates
+        // changes. Races and real nodes keep their present run.
         guard state.run.mode.traits.demonstratesCommands, state.run.cluster.isSingleSimulation
         else { return .presentRun() }
 
@@ -33,8 +36,8 @@ extension DashboardModel {
 
         if difference.changesTopology { return needsOwnVerdict ? .newRun : chooseRunForTopology() }
 
-        // A user who has rewound has picked the moment for a new batch interval. That choice goes
-        // before a clean verdict, so the change is made there, in the present run.
+        // A user who has rewound has picked the moment for a new batch interval. So the change is
+        // made there, in the present run, even though the verdict will then cover two settings.
         let changesBatchesNow = difference.changesBatches && !state.run.cluster.isPast
         return changesBatchesNow && needsOwnVerdict ? .newRun : .presentRun()
     }
@@ -145,13 +148,14 @@ extension DashboardModel {
 
         let earlier = previous.cluster.snapshot
         let edited = clusters.first.scenario
-        guard edited.continuesNodeNumbering(of: earlier.scenario) else { return }
+        guard edited.extendsFixedTopology(of: earlier.scenario) else { return }
 
         let origin = earlier.spread(of: previous.selection.value)?.origin ?? previous.selection.node
         let node = edited.counterpart(of: origin, in: earlier.scenario)
 
-        // The new run may begin with a value of its own. Give that value a head start. If the
-        // clients send one value at a time, also let it finish, so that the two do not overlap.
+        // The new run may begin with a value of its own, at time zero. Wait a little, so that the
+        // two values do not start at the same instant. If the clients send one value at a time,
+        // also let that value finish, so that the two do not overlap.
         let headStart = TimeSpan.milliseconds(50)
         clusters.advance(to: clusters.now + headStart)
         let sendsOneValueAtATime = workload.rest != nil
@@ -172,13 +176,13 @@ extension RunHistory.Entry {
 }
 
 extension Scenario {
-    /// Returns true if `counterpart` can translate the nodes of `earlier`: this topology is that of
-    /// `earlier` with further edits, on a base of the same, recorded size.
+    /// Returns true if this topology is that of `earlier` with further edits, and has a fixed size.
+    /// `counterpart` can then translate the nodes of `earlier`.
     ///
-    /// The *base* is the topology before any edits. A grid, for example, records its size with the
-    /// first edit that adds or removes a node. If only its links were ever edited, the result is
-    /// false, and no value is repeated.
-    fileprivate func continuesNodeNumbering(of earlier: Scenario) -> Bool {
+    /// The *base* is the topology before any edits. Its size, `baseNodeCount`, is fixed in a given
+    /// graph, and in any topology once a node has been added or removed. A grid with only edited
+    /// links has no fixed size: it is built anew for any number of nodes.
+    fileprivate func extendsFixedTopology(of earlier: Scenario) -> Bool {
         let old = earlier.overlay
         let new = overlay
         guard let baseSize = new.baseNodeCount else { return false }

@@ -9,11 +9,12 @@ import Lessons
 /// clusters' time. A `Waypoint` ends a step or a seek: it is a time, or the next event of a kind.
 ///
 /// *Real nodes* are programs under test, which run in place of simulated nodes. Their events are
-/// recorded, and the screen plays that recording. Two properties describe them:
+/// recorded, and the screen plays that recording. So there are three cases:
 ///
-/// * `hasRunningNodes`: the programs are running, whichever moment the screen shows.
-/// * `isFollowingNodes`: they are also *paced*, which means that they run, pause and step with the
-///   screen, and the user has not rewound. Nodes that are not paced run in real time.
+/// * A simulated cluster: playback simulates it.
+/// * Real nodes that are *paced*, which means that they run, pause and step with the screen. While
+///   the screen shows their latest moment (`isFollowingNodes`), they advance the run themselves.
+/// * Other real nodes, or any after a rewind: playback moves through the recording.
 extension DashboardModel {
     /// The most wall time that one frame plays. After a slower frame, the clusters fall behind.
     private static let maxFrameTime = Duration.milliseconds(150)
@@ -30,7 +31,7 @@ extension DashboardModel {
     /// 2. Playback has paused by itself, so that a result can be read: wait.
     /// 3. The mode skips ahead: run to its waypoint.
     /// 4. A cut has healed, and nothing moves until anti-entropy repairs the losses: fast-forward.
-    /// 5. Paced nodes have advanced the run themselves: only measure their speed.
+    /// 5. The screen follows paced nodes, which advance the run themselves: measure their speed.
     /// 6. Otherwise, play at the chosen speed.
     ///
     /// `before` is the clusters' time before the latest events of real nodes were fetched.
@@ -77,7 +78,7 @@ extension DashboardModel {
         if let stop { limit = min(limit, stop.instant) }
         if let end = state.run.clock.sessionEnd { limit = min(limit, end) }
 
-        _ = simulate(to: Waypoint(limit: limit), within: Self.simulationBudget)
+        _ = advanceClusters(to: Waypoint(limit: limit), within: Self.simulationBudget)
         // In a race, it may now be time for the next *heat*: a value that starts in each cluster.
         announce(clusters.beginHeat(in: &state))
         pauseAtSessionEnd()
@@ -87,8 +88,8 @@ extension DashboardModel {
             return
         }
 
-        // Measure how well the simulation keeps up with the chosen speed. With running real nodes,
-        // nothing is simulated here: playback only follows their recording, and cannot overtake it.
+        // Measure how well the simulation keeps up with the chosen speed. There is nothing to
+        // measure while real nodes are running, because playback cannot overtake their recording.
         guard !clusters.first.hasRunningNodes else { return }
         speedMeter.note(wanted: clusterTime(of: elapsed), got: clusters.now - start, in: elapsed)
         state.run.clock.actualSpeed = speedMeter.actualSpeed
@@ -106,8 +107,9 @@ extension DashboardModel {
 
     /// Holds the picture for `readingTime`, unless it turns out to be unfinished.
     private mutating func beginPause(forReading readingTime: Duration) {
-        // After a partition has healed, the pause should show that all nodes agree. A value that
-        // has begun in this very frame spoils that picture, so there is no pause while it spreads.
+        // After a partition has healed, the pause should show that all nodes agree. If a new value
+        // is already spreading, they do not, and the pause is skipped. `state` is still from the
+        // previous frame, so ask `freshSnapshot`, which shows the clusters as they are now.
         let isAfterHealing = state.run.cluster.comparison?.change.healing != nil
         let isUnfinished = isAfterHealing && freshSnapshot.isSpreading
         if !isUnfinished { pacing.readingEnd = clock.now + readingTime }
@@ -159,29 +161,49 @@ extension DashboardModel {
     /// Runs towards `waypoint` for a part of a frame, and continues in the next frame if necessary.
     /// Returns a notice if the step has ended without the event that it waited for.
     mutating func head(for waypoint: Waypoint) -> Notice? {
-        // Both calls return nil while the step is under way, and false if it has missed its event.
-        let hasArrived: Bool? =
+        switch continueStep(to: waypoint) {
+        case .underWay:
+            // This makes the next frame call this method again.
+            state.run.clock.playback = .runningTo(waypoint)
+            return nil
+
+        case .succeeded:
+            state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
+            return nil
+
+        case .missedEvent:
+            state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
+            // A step looks for its event, the `milestone`, for 30 s (`StepUnit.maxSearchSpan`).
+            guard let event = waypoint.milestone?.eventName else { return nil }
+            return Notice("no \(event) \(clusters.isOver ? "before the end" : "in the next 30 s")")
+        }
+    }
+
+    /// The state of a step after one frame's work.
+    private enum StepStatus {
+        case underWay
+        /// The step is over. If it waited for an event, that event has occurred.
+        case succeeded
+        /// The step is over, but the event that it waited for has not occurred.
+        case missedEvent
+    }
+
+    /// Does one frame's work on the step to `waypoint`.
+    private mutating func continueStep(to waypoint: Waypoint) -> StepStatus {
+        let hasSucceeded: Bool? =
             if clusters.first.isFollowingNodes {
                 // Nothing is recorded beyond this moment, so the paced nodes have to run.
                 clusters.first.runNodes(to: waypoint)
             } else {
-                simulate(to: waypoint, within: stepBudget)
+                advanceClusters(to: waypoint, within: stepBudget)
             }
-        guard let hasArrived else {
-            // This makes the next frame call this method again.
-            state.run.clock.playback = .runningTo(waypoint)
-            return nil
-        }
-
-        state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
-        // A step looks for its event, the `milestone`, for 30 s (`StepUnit.maxSearchSpan`).
-        guard !hasArrived, let event = waypoint.milestone?.eventName else { return nil }
-        return Notice("no \(event) \(clusters.isOver ? "before the end" : "in the next 30 s")")
+        guard let hasSucceeded else { return .underWay }
+        return hasSucceeded ? .succeeded : .missedEvent
     }
 
-    /// Runs towards `waypoint` for about `budget` of wall time. Returns nil if the budget ran out
-    /// first, false if the run has stopped without the event that `waypoint` names, and else true.
-    private mutating func simulate(to waypoint: Waypoint, within budget: Duration) -> Bool? {
+    /// Simulates, or plays the recording, towards `waypoint` for about `budget` of wall time.
+    /// Returns nil if the step is still under way, and otherwise whether it has succeeded.
+    private mutating func advanceClusters(to waypoint: Waypoint, within budget: Duration) -> Bool? {
         let deadline = clock.now + budget
         return clusters.advance(to: waypoint) { [clock] in clock.now < deadline }
     }

@@ -7,10 +7,10 @@ import Formats
 /// The steps build on each other: the snapshot comes first, then the comparison of the latest
 /// change, then the value that the map shows, and last the details about that value.
 ///
-/// * The `focus` is the value that the dashboard chooses for the map.
-/// * The `followedValue` is the value whose path is shown, if the user has asked for a path. It
-///   moves on with the focus, unless the user has *pinned* it.
-/// * The map shows `selection.value`: the followed value, or else the focus.
+/// Normally the map shows the `focus`, a value that the dashboard chooses. If the user asks for the
+/// path of a value, the map shows that `followedValue` instead. `selection.value` is whichever of
+/// the two is shown.
+///
 /// * A *demonstration* is a value that shows the effect of the user's latest command.
 /// * A *control run* is a hidden run without the latest change, for the comparison.
 /// * *Rivals* are the clusters beside the first, in a race or a lesson.
@@ -29,10 +29,11 @@ extension DashboardState {
         let previousTime = run.cluster.snapshot.now
         let previousDemonstration = run.cluster.demonstration
 
-        // A snapshot lists only the newest values. The pane of values draws one in each column, so
-        // the parameter for their number is called `columns`. The first cluster may need more, to
-        // include its demonstration. Rivals have no demonstration.
-        let recentValueCount = max(columns, valueCountToIncludeDemonstration)
+        // A snapshot lists only the newest values. The pane of values draws one in each column of
+        // the terminal, so their number is passed as `columns`. The first cluster may need more, to
+        // include its demonstration.
+        let terminalWidth = columns
+        let recentValueCount = max(terminalWidth, valueCountToIncludeDemonstration)
         run.cluster.snapshot = clusters.first.snapshot(
             columns: recentValueCount, including: run.selection.followedValue)
         updateRivalsAndRealNodes(from: clusters)
@@ -138,15 +139,16 @@ extension DashboardState {
             run.selection.moveFocus(in: context, at: run.clock.speed, after: previousDemonstration)
         }
 
-        // 2. The mode may overrule step 1, as a race does with its latest value. But it only
-        // chooses for a user who has not asked for the path of a value.
+        // 2. Unless the user has asked for a path, the mode has the last word. A race picks its
+        //    latest value. A mode without a preference returns the focus from step 1.
         let showsPath = run.selection.followedValue != nil
         if !showsPath {
             run.selection.focus = run.mode.behavior.focus(in: run)
             return
         }
 
-        // 3. The path moves on to the value from step 1, unless the user has pinned it in place.
+        // 3. The user has asked for a path. It moves on to each new focus, unless the user has
+        //    *pinned* it to one value.
         if !run.selection.isPinned, let focus = run.selection.focus {
             run.selection.followedValue = focus
         }
@@ -178,8 +180,9 @@ extension DashboardState {
         }
     }
 
-    /// Adds an entry for each rival to the lists in `details`, which so far describe only the first
-    /// cluster.
+    /// Adds an entry for each rival to the lists in `details`. `rivalArrivals` and
+    /// `rivalMemberships` are for the rivals alone, whereas `crossings` begins with the entry of
+    /// the first cluster.
     private mutating func addDetails(ofRivals rivals: [ClusterRun]) {
         for rival in rivals {
             let arrivals = run.selection.value.flatMap(rival.arrivals)

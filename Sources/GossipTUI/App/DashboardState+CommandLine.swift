@@ -91,12 +91,17 @@ extension DashboardState {
         let nodes = hasRealNodes ? NodeResolver(scenario, realNodes: snapshot.names) : nil
 
         // Anti-entropy, the periodic repair of losses, may still be off. A line such as
-        // `gossip-interval 200ms` would then do nothing, so it also switches anti-entropy on: its
-        // settings are applied to `base`, the present scenario with anti-entropy added. The action
-        // is whatever leads from the present `scenario` to that result.
+        // `gossip-interval 200ms` would then do nothing, so it also switches anti-entropy on:
+        //
+        //     scenario               the cluster as it runs now, without anti-entropy
+        //     scenarioToEdit         the same with anti-entropy; nil for other lines
+        //     the line's result      `scenarioToEdit` with an interval of 200 ms
+        //
+        // The action takes the cluster from `scenario` to the line's result.
         let antiEntropy = run.exploration.antiEntropy(tunedBy: words, in: context)
+        let scenarioToEdit = antiEntropy?.scenario
         let action = try TypedCommand.action(
-            in: line, over: scenario, nodes: nodes, base: antiEntropy?.scenario)
+            in: line, over: scenario, nodes: nodes, base: scenarioToEdit)
         // An empty line has no action.
         guard let action else { return .done }
 
@@ -136,9 +141,10 @@ extension DashboardState {
     private mutating func requestNewRun(of scenario: Scenario, typed line: String) throws
         -> ActionResult
     {
-        // A topology may bring its own number of nodes, and that of real nodes is fixed. So it gets
-        // the refusal for `.nodeCount`, which says to quit and give `--topology`. A new seed alone
-        // does not count as another topology.
+        // A topology that needs a new run may bring its own number of nodes. So it is allowed only
+        // where that number may change, which `refusal(of: .nodeCount)` decides: it is nil for a
+        // simulated playground, and a reason for real nodes. A new seed alone does not count as
+        // another topology.
         let present = run.cluster.snapshot.scenario
         let changesTopology = scenario.overlay.unseeded != present.overlay.unseeded
         if changesTopology, let reason = context.refusal(of: .nodeCount) { return .notice(reason) }
@@ -175,6 +181,10 @@ extension DashboardState {
 
     /// Stops the dashboard from changing the *pace*, the rule by which clients send new values, if
     /// the `words` set the pace that the clients already have. Returns nil for any other words.
+    ///
+    /// Batching saves messages only if values keep coming. So when the user changes the batch
+    /// interval, the dashboard may switch the clients to a steady stream, unless the user has
+    /// chosen a pace.
     private mutating func keepPace(ifConfirmedBy words: [String]) -> ActionResult? {
         let isNameAndValue = words.count == 2
         guard !run.exploration.hasChosenPace, isNameAndValue, Setting.paceNames.contains(words[0])

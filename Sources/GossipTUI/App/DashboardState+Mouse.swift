@@ -8,7 +8,9 @@ import Lessons
 /// the node that was pressed, if any, and the `start` of a gesture in the cluster's picture. From
 /// these, the release can tell a click from a drag.
 ///
-/// The *spread* is the view that shows a value's broadcast tree in place of the map.
+/// One node is always *selected*, but it is highlighted only once it is *marked*, which shows that
+/// the user has taken an interest in it. The *spread* is the view that shows a value's broadcast
+/// tree in place of the map.
 extension DashboardState {
     /// The number of lines by which one step of the wheel scrolls.
     private static let linesPerWheelStep = 3
@@ -27,10 +29,9 @@ extension DashboardState {
     /// drag from one node to another adds a link, or cuts the link between them; a drag across
     /// links cuts those links.
     mutating func point(_ mouse: Mouse) -> ActionResult {
-        // Using the mouse marks the selected node, which highlights it. The pane of values then
-        // needs a row for that node, and has one row less for its list of values. That list must
-        // not change during a click on it, so the node is not marked while the pointer is on a
-        // value.
+        // Any use of the mouse marks the selected node, except over a value. Marking gives the node
+        // a row in the pane of values, so the rows would shift under the pointer in the middle of a
+        // click.
         let isOverValue = geometry.value(at: mouse.point) != nil
         if !isOverValue { run.selection.isMarked = true }
 
@@ -76,7 +77,8 @@ extension DashboardState {
         let node = geometry.node(at: mouse.point)
         let isOnPicture = geometry.clusterArea?.contains(mouse.point) ?? false
         run.selection.drag.node = node
-        // Only a gesture that starts in the cluster's picture can be a drag.
+        // A node is also hit from a little way off, so a press just outside the picture can have a
+        // `node` but no `start`.
         run.selection.drag.start = isOnPicture ? mouse : nil
 
         if let node {
@@ -129,6 +131,8 @@ extension DashboardState {
         if run.views.showsSpread, isDragFromPicture {
             return .notice("the spread has no links to edit: drag on the map")
         }
+
+        // Rule 4 needs only the two nodes, and not `drag.start`.
         if let source = drag.node, let node {
             // Drop a link that the user may have begun with the keyboard.
             run.selection.linkStart = nil

@@ -11,19 +11,23 @@ import Text
 /// `DashboardModel` replaces the clusters, when it performs the returned `Effect`. The two `show`
 /// methods return no effect, because the model calls them, and replaces the clusters itself.
 ///
+/// Between the two halves, `run.cluster.snapshot` still shows the old cluster.
+///
 /// `run.exploration` has the user's choices so far, such as the topologies tried. A new run with
 /// `isVariation` continues the user's experiment, and so keeps them. One such choice is
 /// `defersAntiEntropy`: anti-entropy, the periodic repair of losses, stays off until a fault needs
 /// it.
 extension DashboardState {
+    /// Gives `action` its usual meaning. The caller has first offered it to the *mode*, such as a
+    /// race or the playground, and comes here only if the mode has not handled it.
     mutating func startRun(_ action: RunAction) -> ActionResult {
         switch action {
         case .again: return again(seed: run.cluster.snapshot.scenario.seed)
         case .newSeed: return again(seed: run.cluster.snapshot.scenario.seed &+ 1)
-        // The command line does not send this action here, but to `restart(as:typed:)`, which also
-        // resets the state.
+        // Only here to complete the switch. This action comes from a typed line, and the command
+        // line sends it to `restart(as:typed:)` instead, which does the first half too.
         case .restart(let scenario): return .perform(.restart(scenario))
-        // A race handles this action itself, and ends. Otherwise the user types the contenders.
+        // Outside a race, this prompts for the contenders. In a race, the mode ends the race.
         case .toggleRace: return apply(.input(.type("race ")))
         case .race(let scenarios, let names): return start(race: scenarios, names: names)
         // The intro opens the program, so there is no earlier state to reset.
@@ -36,7 +40,7 @@ extension DashboardState {
             return .perform(open(preferences.opening), notice: notice)
         case .wave: return startWave()
         case .back: return .perform(.popRun())
-        // The mode has already handled this action if it can search for a minimal failing run.
+        // Only a mode can search for a minimal failing run, and this one has declined.
         case .shrink: return .done
         }
     }
@@ -196,7 +200,8 @@ extension DashboardState {
         let rate = scenario.workload.rate
         let size = scenario.nodeCount == present.nodeCount ? "" : ", \(scenario.nodeCount) nodes"
         let load = rate == present.workload.rate ? "" : ", at \(rate.grouped) requests/s"
-        // For this action, the model saves the user's run even if no new run starts.
+        // Undo works even without a new run: `DashboardModel.isUndoable` recognizes the action
+        // `.pareto(.run)`, and keeps the user's run whatever the effect.
         let back = "; \(keys.label(for: .run(.back))) brings yours back"
 
         // Use the combination's short label if its full name would make the notice too wide.
@@ -250,8 +255,10 @@ extension DashboardState {
         input.popup = .closed
         run.views.current = .map
 
-        // The speed suits the cluster in which a value is expected to take longest. `gossipTime` is
-        // the estimate for values that spread only in rounds of gossip, and zero otherwise.
+        // The speed suits the cluster in which a value is expected to take longest. Of two
+        // estimates, take the longer: `expectedTime()` counts the hops to the farthest node, and
+        // `gossipTime` counts rounds of gossip. The latter is zero unless values spread only in
+        // rounds.
         let times = scenarios.map { max($0.expectedTime(), $0.gossipTime) }
         let race = Race(
             names: names, course: RaceCourse(scenarios), scenarios: scenarios,

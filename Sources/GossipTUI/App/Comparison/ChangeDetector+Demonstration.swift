@@ -10,7 +10,8 @@ import Formats
 /// none, it follows the first value that a simulated client has sent since.
 ///
 /// If the demonstration has a `readingTime`, playback pauses for that long once the value has
-/// spread, so that the user can read the map.
+/// spread, so that the user can read the map. While it `isBeingRepaired`, after a partition has
+/// healed, playback may fast-forward through the wait for the repair.
 extension ChangeDetector {
     /// Returns the value that shows the `change` of the latest command, or that the user has
     /// broadcast since; nil if there is none.
@@ -24,9 +25,8 @@ extension ChangeDetector {
             shown = latestBroadcast ?? openingDemonstration
         }
 
-        // The pause, and the fast-forward while a value `isBeingRepaired`, assume that the value is
-        // all there is to watch. If the nodes also do other work, such as detecting failures, a
-        // pause would interrupt that work, and a fast-forward would rush past it.
+        // If the nodes also do other work, such as detecting failures, the value is not all there
+        // is to watch. A pause would interrupt that work, and a fast-forward would rush past it.
         if hasOtherWork {
             shown?.readingTime = nil
             shown?.isBeingRepaired = false
@@ -93,8 +93,8 @@ extension ChangeDetector {
         let isSlowMotion = !state.clock.speed.isAtLeastRealTime
         guard commands.count == 1, isSlowMotion else { return nil }
 
-        // The `openingBroadcast` differs from the usual `firstBroadcast` only in a grid, where it
-        // is moved to the corner.
+        // A run usually opens with the scenario's `firstBroadcast`. A grid opens with a different
+        // broadcast, from its corner.
         let opensInCorner = scenario.openingBroadcast != scenario.firstBroadcast
         guard opensInCorner, commands.first?.liveCommand == scenario.openingBroadcast else {
             return nil
@@ -103,19 +103,24 @@ extension ChangeDetector {
             start: .zero, value: ValueID(0), readingTime: Demonstration.floodReadingTime)
     }
 
-    /// The value of the user's latest broadcast; nil if there was none since the change. The
-    /// broadcasts that the dashboard adds to a user's command count as the user's.
+    /// The value of the user's latest broadcast; nil if there was none since the last
+    /// *intervention*, which is a new setting, a fault, or the end of a fault.
+    ///
+    /// A broadcast that the dashboard adds to a command counts as the user's. The broadcast with
+    /// which the run opens does not, and neither do those scripted by a lesson or a race.
     private var latestBroadcast: Demonstration? {
-        let commandCountAtChange = survey.lastIntervention.commandCount
-        let commandsSinceChange = commands.dropFirst(commandCountAtChange)
+        // `commandCount` ends with the intervention's own commands. An added broadcast follows them
+        // in the list, so it is kept even though it has the same time.
+        let commandsSinceChange = commands.dropFirst(survey.lastIntervention.commandCount)
         for entry in commandsSinceChange.reversed() {
             guard case .broadcast(let origin) = entry.liveCommand, cluster.isByUser(entry) else {
                 continue
             }
             let start = entry.moment.instant
 
-            // While the clock is paused, the user can repeat a broadcast at the same instant. After
-            // three such commands, `entry` is the third, and so its value is the node's third.
+            // While the clock is paused, the user can repeat a broadcast. If n0 broadcasts three
+            // times at 2 s, the latest command has made the third of the values that n0 begins from
+            // 2 s on.
             let repeatCount = commands.count {
                 $0.moment.instant == start && $0.liveCommand == entry.liveCommand
             }

@@ -5,13 +5,16 @@ import Formats
 /// Following the repair after a partition has healed, to find out when playback should pause on
 /// the repaired map.
 ///
-/// The *old* values are those from before the healing. The repair lasts while any of them is under
-/// way. If the clients send one value at a time, playback then pauses on a quiet map. For that it
-/// waits for the *agreement*, when the *later* values have finished spreading as well, and then for
-/// a `margin` in which their redundant copies arrive:
+/// This code only describes the moment shown, and runs again for each frame. `Pacing` acts on the
+/// result: it may fast-forward while the demonstration `isBeingRepaired`, and it pauses playback a
+/// `settlingTime` after the demonstration's `agreement`.
+///
+/// The *old* values are those from before the healing, and the *later* values those since. The
+/// *agreement* is the moment when both have finished spreading. The `settlingTime` then lets their
+/// redundant copies arrive, so that the paused map is quiet:
 ///
 ///     ────┬─────────────┬───────────────────┬─────────────────┬────▶ simulated time
-///       start       repairEnd           agreement    agreement + margin
+///       start       repairEnd           agreement    agreement + settlingTime
 ///      (healed)    (old values        (later values   (`isBeingRepaired` ends,
 ///                   are complete)      have spread)    and playback pauses)
 extension ChangeDetector {
@@ -22,34 +25,39 @@ extension ChangeDetector {
         var shown = Demonstration(
             start: start, value: value, readingTime: Demonstration.partitionReadingTime)
 
+        // Before `repairEnd`: some node still lacks an old value.
         let oldValues = healing.pending.incomplete
         guard oldValues.isEmpty else {
             shown.isBeingRepaired = oldValues.contains(where: \.state.isUnderWay)
             return shown
         }
 
-        // The old values are complete. The repair is over, unless there is a `settlingTime`, which
-        // exists only if the clients send one value at a time.
-        guard let repairEnd = healing.latestCompletion, let margin = snapshot.settlingTime else {
+        // A `settlingTime` exists only if the clients send one value at a time, and rest in
+        // between. Without it there is no pause to plan, and the repair is simply over.
+        guard let repairEnd = healing.latestCompletion, let settlingTime = snapshot.settlingTime
+        else {
             return shown
         }
 
-        // The clients keep sending, so playback cannot wait for all later values. It waits for
-        // those that begin by the earliest possible pause, which they would otherwise disturb.
-        let earliestPause = repairEnd + margin
+        // The clients keep sending, so waiting for every later value might never end. The wait
+        // therefore has a fixed cutoff, the earliest possible pause. If a value from after the
+        // cutoff is still spreading when the pause is due, the model skips the pause.
+        let earliestPause = repairEnd + settlingTime
         let laterValues = snapshot.recentValues.filter {
             $0.acceptedAt >= start && $0.acceptedAt <= earliestPause
         }.map(\.value)
 
+        // Between `repairEnd` and the agreement: a later value is still spreading.
         if laterValues.contains(where: { snapshot.valueStates.state(of: $0).isUnderWay }) {
             shown.isBeingRepaired = true
             return shown
         }
 
+        // After the agreement: only the settling time remains.
         let lastArrivals = laterValues.compactMap { run.arrivals(of: $0)?.arrivals.last?.at }
         let agreement = lastArrivals.reduce(repairEnd, max)
         shown.agreement = agreement
-        shown.isBeingRepaired = snapshot.now <= agreement + margin
+        shown.isBeingRepaired = snapshot.now <= agreement + settlingTime
         return shown
     }
 }

@@ -11,7 +11,13 @@ import Formats
 ///
 /// A comparison opens with its change, and stays until the next change or fault, or until the user
 /// closes it. The comparison of a setting also ends with a new load. If a setting is changed during
-/// a fault, its comparison is shown again once the fault has ended and been repaired.
+/// a fault, its comparison comes back after the end of a fault. In the playground:
+///
+///     what happens                             what is compared
+///     `partition`                              the partition
+///     `topology heap`                          the topology
+///     `heal`                                   the healing
+///     the repair ends, and a new value begins  the topology again
 ///
 /// This file chooses among the changes. `ChangeDetector+Settings.swift` and
 /// `ChangeDetector+Partition.swift` describe each kind.
@@ -42,6 +48,7 @@ struct ChangeDetector {
         commands = cluster.pastCommands
 
         // Some settings can only be changed by starting a new run, which replaces the old one.
+        // `comparisons.facts` has what the commands cannot tell, such as that old scenario.
         let scenarioOfReplacedRun = cluster.comparisons.facts.predecessor
         survey = CommandSurvey(
             commands, in: cluster.history.run.scenario, after: scenarioOfReplacedRun)
@@ -59,14 +66,13 @@ struct ChangeDetector {
             return (isClosed(change) ? nil : change, demonstration)
 
         case .cutOrHealing, .otherFault:
-            // Among the faults, only a partition or its healing counts as a change.
-            let partition = change
-            let compared = comparedAfterFault(
-                partition: partition, isBeingRepaired: demonstration?.isBeingRepaired ?? false)
+            // Here `change` is a partition or its healing, or nil for any other fault. A user who
+            // has closed its comparison gets no other in its place.
+            if isClosed(change) { return (nil, demonstration) }
 
-            // A user who has closed the partition's comparison gets no other in its place.
-            if isClosed(compared) || isClosed(partition) { return (nil, demonstration) }
-            return (compared, demonstration)
+            let shown = comparedAfterFault(
+                partition: change, isBeingRepaired: demonstration?.isBeingRepaired ?? false)
+            return (isClosed(shown) ? nil : shown, demonstration)
         }
     }
 
@@ -101,23 +107,30 @@ struct ChangeDetector {
         return isPlainPlayground ? partition : nil
     }
 
-    /// Returns true if a setting was changed during a fault that has since ended.
+    /// Returns true if the latest setting was changed during a fault, and a fault has ended since.
+    /// `partition` is the partition or the healing that the last intervention has made, if any.
     private func hasSettingOutlastedFault(partition: LatestChange?) -> Bool {
         guard let setting = survey.setting else { return false }
+
+        // A partition has a comparison of its own, so the setting waits until the repair is over.
         if let partition { return wasMadeDuringCut(setting) && hasRecovered(from: partition) }
 
-        // The last intervention began or ended a fault, and came after the setting. If none has
-        // begun since the setting, it was an end, as in: crash, new topology, restart. One end is
-        // enough here, even if a second node is still down.
+        // Other faults, including a cut that leaves the cluster connected, have no comparison to
+        // wait for. So the order of the commands alone decides, and not which nodes are still down:
+        //
+        //     crash, new topology, restart    true: no fault has begun since the setting
+        //     new topology, crash, restart    false: the crash has ended the comparison
         return !survey.hasFaultSinceSetting
     }
 
     /// Returns true if the latest partition had already begun when `setting` was changed.
     private func wasMadeDuringCut(_ setting: SettingChange) -> Bool {
-        guard let periodSinceCut = run.latestPartition?.periodSinceCut else { return false }
-        if setting.start > periodSinceCut.start { return true }
+        guard let cutStart = run.latestPartition?.periodSinceCut.start else { return false }
+        if setting.start > cutStart { return true }
 
-        // Both may have the same time. Then the order of the commands decides.
+        // The setting is earlier than the cut, or has the same time because the clock was paused.
+        // The order of the commands covers both cases: the cut came first if no fault follows the
+        // setting.
         return !survey.hasFaultSinceSetting
     }
 

@@ -104,22 +104,27 @@ struct CommandSurvey {
             return
         }
 
-        // The group has changed no setting, but may end the comparison of the earlier one.
+        // The group has changed no setting, but may end the comparison of the earlier one. Values
+        // sent under a new load differ from the earlier values in more than that setting. Clients
+        // that merely stop (rate 0) send no such values, so the comparison can stay.
         let hasActiveClients = scenario.workload.rate > 0
         let hasNewLoad = hasActiveClients && scenario.workload != previous.workload
         if hasNewLoad { setting = nil }
-        if startsAntiEntropy, !baselineAdoptsAntiEntropy(of: scenario) { setting = nil }
+        if startsAntiEntropy, !staysFair(withAntiEntropyIn: scenario) { setting = nil }
     }
 
     /// Returns true if the comparison of `setting` stays fair, now that `scenario` has
     /// anti-entropy.
     ///
-    /// It compares `scenario` with a *baseline*, in which the setting is undone. The baseline
-    /// adopts the anti-entropy if it has none, and spreads values by the same rule (`addsRepair`).
-    /// That is so if the setting was a new topology. But if it was a new rule, the baseline keeps
-    /// the old protocol as it was, and the effect of anti-entropy would be credited to the rule.
-    private func baselineAdoptsAntiEntropy(of scenario: Scenario) -> Bool {
+    /// The comparison has two sides: `scenario`, and a *baseline* in which the setting is undone.
+    /// It is fair if both get the anti-entropy. `ScenarioDifference` gives it to the baseline too
+    /// if the two protocols have the same rule for spreading values, as after a new topology. After
+    /// a new rule it does not, and the effect of anti-entropy would be credited to that rule.
+    private func staysFair(withAntiEntropyIn scenario: Scenario) -> Bool {
         guard let setting else { return false }
-        return setting.difference(in: scenario).addsRepair
+
+        // "Repair" is another word for anti-entropy.
+        let baselineGetsAntiEntropy = setting.difference(in: scenario).addsRepair
+        return baselineGetsAntiEntropy
     }
 }

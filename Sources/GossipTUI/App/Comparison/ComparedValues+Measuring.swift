@@ -10,6 +10,11 @@ import Engine
 /// *timely* otherwise. A value is *undisturbed* if no fault has held it up at any node. A side
 /// keeps the two kinds of delivery apart, so that the screen can show what a fault has cost: its
 /// `deliveries` are the timely ones, and its `period` counts the late ones.
+///
+/// `period.timely` has figures about both deliveries and values:
+///
+/// * `deliveries`: each timely delivery, even if the same value was late at another node.
+/// * `slowest`: the slowest undisturbed value that has reached all nodes.
 extension ComparedValues {
     /// Measures a `selection` of the values of a `period` of `run`, whose state is `snapshot`:
     /// either `all` of them, or the `undisturbed` ones.
@@ -24,7 +29,6 @@ extension ComparedValues {
         let backlog: Backlog
         if selection == .all {
             valueCount = values.count
-            // All values are selected, but their late deliveries stay apart, in `period`.
             deliveries = period.timely.deliveries
             backlog = run.backlog(of: values, in: snapshot)
         } else {
@@ -37,15 +41,19 @@ extension ComparedValues {
         let origin =
             valueCount == 1 ? Self.originOfSingleValue(among: values, of: period, in: run) : nil
 
-        // Real nodes and protocol files do not tell what they will send next, so their backlog may
-        // never arrive.
-        let isForeseeable = !run.hasRealNodes && !snapshot.runsProtocolFile
+        // For a built-in protocol, the screen can say that the backlog is still to come. It cannot
+        // for the user's own code, in real nodes or a protocol file, which may never send it.
+        let isBacklogForeseeable = !run.hasRealNodes && !snapshot.runsProtocolFile
+
+        // A cut, a pause or a crash may be in the way of the backlog right now. That cannot concern
+        // the undisturbed values, which by definition no fault has held up.
+        let isBacklogBlocked = selection == .all && snapshot.blocksDeliveries
 
         self.init(
             period: period, selection: selection, valueCount: valueCount,
             omittedCount: values.count - valueCount, origin: origin, deliveries: deliveries,
-            backlog: backlog, isForeseeable: isForeseeable,
-            isBlocked: selection == .all && snapshot.blocksDeliveries)
+            backlog: backlog, isForeseeable: isBacklogForeseeable,
+            isBlocked: isBacklogBlocked)
     }
 
     /// Returns the origin of the only selected value among the `values` of `period`; nil if it is

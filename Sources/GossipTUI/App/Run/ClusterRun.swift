@@ -69,9 +69,12 @@ struct ClusterRun: Sendable {
 
     /// Returns a new run of `scenario`.
     ///
-    /// If only the seed differs, the commands of a scene are kept. If the topology, the batches or
-    /// the use of TCP differ, the new run keeps this run's scenario as its `predecessor`, to be
-    /// compared with it. TCP counts because opening its connections adds to the latency.
+    /// A scene keeps its cues if `scenario` has the settings of the moment shown, apart from the
+    /// seed. With any other settings, the new run is a plain one, without cues.
+    ///
+    /// If the topology, the batches or the use of TCP differ, the new run keeps this run's scenario
+    /// as its `predecessor`, to be compared with it. TCP counts because opening its connections
+    /// adds to the latency.
     func restarted(as scenario: Scenario) -> ClusterRun {
         if let realCluster { return ClusterRun(realCluster.nodes.restarted(as: scenario)) }
 
@@ -170,11 +173,13 @@ struct ClusterRun: Sendable {
 
     // A *step* is the way to a `Waypoint`, which is a time limit and perhaps an event to stop at
     // before it, the *milestone*. A step may take several frames. In each frame, the model calls
-    // one of the next two methods, which both answer whether the step has arrived:
+    // `runNodes(to:)` if the screen shows the latest moment of paced nodes (`isFollowingNodes`),
+    // and otherwise `advance(to:while:)`. Both turn a `StepProgress` into their result:
     //
-    //     nil     not yet, so call again in the next frame
-    //     true    yes: the milestone has occurred, or the step had none and is over
-    //     false   no: the step is over, and its milestone has not occurred
+    //     progress          result
+    //     .underWay         nil: call again in the next frame
+    //     .foundMilestone   true: the step has succeeded
+    //     .ranOut           true if the step had only a time limit, false if it missed a milestone
 
     /// Continues a step in the history, while `shouldContinue` returns true. This simulates a
     /// simulated cluster. For real nodes, it only plays what they have recorded already.
@@ -197,6 +202,8 @@ struct ClusterRun: Sendable {
         let rest = history.waveSpan
         guard let progress = realCluster?.run(to: waypoint, rest: rest) else { return nil }
 
+        // The stepper remembers where a step to the next wave began, so that a step back returns
+        // there.
         if progress == .foundMilestone { stepper.noteArrival(at: waypoint, now: now) }
         return progress.hasReached(waypoint)
     }
