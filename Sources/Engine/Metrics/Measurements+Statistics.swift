@@ -16,7 +16,8 @@ extension Measurements {
         checker.results(holders: holdings.holders)
     }
 
-    /// Returns the statistics at `now` since topology, protocol, network or rate last changed.
+    /// Returns the statistics of the current period at `now`. This works with either kind of
+    /// ledger.
     package func statistics(at now: Instant) -> RunFigures {
         var statistics = valueStatistics(
             of: periods.current, completeBelow: firstOpenInPeriod, at: now)
@@ -29,11 +30,12 @@ extension Measurements {
         return statistics
     }
 
-    /// Returns the statistics since the last change. The ledger must know the holders.
+    /// Returns `statistics(at:)` with a correction for the end of the run. Observed runs use this
+    /// form, because the correction needs a ledger that knows the holders.
     ///
-    /// At the end of a run without changes, the stable latencies are those of Maelstrom's report,
-    /// which include values that did not reach every node. Before that, only complete values are
-    /// counted.
+    /// A value's *stable latency* lasts until the last client read that lacked it. A period records
+    /// it only for complete values, whereas Maelstrom also reports it for some incomplete values.
+    /// So if the run is finished and had a single period, Maelstrom's latencies are used instead.
     func statistics(at now: Instant, in phase: RunPhase) -> RunFigures {
         var statistics = statistics(at: now)
         let coversWholeRun = statistics.since == .zero
@@ -65,8 +67,8 @@ extension Measurements {
         statistics.nodeCount = participantCount
         statistics.slowestValue = period.slowest?.value
 
-        // A node that is down holds nothing, so even complete values are then missing somewhere.
-        // This is the number of the period's accepted values in that case, and otherwise nil.
+        // One metric counts the values that any node lacks, even a node that is down. If there is
+        // such a node, it lacks them all, so the metric needs the number of the period's values.
         statistics.countIfAnyNodeIsDown = ledger.countIfAnyNodeIsDown(among: period.values)
 
         // Add the incomplete values.
@@ -106,9 +108,9 @@ extension Measurements {
 
         // A node that was down at the acceptance may catch up after its restart. Such a delivery
         // was not due, so it does not count as delivered either.
-        let countInAllPeriods = periods.deliveries.count
-        let catchUpCount = deliveries.catchUpCount
-        let deliveredCount = countInAllPeriods - catchUpCount
+        // `periods.deliveries` is the histogram of all deliveries. `self.deliveries` computes the
+        // latencies for it, and counts the catch-ups on the way.
+        let deliveredCount = periods.deliveries.count - self.deliveries.catchUpCount
         return dueCount > 0 ? min(1, Double(deliveredCount) / Double(dueCount)) : nil
     }
 }

@@ -12,7 +12,8 @@
 ///     deliveryLog   which deliveries a fault has made *late*
 ///
 /// A value is *complete* if every live node holds it. It is *timely* if no fault has affected its
-/// latency: none of its deliveries was late, and it did not become complete through a crash.
+/// latency: none of its deliveries was late, and it did not become complete through a crash. Its
+/// *stable latency* is Maelstrom's measure: it lasts until the last client read that lacked it.
 ///
 /// The *outcome* of a message says what it has achieved, such as being useful or redundant. The
 /// event `delivered` and `countDelivered` are about the arrival of a message. That leads to a
@@ -38,6 +39,8 @@ public struct Measurements: Sendable {
     package private(set) var disturbances = Disturbances()
 
     private(set) var faults = FaultLog()
+    /// For each message that the network has duplicated: the number of its copies in flight, and
+    /// the outcome that its earlier copies have given it.
     private(set) var duplicated = DuplicatedMessages()
     var periods: PeriodLog
     /// The record of late deliveries; nil unless the run is watched, as on the dashboard.
@@ -50,6 +53,7 @@ public struct Measurements: Sendable {
     private let valueSize: Int
     private(set) var deliveries = DeliveryLatencies()
     private(set) var checker: SetFullChecker
+    /// The numbers of messages sent in recent quarters of a second.
     private(set) var sendRate = SendRate()
     /// The message that arrived last. The events that follow it show whether it was useful.
     private var latestArrival: Arrival?
@@ -94,14 +98,13 @@ public struct Measurements: Sendable {
     // MARK: The fast path for floods
 
     // The simulator can record a flood in bulk. It calls `noteLearning` for each node that learns a
-    // value, and then `record` once for all those messages. Exactly one of the two records the
-    // deliveries:
+    // value, and then `record` once for all those messages. Neither tells the `deliveryLog`,
+    // because nodes of a watched run do not learn by this path.
     //
-    // * `record` does until the first crash, because each useful message is then a delivery.
-    // * `noteLearning` does afterwards. A restarted node may learn a value for the second time,
-    //   which is no delivery, so each node must be checked.
-    //
-    // Neither tells the `deliveryLog`, because nodes of a watched run do not learn by this path.
+    // Until the first crash, each useful message is a delivery, so `record` adds them all at once.
+    // After it, a restarted node may learn a value for the second time, which is no delivery, so
+    // `noteLearning` has `deliveries` check each node. That check needs no earlier learnings, only
+    // the values that the node lost, and `crash` supplies those.
 
     /// Records many messages at once, each of which carries only `value`.
     @inline(__always)
@@ -116,7 +119,8 @@ public struct Measurements: Sendable {
 
         guard relays.usefulCount > 0 else { return }
 
-        if crashCount == 0 {
+        let recordsDeliveriesInBulk = crashCount == 0
+        if recordsDeliveriesInBulk {
             let latency = deliveries.latency(of: value, at: instant)
             periods.recordDeliveries(relays.usefulCount, of: value, after: latency)
         }
@@ -129,7 +133,8 @@ public struct Measurements: Sendable {
     @inline(__always)
     mutating func noteLearning(of value: ValueID, at node: NodeID, instant: Instant) {
         checker.learn(value, at: node)
-        if crashCount > 0 { recordDelivery(of: value, to: node, at: instant) }
+        let recordsDeliveriesInBulk = crashCount == 0
+        if !recordsDeliveriesInBulk { recordDelivery(of: value, to: node, at: instant) }
     }
 
     /// Records the latency of `value` at `node`, unless the node accepted it or has held it before.
@@ -179,9 +184,9 @@ public struct Measurements: Sendable {
             $0.deliveredCopies += copies
         }
 
-        // A message that the network has duplicated arrives more than once, but has one outcome.
-        // So a later arrival continues from the outcome that the earlier arrival has left. For a
-        // first or only arrival, `removeCopy` returns `undelivered`; `isEmpty` just saves the call.
+        // A duplicated message arrives more than once, but is counted under one outcome. If its
+        // first copy was useful, the second must not turn it into a redundant message. So
+        // `removeCopy` takes this copy out of flight, and returns the message's outcome so far.
         let earlierOutcome = duplicated.isEmpty ? .undelivered : duplicated.removeCopy(of: number)
         latestArrival = Arrival(number: number, endedPeriod: period, outcome: earlierOutcome)
         let isFirstArrival = earlierOutcome == .undelivered

@@ -23,8 +23,8 @@ package struct PartitionRecovery: Hashable, Sendable {
     package let caughtValues: Range<Int>
     /// True if one of the `caughtValues` has had a late delivery.
     package private(set) var hasLateCaughtValue = false
-    /// The number of values from before the healing; nil until the partition heals.
-    package internal(set) var valueCount: Int?
+    /// The number of values that the run had when the partition healed; nil until then.
+    private var countAtHealing: Int?
     /// The latest time after the healing at which a value from before the healing became complete;
     /// nil if none has.
     package private(set) var latestCompletion: Instant?
@@ -37,21 +37,25 @@ package struct PartitionRecovery: Hashable, Sendable {
     /// Creates the record of a partition that begins at `instant`, with `period` as its baseline.
     /// `openValues` run from the first value that may still be spreading to the newest value.
     init(dividing period: RunPeriod, at instant: Instant, openValues: Range<Int>) {
-        let nextValue = openValues.upperBound
+        let firstValueOfPartition = openValues.upperBound
         // `isExact` asks for histograms with exact quantiles, in place of approximate ones.
-        periods = Pair(
-            baseline: period,
-            changed: RunPeriod(
-                of: period.scenario, start: instant, firstValue: nextValue, isExact: true))
-        periods.baseline.end(valueCount: nextValue)
+        let sincePartition = RunPeriod(
+            of: period.scenario, start: instant, firstValue: firstValueOfPartition, isExact: true)
+        periods = Pair(baseline: period, changed: sincePartition)
+
+        // The baseline takes no values from the partition on.
+        periods.baseline.end(valueCount: firstValueOfPartition)
         caughtValues = openValues
     }
 
+    /// The number of values from before the healing; nil until the partition heals.
+    package var valueCount: Int? { countAtHealing }
+
     /// True until the partition heals.
-    var isStillPartitioned: Bool { valueCount == nil }
+    var isStillPartitioned: Bool { countAtHealing == nil }
 
     /// Records that the partition has healed, at a moment when the run has `valueCount` values.
-    mutating func heal(valueCount: Int) { self.valueCount = valueCount }
+    mutating func heal(valueCount: Int) { countAtHealing = valueCount }
 
     /// Records new settings, under which the period since the partition runs on.
     mutating func recordSettings(_ scenario: Scenario) { periods.changed.scenario = scenario }
@@ -74,19 +78,21 @@ package struct PartitionRecovery: Hashable, Sendable {
     }
 
     /// Records what a complete value says about the partition's cost and about the recovery.
-    /// `isTimely` is true if the value is known to be unaffected by faults.
+    ///
+    /// `stableLatency` is the value's latency as the clients saw it: until the last read that
+    /// lacked it. `isTimely` is true if the value is known to be unaffected by faults.
     mutating func record(
         _ completion: RunPeriod.Completion, stableLatency: TimeSpan, isTimely: Bool,
         at instant: Instant
     ) {
-        // A caught value that a fault has affected also counts as a cost of the partition.
+        // A caught value that a fault has affected also counts as a cost of the partition. A period
+        // keeps a second set of histograms for timely values alone; nil keeps it out of those.
         if !isTimely, caughtValues.contains(completion.value.index) {
             periods.changed.record(completion, stableLatency: stableLatency, timelyLatencies: nil)
         }
 
         // The recovery is about values from before the healing that complete after it.
-        guard let countAtHealing = valueCount else { return }
-        guard completion.value.index < countAtHealing else { return }
+        guard let countAtHealing, completion.value.index < countAtHealing else { return }
         latestCompletion = instant
         if replacesSlowest(completion) { slowest = completion }
     }

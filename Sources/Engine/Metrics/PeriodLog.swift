@@ -1,5 +1,5 @@
-/// The periods of a run between its changes of settings. Every latency and every message is in
-/// exactly one of them. `Measurements` keeps this log, so that statistics start again at a change.
+/// The periods of a run between its changes of settings: the `ended` ones and the `current` one.
+/// `Measurements` keeps this log, so that statistics start again at a change.
 ///
 ///     start        new topology        new rate          now
 ///       ├─ ended[0] ────┼──── ended[1] ────┼─── current ───▶
@@ -11,9 +11,9 @@
 /// A change of the *load*, the rate or the schedule of the clients' requests, also begins a period.
 /// `joinedPeriod` joins such periods again.
 ///
-/// A partition begins no period in this log. Instead, `recovery` keeps two extra periods: before
-/// and since the partition. `updatePeriods` therefore updates up to two periods for a value:
-/// its period in this log, and its period in `recovery`.
+/// These periods do not overlap, and a partition begins none. `recovery` is a separate view of the
+/// same run, which divides the values at the latest partition instead. A latency is therefore
+/// recorded once in the periods above, and again in that view; `updatePeriods` does both.
 struct PeriodLog: Sendable {
     /// A period that a change has ended.
     struct Ended: Sendable {
@@ -131,28 +131,46 @@ struct PeriodLog: Sendable {
         if isLate { updateRecovery { $0?.recordLateDelivery(of: value, after: latency) } }
     }
 
-    /// Records that a value has reached every live node at `instant`. `timelyLatencies` are those
-    /// of its deliveries if the value is *timely*: known to be unaffected by faults. Otherwise they
-    /// are nil.
+    /// Records that a value has reached every live node at `instant`.
+    ///
+    /// - Parameters:
+    ///   - completion: The value, and the time that it took.
+    ///   - stableLatency: The time until the last client read that lacked the value.
+    ///   - timelyLatencies: The latencies of its deliveries if it is *timely*, which means known to
+    ///     be unaffected by faults; otherwise nil. A period keeps these apart, as a sample of how
+    ///     its settings perform without faults.
+    ///   - instant: The time of the completion.
     mutating func record(
         _ completion: RunPeriod.Completion, stableLatency: TimeSpan,
         timelyLatencies: [TimeSpan]?, at instant: Instant
     ) {
-        // A value that began before a change of settings and ends after it is typical of neither
-        // setting, so it does not count as timely. The exception is the `recovery`'s period since
-        // the partition, which never ends and so mixes settings anyway. Of the periods that can
-        // contain such a value, it is the only one for which `hasEnded` is false.
-        let spansChange = completion.value.index < firstValueOfSettings
-        updatePeriods(of: completion.value) { period in
-            let isAtypical = spansChange && period.hasEnded
-            period.record(
-                completion, stableLatency: stableLatency,
-                timelyLatencies: isAtypical ? nil : timelyLatencies)
-        }
+        recordInPeriodsOfBroadcast(completion, stableLatency, timelyLatencies)
 
+        // A value from before the partition may be a cost of the partition as well, or mark the end
+        // of the repair. `recovery` decides that by faults alone, whatever the settings were.
         let isTimely = timelyLatencies != nil
         updateRecovery {
             $0?.record(completion, stableLatency: stableLatency, isTimely: isTimely, at: instant)
+        }
+    }
+
+    /// Adds a complete value to the histograms of the periods in which it was broadcast.
+    ///
+    /// Suppose that it was broadcast on a grid, and completed after a change to a tree. It is then
+    /// no fair sample of the grid, so the grid's period, which has ended, does not get its timely
+    /// latencies. The period since a partition does get them: it runs on through changes of
+    /// settings, and so covers both the grid and the tree.
+    @inline(__always)
+    private mutating func recordInPeriodsOfBroadcast(
+        _ completion: RunPeriod.Completion, _ stableLatency: TimeSpan,
+        _ timelyLatencies: [TimeSpan]?
+    ) {
+        let beganUnderOldSettings = completion.value.index < firstValueOfSettings
+        updatePeriods(of: completion.value) { period in
+            let isUnfairSample = beganUnderOldSettings && period.hasEnded
+            period.record(
+                completion, stableLatency: stableLatency,
+                timelyLatencies: isUnfairSample ? nil : timelyLatencies)
         }
     }
 
@@ -231,8 +249,9 @@ extension LiveChange {
             apply(to: &changed)
             let difference = ScenarioDifference(from: scenario, to: changed)
 
-            // An added repair is not counted as a difference, so `isEmpty` means "nothing else".
-            let isOnlyRepair = difference.addsRepair && difference.isEmpty
+            // `difference` notes added anti-entropy in a flag, apart from its list of changes.
+            let changesOtherSettings = !difference.isEmpty
+            let isOnlyRepair = difference.addsRepair && !changesOtherSettings
             return !isOnlyRepair
         }
     }

@@ -25,11 +25,12 @@ public struct RunFigures: Hashable, Sendable {
     package var lateCount = 0
     /// The number of nodes, without those that have been down since before the first value.
     var nodeCount = 0
-    /// Maelstrom's stable latencies of the values in `propagation`. A stable latency ends with the
-    /// last client read that lacked the value. Reads only sample the nodes, so it is usually
-    /// shorter than the propagation latency.
+    /// The *stable latencies*, as the test harness Maelstrom measures them: each ends with the last
+    /// client read that lacked the value. Reads only sample the nodes, so a stable latency is
+    /// usually shorter than the propagation latency.
     ///
-    /// At the end of a run without changes, they match Maelstrom's report, which also includes
+    /// This normally covers the same values as `propagation`. When a watched run without changes
+    /// has finished, it is replaced by the latencies of Maelstrom's report, which can also cover
     /// values that did not reach every node.
     public var stable = LatencyHistogram()
     /// The age of the oldest value accepted since then that a live node lacks, possibly because of
@@ -37,8 +38,11 @@ public struct RunFigures: Hashable, Sendable {
     public var oldestIncompleteAge: TimeSpan?
     /// The number of values accepted since then that a live node lacks.
     public var incompleteCount = 0
-    /// The number of values accepted since then if a node is down, and otherwise nil. A node that
-    /// is down holds nothing, so this is then the number of values that some node lacks.
+    /// The number of all values accepted since then; nil while no node is down.
+    ///
+    /// The metric `incompleteAtAnyNodeCount` also expects values at nodes that are down, which
+    /// `incompleteCount` ignores. Such a node lacks every value, so the metric is this number. If
+    /// it is nil, the metric equals `incompleteCount`.
     var countIfAnyNodeIsDown: Int?
     /// The messages per value since then; nil while there is no estimate yet, and in a run that is
     /// not watched.

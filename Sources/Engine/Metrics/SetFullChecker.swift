@@ -16,11 +16,16 @@
 ///                       └─ stable latency ─┘
 ///
 /// Comparing each read with each value would be slow. But a node keeps its values until it crashes,
-/// so only two of its reads matter for a value:
+/// so its reads first lack a value, and then show it:
 ///
-/// 1. Its last read before it learned the value, which lacked the value. `learn` records this.
-/// 2. Its latest read. This is evaluated only when the node crashes, or results are asked for. It
-///    showed the values that the node holds, except those learned since; `UnreadLog` lists these.
+///     reads at one node:   absent  absent  ABSENT  (learns the value)  present  PRESENT
+///
+/// Only the last of each kind can affect the three facts:
+///
+/// 1. The last read before the node learned the value. `learn` records it as absent.
+/// 2. The node's latest read of all. Each new read replaces it, so it is evaluated only at a crash
+///    or for the results. It showed a value if the node holds that value, and did not learn it
+///    after the read. `UnreadLog` lists the values that were learned after it.
 ///
 /// Recording is thus linear in the number of operations and learned values, except that a crash
 /// visits every value.
@@ -55,7 +60,8 @@ struct SetFullChecker: Sendable {
     private var nodeReads: [NodeReads]
     /// True if a client has ever got the reply to a read.
     private var hasReads = false
-    /// The values that each node has learned since its latest read.
+    /// The values that each node has learned since its latest read. This log also has the history
+    /// index of that read's completion, which is set and cleared together with `NodeReads.latest`.
     private var unread: UnreadLog
 
     /// The holders of the values that are not known yet. A read at a holder makes its value known.
@@ -137,12 +143,12 @@ struct SetFullChecker: Sendable {
 
     private mutating func recordLearning(of value: ValueID, at node: NodeID) {
         // 1. If the node has answered a read, its latest read lacked the value.
-        if let readIndex = unread.latestReadIndex(at: node) {
+        if let readCompletion = unread.latestReadIndex(at: node) {
             unread.recordLearning(of: value, at: node, historyCount: historyCount)
 
             // A read that completed before the broadcast began says nothing about the value. That
-            // is the usual case, so it is tested before the update.
-            if values[value.index].wasBroadcast(before: readIndex),
+            // is the usual case, so test the index first, and only then fetch the same read whole.
+            if values[value.index].wasBroadcast(before: readCompletion),
                 let latest = nodeReads[node.index].latest
             {
                 values.update(value.index) { $0.noteAbsence(latest) }
@@ -158,8 +164,9 @@ struct SetFullChecker: Sendable {
     /// Records that `nodes` crashed and lost all values. `holders` must give the holders as they
     /// were before the crash.
     mutating func crash(_ nodes: NodeSet, holders: Holders) {
-        // For each value, `note` records each latest read of these nodes as showing or lacking it.
-        // That must happen now, because after the crash `holders` can no longer tell which it was.
+        // Evaluate the latest reads of these nodes now, while `holders` still tells what they held.
+        // `note` records a read as present if its node holds the value and did not learn it after
+        // the read, and otherwise as absent.
         let reads = ValueReads.LatestReads(
             of: nodes.compactMap { nodeReads[$0.index].latest }, unread.valuesByNode)
         for index in values.indices {
@@ -190,6 +197,10 @@ struct SetFullChecker: Sendable {
 
     /// Returns the stable latency of a value that every live node holds. As in Maelstrom's report,
     /// it is rounded down to whole milliseconds.
+    ///
+    /// The latest reads need not be evaluated for this, because only absent reads affect the
+    /// latency, and those are all recorded: by `learn` for the live nodes, which have all learned
+    /// the value, and by `crash` for the others.
     func stableLatency(ofComplete value: ValueID) -> TimeSpan {
         .milliseconds(values[value.index].latency.microseconds / 1_000)
     }

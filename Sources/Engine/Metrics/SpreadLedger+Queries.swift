@@ -2,6 +2,10 @@
 ///
 /// A value is *accepted* once its first node has learned it from a client, and *complete* while
 /// every live node holds it. Its *latency* is the time from its acceptance to its first completion.
+///
+/// For speed, the ledger of a simulation that nobody observes *only counts* the holders of each
+/// value. Its counts and times are right, but `holders(of:)`, `values(at:)` and the holders in a
+/// `ValueSpread` are empty. The simulation's own table, `Holdings`, then has the real sets.
 extension SpreadLedger {
     // MARK: Values and their holders
 
@@ -68,7 +72,9 @@ extension SpreadLedger {
     /// Returns the accepted values that some live node lacks, ascending. `holdings` supplies the
     /// holders if the ledger only counts.
     func incompleteSpreads(_ holdings: Holdings? = nil) -> [ValueSpread] {
-        (firstOpen..<entries.count).filter(isIncomplete).map { index in
+        // The values below `firstOpen` are known to be complete, so skipping them saves time.
+        let candidates = firstOpen..<entries.count
+        return candidates.filter(isIncomplete).map { index in
             var spread = spread(of: ValueID(index))
             if let holdings { spread.holders = holdings.holders(of: spread.value) }
             spread.holderCount = entries[index].holderCount
@@ -135,13 +141,19 @@ extension SpreadLedger {
         return slowest?.value
     }
 
-    /// Returns the number of values that were spreading at `instant` and became complete later,
-    /// provided that at least one of them was overdue; otherwise 0. A report asks this about the
-    /// moment at which the run ended its remaining faults.
+    /// Returns the number of values that a fault seems to have held up until `instant`.
     ///
-    /// A value is *overdue* if it is older than the longest latency up to then. That latency may be
-    /// too short a limit if few values were complete, and too long if faults delayed them too. So
-    /// the limit is kept between 1 and 5 s.
+    /// When the clients stop, a run ends its remaining faults. The report then cautions that so
+    /// many values reached all nodes only afterwards. A few young values are under way at that
+    /// moment even if no fault hinders them, so there are two steps:
+    ///
+    /// 1. Is any value that completed after `instant` *overdue*: older at `instant` than the
+    ///    longest latency up to then? If none is, no caution is needed, and the result is 0.
+    /// 2. Otherwise the result counts all values that were spreading then and completed later,
+    ///    young or old.
+    ///
+    /// The longest latency may be too short a limit if few values were complete, and too long if
+    /// faults delayed them too. So the limit is kept between 1 and 5 s.
     func overdueCount(at instant: Instant) -> Int {
         var longestLatency = TimeSpan.zero
         var spreadingAges: [TimeSpan] = []
@@ -163,8 +175,9 @@ extension SpreadLedger {
         return isAnyOverdue ? spreadingAges.count : 0
     }
 
-    /// Returns the times until all live nodes, or only 99 % of them, held each accepted value for
-    /// the first time, ascending. A value that never got that far has the time `never`.
+    /// Returns, for each accepted value, the time until it first reached all live nodes, ascending.
+    /// With `stopsAtNearlyAll`, 99 % of them suffice. `never` is the time to use for a value that
+    /// did not get that far.
     func waits(forNearlyAll stopsAtNearlyAll: Bool, never: TimeSpan) -> [TimeSpan] {
         var waits: [TimeSpan] = []
         for index in entries.indices where entries[index].isAccepted {

@@ -7,14 +7,15 @@
 /// message with values is called a *copy*. A period consists of copies alone. Other messages take
 /// time in the uplink too, but the dashboard does not list them.
 ///
-/// Two limits apply to a long period:
+/// A long period saves memory by discarding old copies, but only those that have left the uplink.
+/// Waiting copies are all kept, so a long queue can hold hundreds. The first 128 of the kept copies
+/// (`Uplink.maxCopyCount`) are *listed*: only they are shown, and only their status is updated.
 ///
-///     discarded │ listed: the first 128 kept copies │ further kept copies
-///               ╰──────────────── `BusyPeriod.copies` ──────────────────╯
+///     discarded │  listed  │ not listed │
+///               ╰─ `BusyPeriod.copies` ─╯
 ///
-/// * `discardThreshold` (32) saves memory, by discarding old copies that have left the uplink.
-/// * `Uplink.maxCopyCount` (128) matters if the queue itself is that long. Only the *listed* copies
-///   are shown and updated. A copy that arrives before it is listed keeps its initial status.
+/// Discarding moves later copies up into the listed part. If such a copy has already arrived by
+/// then, the log has missed its arrival, and shows it as if it were still under way.
 struct UplinkLog: Sendable {
     /// The time from the first copy in an idle uplink until the last copy has left.
     struct BusyPeriod: Sendable {

@@ -74,7 +74,9 @@ public struct ValueJourney: Sendable {
     private var newestValue = ValueID(0)
     /// The scenario with its changes so far; nil if it is not known.
     private var scenario: Scenario?
-    /// The circumstances under which the carriers in flight were sent.
+    /// For each carrier in flight, the delays at its sender, such as its wait in the *uplink*: the
+    /// sender's outgoing queue under a bandwidth limit. The trace does not record that wait, so
+    /// `Departures` simulates the uplinks again, from the messages that were sent.
     private var departures = Departures()
 
     /// The state of one node.
@@ -113,8 +115,9 @@ public struct ValueJourney: Sendable {
     package mutating func fold(_ event: RunEvent, at instant: Instant) {
         now = instant
 
-        // The fault log records a drop only for the values that `cover` has admitted. The journey
-        // needs just the drops of its own value, and none can matter before its broadcast.
+        // The fault log has a list of drops per value, and ignores a value without a list. `cover`
+        // creates the lists from value 0 up to this one, of which the journey needs only the last.
+        // That waits for the broadcast, because no earlier drop can have delayed the value.
         if case .dropped = event, isBroadcast { faults.cover(valueCount: value.index + 1) }
         faults.record(event, at: instant)
 
@@ -149,7 +152,8 @@ public struct ValueJourney: Sendable {
         change.apply(to: &changed)
         let new = changed.network
 
-        // Under new bandwidth limits, the network starts with idle uplinks, so the replay does too.
+        // The network empties its uplinks when the bandwidth limits change, so the uplinks that
+        // `departures` simulates must start again too.
         if (old.nodeBandwidth, old.linkBandwidth) != (new.nodeBandwidth, new.linkBandwidth) {
             departures.startUplinks(of: changed)
         }
@@ -254,9 +258,11 @@ public struct ValueJourney: Sendable {
         return Forerunner(source: receipt.firstSource, delay: delay)
     }
 
-    /// Records the start or end of an outage. Both may end an outage: `begin` does so when a paused
-    /// node crashes. An outage that ends before the broadcast cannot have delayed the value, so
-    /// `keepsPast` is then false, and the log forgets that outage.
+    /// Records that nodes have crashed, paused, resumed or restarted.
+    ///
+    /// `keepsPast` says whether to remember an outage that ends now. One that ends before the
+    /// broadcast cannot have delayed the value, and is forgotten. `outages.begin` needs the flag
+    /// too, because a new outage ends the node's present one, as when a paused node crashes.
     private mutating func recordChange(_ change: NodeChange, of changed: NodeSet) {
         switch change {
         case .killed: crash(changed)

@@ -18,13 +18,20 @@ struct DirectNode: DisseminationStrategy {
     /// The values of clients that the next `flush` sends.
     private var pending: [SequencedValue] = []
 
-    // A comparison offers only the values of an old vector. Newer values may still be in flight to
-    // the other node, and would then be sent twice.
+    // A comparison uses old vectors. A new value may still be in flight to the other node, so its
+    // absence there proves no loss, and repairing it would send it twice. With an exchange every
+    // second, at a node that receives `compare` at 10.3 s:
+    //
+    //     the sender's vector                      is from 9.3 s, its previous exchange
+    //     the receiver's `vectorAtLastExchange`    is from 10.0 s, say
+    //     the receiver's `vectorTwoExchangesAgo`   is then from 9.0 s
+    //
+    // The receiver must use the last of these. With the vector from 10.0 s, each value that both
+    // nodes got between 9.3 and 10.0 s would seem to be missing at the sender.
 
-    /// The vector that the node sends in `compare`.
+    /// The node's vector as it was at its last exchange. The next `compare` carries it.
     private var vectorAtLastExchange = VersionVector()
-    /// The vector against which the node checks a peer's `compare`. The peer's vector is one
-    /// interval old, so this vector must be at least that old.
+    /// The vector one exchange before that, against which the node checks a peer's `compare`.
     private var vectorTwoExchangesAgo = VersionVector()
 
     init(
@@ -76,14 +83,19 @@ struct DirectNode: DisseminationStrategy {
         switch VectorMessage(controlMessage, carrying: values, nodeCount: nodeCount) {
         case .compare(let vector):
             let entries = log.entries(of: vectorTwoExchangesAgo, missingFrom: vector)
-            answer(entries, request: log.request(for: vector), to: source, on: &host)
+
+            // If this node still lacks a value of the peer's old vector, that value has had an
+            // interval to arrive, and counts as lost. The node then sends its current vector.
+            let request = log.request(for: vector)
+            answer(entries, request: request, to: source, on: &host)
 
         case .tell(let entries, let request):
             for entry in entries where log.insert(entry) {
                 _ = host.learn(entry.value, from: source)
             }
 
-            // A request is the peer's current vector, and is checked against the whole log.
+            // Send all that the request lacks, however new. That may repeat a value in flight, but
+            // only after the peer has found a loss, and not in every comparison.
             if let request {
                 answer(log.entries(missingFrom: request), request: nil, to: source, on: &host)
             }

@@ -15,7 +15,9 @@ struct FileNode: DisseminationStrategy {
     let runner: any ProtocolRunner
     /// The file's handlers, and the properties of its verbs (the names of its messages).
     let declarations: ProtocolFile.Declarations
-    /// Everything that the runner gets with an event, including the node's stored fields.
+    /// Everything that the runner gets with an event. `context.heldWords` is the node's set of
+    /// values, as a bit set in 64-bit words. `context.state` is what the previous event has left:
+    /// the node's stored fields, and its set of values at that time.
     private(set) var context: NodeContext
     private(set) var random: RandomStream
     /// The pending timers, which share one timer of the host.
@@ -47,15 +49,15 @@ struct FileNode: DisseminationStrategy {
         declarations = file.declarations ?? ProtocolFile.Declarations()
         context = NodeContext(id: id, nodeCount: nodeCount, settings: file.settings)
 
-        // A file can be run under the rules of version 0.8.0, which differ in details such as how
-        // Python objects are copied. The runner applies those rules.
+        // With `--legacy-copying`, the runner copies a node's fields and the arguments of its
+        // timers after each event, as files that were written for version 0.8.0 may expect.
         context.hasLegacyCopying = file.hasLegacyCopying
 
-        // Draw the seed from a copy, so that `random` does not advance. Anti-entropy picks its
-        // peers with `random`, and should pick the same ones under a file as under the built-in
-        // flood.
-        var copy = random
-        self.random = RandomStream(state: copy.next())
+        // Seed this node's own stream without advancing the caller's. Anti-entropy picks its peers
+        // with the caller's stream, and should pick the same ones under a file as under the
+        // built-in flood.
+        var copyOfCallersStream = random
+        self.random = RandomStream(state: copyOfCallersStream.next())
     }
 
     var maySendLater: Bool { !timers.isEmpty }
@@ -147,7 +149,8 @@ struct FileNode: DisseminationStrategy {
         return new.isEmpty ? nil : .values(new: new, source: source)
     }
 
-    /// Fires all timers that are due, including those that their handlers set without a delay.
+    /// Fires all timers that are due, including those that their handlers set without a delay. The
+    /// number `timer` is not needed, because all timers of the file share one timer of the host.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         while !host.hasFailed, let next = timers.min, next.time <= host.now.microseconds {
             timers.removeMin()
@@ -192,13 +195,14 @@ struct FileNode: DisseminationStrategy {
     private mutating func collect(_ event: NodeEvent, on host: inout some NodeHost) {
         host.expect(ExpectedEvent(event: event, node: context))
 
-        // Python is sent only the changes to the node's values: the difference between the present
-        // set, `heldWords`, and the set at the previous event, `state.heldWords`. The runner
-        // normally updates the latter, but it is not called here.
+        // The runner tells Python only how the node's values have changed since its previous event,
+        // and keeps the values of that event in `context.state`. The runner does not run here, so
+        // update them in its place. Otherwise the next event that this copy lists would describe
+        // its changes from an outdated set.
         context.state.heldWords = context.heldWords
     }
 
-    /// Fills in the context for the next event. `heldWords` is the node's set of values, as bits.
+    /// Fills in the context for the next event.
     @inline(__always)
     private mutating func updateContext(on host: inout some NodeHost) {
         context.now = host.now

@@ -5,29 +5,55 @@
 extension DisseminationRule {
     /// Returns the rule of `GossipSubNode`, with the defaults of go-libp2p-pubsub 0.13.
     package static func gossipSub() -> DisseminationRule {
+        // The mesh is chosen among the neighbours in the `given` topology, that of the scenario.
         let traits = ProtocolTraits(
             name: "gossipsub", routing: .given, strategyType: { _ in GossipSubNode.self },
-            sending: .init(
-                hasMesh: true, decidesWhenToSend: true,
-                validationTime: { $0.value(GossipSubKeys.validation) },
-                silentNodes: { rule, nodeCount in
-                    let nodes = (0..<nodeCount).map(NodeID.init)
-                    return NodeSet(nodes.filter(GossipSubParameters(rule).isSilent))
-                }),
-            recovery: .init(partialRepair: {
-                GossipSubParameters($0).gossips
-                    ? Repair(name: "IHAVE and IWANT", scope: .recentValues) : nil
-            }),
+            sending: gossipSubSending,
+            recovery: .init(partialRepair: repairByGossip(in:)),
             messages: .init(verbs: GossipSubNode.Verb.all, announcement: GossipSubNode.Verb.ihave),
-            tuning: .init(adoptDefaults: { $0.antiEntropy = nil }),
+            tuning: .init(adoptDefaults: turnOffAntiEntropy(in:)),
             reporting: .init(metrics: [GossipSubMonitor.meshDegree], monitor: GossipSubMonitor()),
-            wording: .init(
-                summary: "to a mesh of D neighbours, and announced to others",
-                omission: "did not have it in its mesh, and sent it no IHAVE",
-                settingsPhrase: { " with D = \($0.value(GossipSubKeys.d))" },
-                contradiction: contradiction(in:), adjustment: adjustment(in:),
-                limitOfModel: limitOfModel(valueSize:)))
+            wording: gossipSubWording)
         return DisseminationRule(settings: GossipSubKeys.defaults, traits: traits)
+    }
+
+    /// The way in which nodes send. They decide themselves when to do so, which means that the
+    /// batching settings have no effect. A node checks a value for the `validationTime` before it
+    /// forwards it, and `silentNodes` receive values but pass none on.
+    private static var gossipSubSending: ProtocolTraits.Sending {
+        ProtocolTraits.Sending(
+            hasMesh: true, decidesWhenToSend: true,
+            validationTime: { rule in rule.value(GossipSubKeys.validation) },
+            silentNodes: { rule, nodeCount in
+                let nodes = (0..<nodeCount).map(NodeID.init)
+                return NodeSet(nodes.filter(GossipSubParameters(rule).isSilent))
+            })
+    }
+
+    /// The phrases with which reports and explanations describe the rule.
+    private static var gossipSubWording: ProtocolTraits.Wording {
+        ProtocolTraits.Wording(
+            // This says where a node sends a new value.
+            summary: "to a mesh of D neighbours, and announced to others",
+            // This explains why a node never got a value. The subject is a neighbour that had the
+            // value, and "it" is the node that went without.
+            omission: "did not have it in its mesh, and sent it no IHAVE",
+            // This follows the name of the rule.
+            settingsPhrase: { rule in " with D = \(rule.value(GossipSubKeys.d))" },
+            contradiction: contradiction(in:), adjustment: adjustment(in:),
+            limitOfModel: limitOfModel(valueSize:))
+    }
+
+    /// Returns GossipSub's own repair, unless the settings turn it off: a node announces its recent
+    /// values (IHAVE), and a neighbour requests those that it lacks (IWANT).
+    @Sendable private static func repairByGossip(in rule: DisseminationRule) -> Repair? {
+        guard GossipSubParameters(rule).gossips else { return nil }
+        return Repair(name: "IHAVE and IWANT", scope: .recentValues)
+    }
+
+    /// Adjusts a protocol that has just switched to GossipSub from another rule.
+    @Sendable private static func turnOffAntiEntropy(in switched: inout BroadcastProtocol) {
+        switched.antiEntropy = nil
     }
 
     /// GossipSub's D, the desired size of a mesh; nil for any other rule.
@@ -46,7 +72,8 @@ extension DisseminationRule {
             let threeHalves = (3 * degree + 1) / 2
             self[GossipSubKeys.dLow] = threeQuarters
 
-            // With D = 0 there is to be no mesh, and D_high = 0 makes it count as full.
+            // With D = 0 there is to be no mesh. A node prunes its mesh to D only once it has
+            // D_high peers, so D_high must be 0 too, or it would keep peers that join its mesh.
             let libraryHighDegree = 12
             self[GossipSubKeys.dHigh] = degree == 0 ? 0 : max(libraryHighDegree, threeHalves)
         }

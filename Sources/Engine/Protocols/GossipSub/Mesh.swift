@@ -76,19 +76,32 @@ struct Mesh: Sendable {
         connectionVersion = host.connectionVersion
 
         followTopology(on: &host)
+
+        // The host reports faults in two ways. Its history (`hasLostConnection`) lists crashes, and
+        // cuts once they have ended. `isConnected` tells the present state, and so reveals a cut
+        // that still lasts. A peer that fails either test moves from the mesh to `lostPeers`.
         dropInterruptedPeers(since: previousVersion, on: &host)
         findDisconnectedNodes(on: &host)
+        let returned = takeReturnedPeers()
+        dropDisconnectedPeers()
 
-        // A lost peer either is back, or stays lost.
-        let returned = lostPeers.filter { !disconnected.contains($0) }
-        lostPeers.removeAll { !disconnected.contains($0) }
-
-        // Drop the mesh peers behind a cut that still lasts, which do not count as interrupted.
-        lostPeers += peers.filter(disconnected.contains)
-        for peer in lostPeers { remove(peer) }
-
+        // If a fault has begun and ended since the previous check, this grafts a peer that
+        // `dropInterruptedPeers` has only just dropped.
         for peer in returned where !peers.contains(peer) { graft(peer, on: &host) }
         return returned
+    }
+
+    /// Removes the peers that are connected again from `lostPeers`, and returns them.
+    private mutating func takeReturnedPeers() -> [NodeID] {
+        let returned = lostPeers.filter { !disconnected.contains($0) }
+        lostPeers.removeAll { !disconnected.contains($0) }
+        return returned
+    }
+
+    /// Moves the mesh peers to which there is no connection now to `lostPeers`.
+    private mutating func dropDisconnectedPeers() {
+        lostPeers += peers.filter(disconnected.contains)
+        for peer in lostPeers { remove(peer) }
     }
 
     /// Gives up the peers that are no longer neighbours, if the topology has changed.
@@ -144,14 +157,16 @@ struct Mesh: Sendable {
 
         // A mesh that is large enough may still have too few outbound peers.
         let outboundShortage = parameters.outboundDegree - peers.count(where: isOutbound)
-        if outboundShortage > 0, peers.count >= parameters.lowDegree {
+        let wasShortOfOutboundPeers = outboundShortage > 0
+        if wasShortOfOutboundPeers, peers.count >= parameters.lowDegree {
             graftRandomPeers(outboundShortage, outboundOnly: true, &random, on: &host)
         }
 
-        // After a shortage, the mesh stays unsettled: the next call counts the outbound peers anew.
+        // The grafting may have found too few candidates. So a mesh that was short of outbound
+        // peers before it stays unsettled, and the next call counts them again.
         let isWithinBounds =
             peers.count >= parameters.lowDegree && peers.count < parameters.highDegree
-        isSettled = isWithinBounds && outboundShortage <= 0
+        isSettled = isWithinBounds && !wasShortOfOutboundPeers
     }
 
     /// Prunes random peers down to `degree`, but spares up to `outboundDegree` outbound peers.

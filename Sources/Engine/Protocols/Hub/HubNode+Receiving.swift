@@ -1,8 +1,12 @@
 /// The handling of messages from other nodes.
 ///
 /// One node, the hub, receives reports of new entries (values with their origin and sequence
-/// number). The other nodes, the spokes, receive its batches, which also acknowledge their reports.
-/// A spoke's entry is `pending` until it is reported, and then `unacknowledged`.
+/// number). The other nodes, the spokes, receive its batches. A spoke's entry is `pending` until it
+/// is reported, and then `unacknowledged` until it comes back in a batch.
+///
+/// A batch also has a *receipt* for each report that has reached the hub since the previous batch.
+/// A receipt names no entries. It says how long the report waited at the hub for the batch, so that
+/// the spoke can work out the round-trip time.
 ///
 /// The hub numbers its batches, and a spoke's `gaps` are the numbers that it has missed. The gaps
 /// are *uncertain* if it may lack entries without knowing of a missed batch. In either case the
@@ -70,9 +74,15 @@ extension HubNode {
         case .batch(let batch):
             if source == leadership.hub { receiveBatch(batch, of: message.entries, on: &host) }
         case .answer(let answer): receiveAnswer(answer, from: source, on: &host)
-        case .hello: receiveHello(from: source, on: &host)
-        case .welcome: announcement.acknowledge(by: source)
-        case nil: break
+        case .hello:
+            // The sender has restarted, and repeats that news until it gets a `welcome`.
+            receiveHello(from: source, on: &host)
+        case .welcome:
+            // The sender has heard of this node's restart.
+            announcement.acknowledge(by: source)
+        case nil:
+            // This version does not know the type of the message.
+            break
         }
         schedule(on: &host)
     }
@@ -148,7 +158,7 @@ extension HubNode {
         // answers to reports from before a change of hub or a restart.
         guard answer.number >= Self.number(ofReportAt: followingSince) else { return }
 
-        // The sender has received a report, so stop waiting for acknowledgements. This is
+        // The sender has received a report, so count the reported entries as acknowledged. This is
         // optimistic: a later report may have been lost, or the sender may be a spoke that has yet
         // to pass the entries on. But they stay in `log`, and if the hub never gets them, its next
         // heartbeat leads to another comparison (see `checkAgreement`).
@@ -160,6 +170,9 @@ extension HubNode {
         // the same, because later exchanges bring the rest.
         let isFromHub = source == leadership.hub
         if isFromHub || exchangesVectors { gaps.close() }
+
+        // The hub's answer cancels the time-out and resets the count of failed reports, which ends
+        // the detours. A spoke's answer does neither: the hub may still be out of reach.
         if isFromHub { stopWaiting(on: &host) }
 
         // Report all entries that the sender lacks. They can replace `pending`, because `log` has
@@ -228,7 +241,8 @@ extension HubNode {
             else { continue }
             hasReceipt = true
 
-            // Cap the sample: the batch may have waited while this node was paused.
+            // The round trip is the time since the report, without its wait at the hub. Cap the
+            // sample, because the batch may also have waited here while this node was paused.
             let elapsed: TimeSpan = host.now - latestReportTime
             let sample = min(elapsed - receipt.wait, Self.maxRoundTrip)
 
@@ -239,12 +253,17 @@ extension HubNode {
         return hasReceipt
     }
 
-    /// Handles a batch without a receipt for the latest report. If the report had time to get into
-    /// this batch, then an earlier batch has acknowledged it, or it was lost. Whatever is still
-    /// unacknowledged is therefore sent again.
+    /// Handles a batch without a receipt for the latest report.
+    ///
+    /// A report that is younger than a round trip may have reached the hub after the batch left, so
+    /// the node keeps waiting. An older report was either lost, or its receipt was in an earlier
+    /// batch. In both cases, entries that are still unacknowledged are sent again.
     private mutating func requeueIfReportIsOverdue(at now: Instant) {
         guard let latestReportTime else { return }
-        let hadTimeToArrive = now > latestReportTime + roundTrip + Self.margin * 2
+
+        // `roundTrip` is an estimate. The slack keeps a slightly slower report from seeming lost.
+        let slack = Self.margin * 2
+        let hadTimeToArrive = now > latestReportTime + roundTrip + slack
         if hadTimeToArrive { requeueUnacknowledged() }
     }
 

@@ -47,7 +47,8 @@ extension HubNode {
     ///     ────┬────────────────────┬───────────┬─────── lead ───────┬────▶ time at this node
     ///     latestBatchArrival    earliest     result          a batch arrives
     ///
-    /// `headStart` is the host's additional margin for real nodes that run late.
+    /// `headStart` lengthens the lead for a real process, whose timer may fire so late that the
+    /// report would miss its batch. It is zero in the simulation.
     private func reportTime(_ now: Instant, headStart: TimeSpan) -> Instant? {
         guard !pending.isEmpty || wantsToCompare else { return nil }
         if pending.count >= Self.largestBatch { return now }
@@ -62,13 +63,15 @@ extension HubNode {
         let isBatchOverdue = now >= latestBatchArrival + interval + roundTrip
         if isBatchOverdue { return earliest }
 
-        // Find the first batch that a report can still catch, and leave just in time for it. With
-        // batches arriving at 0, 500 and 1000 ms and a lead of 120 ms, the moments to leave are 380
-        // and 880 ms. If `earliest` is 400 ms, it has missed the first by 20 ms, and waits 500 - 20
-        // ms.
+        // If the report left at `earliest`, a batch with it could be back at `soonestReturn`.
         let lead = roundTrip + Self.margin + headStart
-        let missedBy = (earliest + lead - latestBatchArrival).microseconds % interval.microseconds
-        return earliest + (missedBy > 0 ? interval - .microseconds(missedBy) : .zero)
+        let soonestReturn = earliest + lead
+
+        // Delay the report until that moment falls on the arrival of a batch. If batches arrive at
+        // 0, 500 and 1000 ms, a return at 520 ms is 20 ms past a batch, so the delay is 480 ms.
+        let pastBatch = (soonestReturn - latestBatchArrival).microseconds % interval.microseconds
+        let delay: TimeSpan = pastBatch > 0 ? interval - .microseconds(pastBatch) : .zero
+        return earliest + delay
     }
 
     /// True if the next report should include the node's version vector, because the node may have
@@ -77,11 +80,16 @@ extension HubNode {
         // One comparison at a time. An answer, a time-out or a change of hub clears this flag.
         if isComparing { return false }
 
-        // After a time-out, the node retries. With anti-entropy, which compares vectors with random
-        // peers anyway, it does so only if it has entries to send.
-        let leavesRetryToAntiEntropy = exchangesVectors && pending.isEmpty
-        let isRetrying = failedReportCount > 0 && !leavesRetryToAntiEntropy
-        return !gaps.areClosed || isRetrying
+        if !gaps.areClosed { return true }
+
+        // The remaining reason is a report that has timed out. The time-out puts its entries back
+        // into `pending`, and the retry compares as well.
+        guard failedReportCount > 0 else { return false }
+
+        // If no entries are pending, the retry would do nothing but compare. That is needless while
+        // anti-entropy compares vectors with random peers anyway.
+        let hasAntiEntropy = exchangesVectors
+        return !pending.isEmpty || !hasAntiEntropy
     }
 
     // MARK: Sending
@@ -138,8 +146,11 @@ extension HubNode {
     /// The node that gets the next report: the hub or, after two failed reports, a detour.
     ///
     /// The hub's batches may arrive although reports do not reach the hub. Another spoke can then
-    /// pass the entries on. Each further failure tries the next ID, with the hub in place of this
-    /// node's own.
+    /// pass the entries on. The node adds its number of failures to its own ID, so that each retry
+    /// takes another route. Among five nodes, n1 sends to:
+    ///
+    ///     failures   0     1     2    3    4    5                  6
+    ///     receiver   hub   hub   n3   n4   n0   hub (not itself)   n2
     private var reportReceiver: NodeID {
         guard failedReportCount > 1 else { return leadership.hub }
         let detour = NodeID((id.index + failedReportCount) % nodeCount)

@@ -30,8 +30,9 @@ struct RepairBudget: Sendable {
     /// The time that the peer has for a reply. It adapts itself: a late reply doubles it, and a
     /// long series of prompt replies shortens it again.
     private(set) var timeout = ReplyTimeout()
-    /// The number of this node's entries, oldest first, that count as *offered*: they were pushed
-    /// to the peer, or it has had the chance to request them. See the picture at `nextPush`.
+    /// The number of this node's entries, oldest first, that count as *offered* to the peer; see
+    /// the picture at `nextPush`. A push raises it. `VectorExchange` also sets it when either node
+    /// has answered the other's comparison, because the peer could then request those entries.
     var offeredCount = 0
     /// The bytes of the values in answers that the peer has not confirmed.
     private var unconfirmedBytes = 0
@@ -89,16 +90,18 @@ struct RepairBudget: Sendable {
     /// peer is still within its time.
     mutating func recordMiss(isLatest: Bool) {
         missedCount += 1
-        // `timeout` follows only the latest comparison. Once that has expired, a reply counts as
-        // late, and doubles the time-out.
+
+        // Tell `timeout` that the latest comparison, the only one that it follows, is overdue. If a
+        // reply still comes, the peer is merely slow, and gets twice the time from then on.
         if isLatest { timeout.expire() }
     }
 
     /// Records the peer's reply to a comparison. It shows that this node's messages reach the peer,
     /// so we assume that the answers have arrived too, and renew the budget.
     mutating func recordReply(in round: Int) {
-        // A peer that resumes after a pause replies to many old comparisons at once. So only the
-        // first reply since the latest comparison renews the budget, whether it is late or not.
+        // A peer that resumes after a pause replies to many old comparisons at once, and each reply
+        // may request the same values. If each renewed the budget, they would be sent many times.
+        // So only the first reply since the latest comparison renews it, whether late or not.
         let isFirstReply = timeout.isUnanswered
         if isFirstReply { renew() }
         timeout.recordReply(in: round)
@@ -115,7 +118,9 @@ struct RepairBudget: Sendable {
     ///                  a push repeats about 1 kB      ▲ a push takes about 16 kB
     ///                  of these, in rotation     offeredCount
     ///
-    /// `firstIndex` is where the rotation begins, if no push has repeated an entry yet.
+    /// `firstIndex` is where the rotation begins, if no push has repeated an entry yet. The caller
+    /// derives it from the node's ID, so that nodes that push to the same peer repeat different
+    /// entries, and together bring it all entries sooner.
     mutating func nextPush(
         of arrivals: [SequencedValue], firstIndex: Int, on host: inout some NodeHost
     ) -> [SequencedValue] {
@@ -132,9 +137,9 @@ struct RepairBudget: Sendable {
     private mutating func takeRepeats(
         of arrivals: [SequencedValue], firstIndex: Int, on host: inout some NodeHost
     ) -> [SequencedValue] {
-        // A time-out that has shortened itself fits the peer's recent replies tightly, so a healthy
-        // peer whose latency varies misses it now and then. Such a single miss earns no credit, or
-        // an idle cluster would keep repeating values.
+        // After a series of prompt replies, `timeout` shrinks to just fit the slowest of them. A
+        // healthy peer whose latency varies then misses it now and then. Such a single miss earns
+        // no credit for repeats, or an idle cluster would keep repeating values.
         let mayBeJitter = timeout.wasShortened && missedCount == 1
         let newCredit = mayBeJitter ? 0 : Self.repeatedBytesPerPush
         // A debt from earlier pushes carries over, but unused credit does not.

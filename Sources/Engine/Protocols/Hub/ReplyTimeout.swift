@@ -5,10 +5,14 @@
 /// the slow spell is over, a series of prompt replies shortens it again, so that a peer which then
 /// falls silent gets its pushes in time.
 ///
-/// Shortening needs care. A reply does not say which comparison it answers, so a slow reply to an
-/// old comparison can look like a prompt reply to the latest. A slow peer gives itself away sooner
-/// or later: two of its replies arrive without a new comparison between them, and that ends the
-/// series. To leave time for this, a series must last for many rounds, and for twice the time-out.
+/// Shortening needs care, because a reply does not say which comparison it answers. If a peer takes
+/// three rounds to reply, and gets a comparison in each round, then a reply arrives in each round,
+/// and looks prompt. But partners are chosen at random. In a round without a comparison for this
+/// peer, an old reply still arrives although none is awaited, and that ends the series. To make
+/// such a round likely, a series must last for many rounds, and for twice the time-out.
+///
+/// The exchange calls `expectReply` when it sends a comparison, and `recordReply` when a reply
+/// arrives. It calls `expire` at the start of a round, if the latest comparison has had its time.
 struct ReplyTimeout: Sendable {
     /// The state of the reply to the latest comparison.
     private enum ReplyState: Equatable {
@@ -34,8 +38,8 @@ struct ReplyTimeout: Sendable {
 
     /// The number of rounds after which a comparison without a reply counts as missed.
     private(set) var rounds = 1
-    /// True if the time-out has ever been shortened, and so may be too short for a peer with
-    /// jitter.
+    /// True if the time-out has ever been shortened. A healthy peer whose latency varies may then
+    /// miss it now and then, so `RepairBudget` repeats no values after a single miss.
     private(set) var wasShortened = false
     private var replyState = ReplyState.received
     private var series: PromptSeries?
@@ -82,7 +86,8 @@ struct ReplyTimeout: Sendable {
         let hasLasted = round - extended.firstRound >= max(Self.minPromptRounds, 2 * rounds)
         guard hasLasted, extended.replyCount >= Self.minPromptReplies else { return }
 
-        // A comparison times out at the start of a round, so the slowest reply needs one more.
+        // If a comparison of round 10 gets its reply during round 12, the wait is 2. A time-out of
+        // 2 rounds would expire at the start of round 12, before that reply, so it must be 3.
         rounds = extended.longestWait + 1
         wasShortened = true
         series = nil
