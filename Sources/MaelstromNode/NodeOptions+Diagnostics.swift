@@ -44,9 +44,10 @@ extension NodeOptions {
             return nil
         }
 
-        // The error describes the node, normally together with its anti-entropy (the periodic
-        // repair of losses). But a refused kind of anti-entropy, as in `--protocol plumtree
-        // --gossip-mode vectors`, can still be in `scenario`, and must not be listed as if it ran.
+        // The error describes the node by its protocol and its anti-entropy (the periodic repair
+        // of losses). But `skipsRefused` does not catch `--protocol plumtree --gossip-mode
+        // vectors`, which is refused by a test of the finished scenario. That mode is still in
+        // `scenario`, so name only the protocol, or the mode would be listed as if it ran.
         let isModeRefused = first.name == "gossip-mode"
         let node = isModeRefused ? scenario.protocolName : scenario.protocolSummary
         return ValidationError(
@@ -64,21 +65,29 @@ extension NodeOptions {
 
     // MARK: Warnings
 
-    /// Returns the warnings about options that may not do what was meant. They are logged as they
-    /// are, after the program's name; nothing adds the word "warning:" to those that lack it.
+    /// Returns the warnings about options that may not do what was meant.
     func warnings(in scenario: Scenario) -> [String] {
         var warnings = ignoredOptions(in: scenario).map {
             "'\($0.option)' has no effect here: \($0.reason)"
         }
 
-        // A time without a unit may be a mistake: "'--gossip-interval 50' means 50 ms, where 1 s is
-        // usual". What is usual depends on the preset, so name `default-node` if the node runs that
-        // by default. The topology is left to `topologyWarning`, whose advice fits a real node.
-        let checked = withImpliedPreset.given.removing(["topology"])
-        warnings += checked.ambiguities(in: [scenario])
+        warnings += ambiguousTimeWarnings(in: scenario)
 
         if let warning = topologyWarning(in: scenario) { warnings.append(warning) }
         return warnings
+    }
+
+    /// Returns the simulator's warnings about times without a unit, such as "'--gossip-interval 50'
+    /// means 50 ms, where 1 s is usual".
+    private func ambiguousTimeWarnings(in scenario: Scenario) -> [String] {
+        // The usual time depends on the *preset*, a named set of settings from which the options
+        // start. The node may start from the preset `default-node` although the user has not typed
+        // it. `withImpliedPreset` then adds it to the options, so that the simulator sees it.
+        let options = withImpliedPreset.given
+
+        // The simulator would also warn about an ambiguous topology. That is left to
+        // `topologyWarning`, whose advice fits a real node.
+        return options.removing(["topology"]).ambiguities(in: [scenario])
     }
 
     /// Returns a warning if the topology has no effect, or if its name is also that of a challenge,

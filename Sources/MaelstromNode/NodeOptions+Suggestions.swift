@@ -15,9 +15,12 @@ import Formats
 ///   pushes alone reach every node in time, so they can be added to the user's *design*, which is
 ///   the preset, protocol or topology that the user has named.
 ///
-/// Without a design, the node runs the default node, or a plain flood if the options suit one, as
-/// `--batch-interval` does. An option is *refused* if the chosen protocol has no use for it, which
-/// is an error. It is *ignored* if the node accepts it but warns that it has no effect.
+/// Without a design, the other options decide between the default node and a plain flood, by the
+/// table in `NodeOptions`. For example, `--gossip-interval 2s` alone runs the default node, since a
+/// flood has no gossip, but `--batch-interval 200ms` alone runs a flood.
+///
+/// An option is *refused* if the chosen protocol has no use for it, which is an error. It is
+/// *ignored* if the node accepts it but warns that it has no effect.
 extension NodeOptions {
     /// The names of the settings of anti-entropy.
     static let repairSettings = Setting.all.filter { $0.group == .repair }.map(\.name)
@@ -54,22 +57,29 @@ extension NodeOptions {
             return removing(["topology"]).withTestedRepair
         }
 
-        // First choice: no added push. A lone `--batch-interval 200ms` selects a flood, but the
-        // user has not asked for one, so the suggestion is `default-node --batch-interval 200ms`.
-        let mayMeanDefaultNode = changesProtocol && !namesDesign
-        let withoutPush = mayMeanDefaultNode ? withDefaultPreset : self
-        if withoutPush.hasTestedRepair { return withoutPush }
+        return withRepairButNoAddedPush ?? withAddedPush
+    }
 
-        // Second choice: add the push. It is a tested repair without the default node's help, so
-        // the protocol stays the one that the user's own options select, even if that is a flood.
+    /// These options, if they have a tested repair as they are or on the default node; else nil.
+    private var withRepairButNoAddedPush: NodeOptions? {
+        // A user who names no design has not asked for a flood, even if the options select one. So
+        // `--batch-interval 200ms` is tried as `default-node --batch-interval 200ms`.
+        let leavesDesignOpen = changesProtocol && !namesDesign
+        let options = leavesDesignOpen ? withDefaultPreset : self
+        return options.hasTestedRepair ? options : nil
+    }
+
+    /// The protocol that these options select, plus the tested push; nil if the node refuses that,
+    /// or if it does not count as a tested repair.
+    private var withAddedPush: NodeOptions? {
         guard let pushing = try? withPush(), pushing.hasTestedRepair else { return nil }
         return pushing
     }
 
     /// Returns these options with the tested push in place of their own anti-entropy.
     ///
-    /// If the options select the default node without naming it, `withImpliedPreset` adds its name.
-    /// Otherwise the new `--gossip-mode push` would turn that node into a flood.
+    /// `withImpliedPreset` does not change what runs. It only writes out `default-node` if the
+    /// options already select it, or the new `--gossip-mode push` would turn it into a flood.
     private func withPush() throws -> NodeOptions {
         try withImpliedPreset.removing(Self.repairSettings).adding(Self.pushArguments)
     }
@@ -104,17 +114,15 @@ extension NodeOptions {
     /// Returns the options to suggest when the chosen protocol has no use for the `refused`
     /// settings.
     ///
-    /// The suggestion is the first of these that has a tested repair, and in which the node neither
-    /// refuses an option nor ignores one of those settings:
+    /// These designs are tried in order, each with a tested repair:
     ///
     /// 1. the user's own design;
     /// 2. each built-in protocol, unless the user has named a protocol.
     ///
-    /// If none does, the suggestion leaves the refused settings out.
-    ///
-    /// A refused setting of anti-entropy need not survive: the tested push may replace it, and that
-    /// counts as a success. So `--topology heap --gossip-interval 2s` is corrected to the heap with
-    /// the tested push, whose interval is 1 s.
+    /// The first that works is suggested. It works if the node accepts it, and each of the
+    /// `refused` settings either has an effect now or has been replaced by the tested push. For
+    /// example, `--topology heap --gossip-interval 2s` becomes the heap with the tested push, whose
+    /// interval is 1 s. If no design works, the suggestion leaves the refused settings out.
     func correction(for refused: [GivenSetting]) -> NodeOptions? {
         let otherProtocols = namesProtocol ? [] : BareWord.protocolNames
         let designs = [self] + otherProtocols.compactMap { try? adding(["--protocol", $0]) }
@@ -131,7 +139,8 @@ extension NodeOptions {
         return removing(refused.map(\.name)).faultTolerantAlternative
     }
 
-    /// Returns true if the node accepts these options, and ignores none of `settings`.
+    /// Returns true if the node accepts these options, and warns about none of `settings` as
+    /// ignored. A setting that these options no longer have causes no such warning.
     private func runsWithoutIgnoring(_ settings: [GivenSetting]) -> Bool {
         guard let scenario = try? scenario() else { return false }
         let words = settings.flatMap(\.arguments)

@@ -15,10 +15,11 @@ import Text
 ///     timely     arrived, and no fault has delayed it     in a bar
 ///     pending    on its way                               not drawn yet
 ///     late       arrived, after a fault delayed it        ┐
-///     waiting    stuck because of a fault                 ├ *held up*: in an extra column
+///     stalled    stuck because of a fault                 ├ *held up*: in an extra column
 ///     missing    will never arrive                        ┘
 ///
-/// `compared.isHeldUp` and `heldUpCount` cover all of the last three states.
+/// Pending and stalled samples are expected to arrive. Where that is not certain, as with real
+/// programs for nodes, the screen may call either kind `unfinished`.
 ///
 /// The baseline may come from a *control run*, which repeats the same values with the old setting.
 /// `comparison.controlResult` is the result of that run.
@@ -75,8 +76,8 @@ struct ComparisonHeading {
     private var partitionNames: [String] {
         let plain = namesAroundCut
 
-        // A cut can also hold up values that were broadcast just before it. Their samples are shown
-        // "since the cut", but `valueCount` does not count those values, so it is then left out.
+        // A cut can also hold up values that were broadcast just before it. If the histogram has
+        // their samples too, `valueCount` is too low, so the name gives no count.
         guard compared.valueCount > 0, !compared.includesEarlierValues else { return plain }
         let longest = plain[0]
         let values = countedValues
@@ -113,7 +114,8 @@ struct ComparisonHeading {
         return (omitsLaterValues ? "first " : "") + compared.valueCount.grouped("value")
     }
 
-    /// ` from n0`, with its leading blank; nil unless the side has exactly one value.
+    /// ` from n0`, with its leading blank, as in `1 value from n0`. A side has an `origin` only if
+    /// it consists of a single value: it is the node at which that value began.
     private var fromOrigin: String? { compared.origin.map { " from \(snapshot.names[$0])" } }
 
     /// The names of the time before or since a cut, with any setting that has changed since it.
@@ -169,8 +171,9 @@ struct ComparisonHeading {
     private var finishedLatencies: LatencyHistogram? {
         let latencies: LatencyHistogram
         if timesIncludeLateSamples {
-            let lacksDelayedSamples = compared.backlog.isDisturbed
-            guard !lacksDelayedSamples else { return nil }
+            // The `backlog` has the samples that have not arrived. While a fault affects any of
+            // them, the times would lack the slowest samples.
+            if compared.backlog.isDisturbed { return nil }
             latencies = compared.period.latencies(measure)
         } else {
             guard compared.hasFinishedValue else { return nil }
@@ -179,8 +182,8 @@ struct ComparisonHeading {
         return latencies.count > 0 ? latencies : nil
     }
 
-    /// The note on the samples that have yet to arrive, such as `3 pending`; empty if there are
-    /// none. They are `unfinished` if the nodes, such as real programs, may never send them.
+    /// The note on the pending samples: `3 pending`, or `3 unfinished` if they may never arrive;
+    /// empty if there are none.
     private var pendingNote: StyledText {
         let count = compared.backlog.pending[measure]
         guard count > 0 else { return .empty }
@@ -218,10 +221,11 @@ struct ComparisonHeading {
     static func heldUpKinds(of values: ComparedValues, _ measure: LatencyMeasure)
         -> [(count: Int, word: String)]
     {
-        // The screen calls waiting samples `blocked`, `overdue` or `unfinished`.
-        let waiting = (count: values.backlog.heldUp[measure], word: values.heldUpWord)
+        // The backlog has no late samples and counts the missing ones apart, so its `heldUp` is
+        // just the stalled ones. The screen calls them `blocked`, `overdue` or `unfinished`.
+        let stalled = (count: values.backlog.heldUp[measure], word: values.heldUpWord)
         let late = (count: values.lateCount(measure), word: "late")
         let missing = (count: values.backlog.missing[measure], word: "missing")
-        return [late, waiting, missing].filter { $0.count > 0 }
+        return [late, stalled, missing].filter { $0.count > 0 }
     }
 }

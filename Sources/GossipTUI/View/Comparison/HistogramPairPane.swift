@@ -27,12 +27,10 @@ struct HistogramPairPane: Pane {
     init?(_ cluster: ClusterState, _ mode: Mode, _ preferences: Preferences, in view: ViewKind) {
         guard let comparison = cluster.comparison, let sides = comparison.sides else { return nil }
 
-        // A user who rewinds and then acts differently has a second possible baseline: the run as
-        // it went before the rewind. `LatencyPane` draws that one. It is used after a cut or a
-        // healing, whereas a changed setting keeps this pane.
+        // If the user rewinds and then cuts or heals the network, the baseline is the run as it
+        // went before the rewind, and `LatencyPane` draws that.
         let hasRunBeforeRewind = cluster.details.earlierRun != nil
-        let outranksRunBeforeRewind = comparison.coversEarlierRun
-        if hasRunBeforeRewind && !outranksRunBeforeRewind { return nil }
+        if hasRunBeforeRewind && comparison.change.isAboutPartition { return nil }
 
         self.comparison = comparison
         self.sides = sides
@@ -65,8 +63,8 @@ struct HistogramPairPane: Pane {
     /// True if the title must mention gossip (anti-entropy), because it has taken a *shortcut*: it
     /// has brought a node a value before the protocol's ordinary dissemination did.
     private var needsGossipNote: Bool {
-        // Some kinds of change, such as a new topology, have a `ChangeSummary` in words. Remarks
-        // on gossip are left to that summary, whether or not it is on the screen at present.
+        // Some kinds of change, such as a new topology, are explained in words by another pane,
+        // the `ChangeSummary`. This note is for the changes that have no such pane.
         let change = comparison.change
         if change.hasSummary { return false }
 
@@ -166,8 +164,9 @@ struct HistogramPairPane: Pane {
             return isControlRunCatchingUp ? "Simulating…" : "Waiting for a value."
         }
 
-        // A side that is to show the usual latency omits the values that have met a fault. If it
-        // is empty for that reason, say so.
+        // Without a control run, a side may leave out each value that a fault has held up, so that
+        // not even its extra column counts it. The side before a cut does so, to show the latency
+        // of a healthy network. That can leave it without any value.
         let hasOnlyOmittedValues = sides[side].omittedCount > 0
         if hasOnlyOmittedValues { return "No value had finished undisturbed." }
 

@@ -12,6 +12,9 @@ import Text
 /// a *detail*. A label says `push gossip`, and adds the interval only if it is not the default.
 extension ScenarioDifference {
     private static let cache = Cache<ScenarioDifference, Pair<SettingName>>()
+    /// The settings for which the rule's name stands in a label. `dissemination` selects a built-in
+    /// rule, and `protocol` a file with the user's own rule.
+    private static let settingsThatSelectRule = ["dissemination", "protocol"]
 
     /// The labels of the two sides.
     var names: Pair<SettingName> {
@@ -43,8 +46,8 @@ extension ScenarioDifference {
         if hasOtherRule { return true }
         // The interval of gossip, for example, has no effect on a side without gossip.
         if scenarios.differs(in: setting.isActive) { return true }
-        // A setting may follow a `leader`. In GossipSub, setting the number of peers `d` also sets
-        // its lower bound `d-low`.
+        // A setting's `leader` is another setting that determines its default. In GossipSub,
+        // setting the number of peers `d` also sets its lower bound `d-low`.
         return differing.contains { $0.name == setting.leader }
     }
 
@@ -55,20 +58,20 @@ extension ScenarioDifference {
         return settingCount + (hasOtherRule ? 1 : 0)
     }
 
-    /// Returns the parts of the label of `side`: its topology, its rule, and its values of the
-    /// `differing` settings.
+    /// Returns the parts of the label of `side`: its topology, its protocol, and its values of the
+    /// other `differing` settings.
     private func labelParts(for differing: [Setting], on side: ComparisonSide) -> [SettingName] {
+        let scenario = scenarios[side]
         var parts: [SettingName] = []
         var alreadyNamed = ["topology"]
         if changesTopology { parts.append(topologyName(on: side)) }
 
-        let scenario = scenarios[side]
+        // If the rules differ, describe the protocol by its rule, its batches and its gossip.
         if hasOtherRule {
             // Nodes that only gossip have a rule that sends nothing, which is not worth naming.
             let rule = scenario.broadcastProtocol.rule
             if !rule.sendsNothing { parts.append(SettingName(rule.name)) }
-            // These two settings select a built-in rule and a protocol file.
-            alreadyNamed += ["dissemination", "protocol"]
+            alreadyNamed += Self.settingsThatSelectRule
 
             let batchesAndGossip = batchAndGossipSettings(on: side)
             parts += batchesAndGossip.compactMap(Setting.named).map {
@@ -78,13 +81,15 @@ extension ScenarioDifference {
         }
 
         let others = settingsWorthNaming(among: differing, on: side, except: alreadyNamed)
+
+        // If one setting is the whole label, it is named even if it is absent: `no bandwidth
+        // limit`. `isOnlyPart` allows a bare value as its short form: `on` in place of `tcp on`.
         let namesSingleSetting = others.count == 1 && !changesTopology && !hasOtherRule
         if namesSingleSetting {
             return [SettingName(of: others[0], in: scenario, isOnlyPart: true)]
         }
 
-        // A label of one setting must say something even if the side lacks that setting: `no
-        // bandwidth limit`. A list stays shorter by naming only what the side has.
+        // A list of several parts stays shorter by leaving out the absent settings.
         let withValues = others.filter { $0.value(scenario) != .absent }
         return parts + withValues.map { SettingName(of: $0, in: scenario, isOnlyPart: false) }
     }
@@ -100,20 +105,23 @@ extension ScenarioDifference {
             long: overlay.title, short: overlay.title, phrase: "on \(overlay.nameInSentence)")
     }
 
-    /// Returns the names of the settings for the side's batches and its gossip, each if the side
-    /// has it and the other side does not have the same.
-    ///
-    /// If the rules differ, the label describes each protocol by its rule and these two settings.
-    /// They are the exception among details: they are named even at their defaults. Nodes that only
-    /// gossip always have their gossip named, because their label has no rule.
+    /// Returns the names of the settings that follow the rule in a label, as in `flood, 50 ms
+    /// batches, push gossip`. Each is listed if this side uses it, and the other side differs.
     private func batchAndGossipSettings(on side: ComparisonSide) -> [String] {
         let protocols = scenarios.map(\.broadcastProtocol)
         let own = protocols[side]
+        var names: [String] = []
+
         let sendsBatches = own.batching != .eager
-        let hasOwnBatches = sendsBatches && protocols.differs { $0.batching.interval }
-        let hasOwnGossip = own.antiEntropy != nil && protocols.differs { $0.antiEntropy }
-        return (hasOwnBatches ? ["batch-interval"] : [])
-            + (hasOwnGossip || own.rule.sendsNothing ? ["gossip-mode"] : [])
+        if sendsBatches, protocols.differs(in: { $0.batching.interval }) {
+            names.append("batch-interval")
+        }
+
+        // For nodes that only gossip, the label has no rule, so it needs the gossip in any case.
+        let onlyGossips = own.rule.sendsNothing
+        let hasDifferentGossip = own.antiEntropy != nil && protocols.differs { $0.antiEntropy }
+        if hasDifferentGossip || onlyGossips { names.append("gossip-mode") }
+        return names
     }
 
     /// Returns the `differing` settings, without those that are `alreadyNamed`, those that have an
@@ -122,8 +130,7 @@ extension ScenarioDifference {
         among differing: [Setting], on side: ComparisonSide, except alreadyNamed: [String]
     ) -> [Setting] {
         let scenario = scenarios[side]
-        // A default may be implied by other settings: `gossip-mode push` implies an interval of 5
-        // s.
+        // `impliedSettings` are all settings of the protocol that have their defaults.
         let namesAtDefault = scenario.impliedSettings.map(\.name)
         return differing.filter { setting in
             let affectsOnlyOtherSide =

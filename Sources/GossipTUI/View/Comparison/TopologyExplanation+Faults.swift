@@ -39,8 +39,8 @@ extension TopologyExplanation {
         ]
     }
 
-    /// Returns the sentence for a comparison in which values have not reached every node, on one
-    /// side or on both.
+    /// Returns the sentence that says on which topology values have not reached every node. The
+    /// caller has checked that this is so on at least one.
     func missedNodes(of values: Pair<ComparedValues>) -> [String] {
         // A side's `backlog` has the deliveries that have not happened. It is disturbed if some are
         // delayed or will never happen, rather than just being on their way.
@@ -49,9 +49,8 @@ extension TopologyExplanation {
             return ["On both topologies, some nodes lack values.", "Some nodes lack values."]
         }
 
-        // With `.lastNode`, the count is of values that some node lacks. Values that have arrived
-        // late add to it only if the sides also differ in their rate of loss. The sentence then
-        // overstates the number.
+        // Count whole values, and not their deliveries to single nodes. The measure `.lastNode`,
+        // the time to the last node, does so because it has one sample for each value.
         let count = values[side].heldUpCount(.lastNode)
         let fact = "\(count.grouped("value has", plural: "values have")) not reached every node."
         return ["On \(names[side]), \(fact)", "Some nodes lack values."]

@@ -50,7 +50,9 @@ struct TopologyExplanation {
 
     /// True if the sides differ in more than their links.
     private var hasOtherSettings: Bool {
-        comparison.change.difference.names.changed.differsInSeveralSettings
+        // The labels of the sides list the settings that differ, and both carry the same flag.
+        let labels = comparison.change.difference.names
+        return labels.changed.differsInSeveralSettings
     }
 
     /// True if both sides flood and differ only in their links, so that the graphs predict
@@ -86,15 +88,16 @@ struct TopologyExplanation {
     /// The only origin of the measured values, and the hops from there in each graph; nil if there
     /// is no single origin, or if those hops do not explain the times.
     private var hopsFromOrigin: (name: String, hops: Pair<Int>)? {
-        // If all measured values began at one node, `slowestFlood` is the flood from that node.
         guard let origin = comparison.sides?.changed.origin else { return nil }
 
         // An undisturbed flood takes the fastest paths, and over equal links those have the fewest
         // hops.
         let takesFewestHops = hasEqualLinks && nodesFlood && !hasFault
-        guard takesFewestHops, let hops = graphs.mapBoth({ slowestFlood(in: $0)?.hopCount }) else {
-            return nil
-        }
+        guard takesFewestHops else { return nil }
+
+        // The `sides` are made from the `controlResult`, whose origins `slowestFlood` searches. So
+        // it has just one flood to choose from here: the flood from `origin`.
+        guard let hops = graphs.mapBoth({ slowestFlood(in: $0)?.hopCount }) else { return nil }
         return (snapshot.names[origin], hops)
     }
 
@@ -202,11 +205,12 @@ struct TopologyExplanation {
     /// The reason for the heap's short paths.
     private var heapDoubling: [String] {
         let heapWins = ranking.winner.overlay == .heap && !ranking.isTie
-        // The sentence credits the heap's shape, so it needs a fair contest. The ranking proposes
-        // no `origin` for one if, for example, the graphs differ in size or the loser is
-        // disconnected.
-        let isFairContest = ranking.origin != nil
-        guard heapWins, isFairContest, hasEqualLinks else { return [] }
+
+        // The heap may also win because it has fewer nodes, or because the other graph is
+        // disconnected, and then its shape deserves no credit. `ranking.origin`, the node from
+        // which to race the two graphs, is nil in both cases.
+        let areGraphsComparable = ranking.origin != nil
+        guard heapWins, areGraphsComparable, hasEqualLinks else { return [] }
 
         // The map of a large heap already shows how the reach doubles, so the sentence compares the
         // growth instead. With n nodes, the grid needs about 2√n hops, and the heap log₂ n from its

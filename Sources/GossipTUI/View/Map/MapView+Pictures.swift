@@ -5,21 +5,23 @@ import Engine
 /// too.
 ///
 /// A *map* (`ClusterPane`) has the nodes, links and messages. A `SpreadPane` can take its place,
-/// and draws the nodes as a tree, hop by hop. Both are about one value, the `ShownValue`. A map
-/// gets four things about that value:
+/// and draws the nodes as a tree, hop by hop. Both are about one value, the `ShownValue`. Every map
+/// gets two things about that value:
 ///
 ///     focus        its progress: the nodes that hold it now
+///     arrivalMap   a colour for each node, by the time at which it got the value
+///
+/// The `mainMap`, that of the map view, gets two more:
+///
 ///     arrivals     its log: which node got it when, and from whom
-///     arrivalMap   a colour for each node, from the times in the log
-///     followed     the links over which it travelled, from the senders in the log
+///     followed     the links over which it travelled
 extension MapView {
-    /// Returns a cluster's map, without the user's selection. Side 0 is the first cluster, and the
-    /// sides from 1 are its rivals in a race or a lesson.
-    ///
-    /// Unlike `mainMap`, it does not mark the *outdated* nodes, which lack a value that is held up
-    /// or has stopped spreading.
+    /// Returns a cluster's plain map, without the selection and the marks for faults that `mainMap`
+    /// has. Side 0 is the first cluster, and the sides from 1 are its rivals in a race or a lesson.
     static func map(of state: DashboardState, side: Int = 0) -> ClusterPane {
         var pane = basicMap(of: state, side: side)
+        // One mark for faults comes with the snapshot, so it has to be removed: that of the nodes
+        // which lack a value that is held up or has stopped spreading.
         pane.snapshot.outdatedNodes = NodeSet()
         return pane
     }
@@ -34,11 +36,15 @@ extension MapView {
         var pane = ClusterPane(snapshot: snapshot, glyphs: state.glyphs, focus: progressOfValue)
         pane.hasRivals = !cluster.rivals.isEmpty
 
-        // The nodes are coloured by the time at which the value arrived, or in a large tree by hop.
+        // The nodes are coloured by the time at which the value arrived.
         pane.scale = state.arrivalScale
         pane.arrivalMap = shown.arrivalMaps[side]
         // The times would give away the answer to a lesson's open question.
         pane.arrivalMap?.namesTimes = !state.run.mode.traits.withholdsAnswer
+
+        // In a large tree, the last few hops reach nearly all nodes, and ranges of time would merge
+        // them into one colour. So it is coloured by hop. But rivals keep their common scale of
+        // time, and a `SpreadPane` already shows the hops by position.
         let colorsByHop = snapshot.isLargeTree && !pane.hasRivals && !state.run.views.showsSpread
         if colorsByHop, let arrivals = shown.arrivals[side] {
             pane.arrivalMap?.colorByHop(arrivals, in: snapshot)
@@ -75,7 +81,8 @@ extension MapView {
         var pane = basicMap(of: state, side: 0)
 
         // A value that the user has just asked for takes the focus even before a node accepts it.
-        // The fetched arrivals may then still be those of another value.
+        // So the log is checked against that focus. (`ShownValue.arrivals`, which `basicMap` uses,
+        // is the same log, checked against the shown value.)
         pane.focus = run.cluster.awaitedValue ?? pane.focus
         let areArrivalsOfFocus = details.arrivals?.value == pane.focus?.value
         pane.arrivals = areArrivalsOfFocus ? details.arrivals : nil

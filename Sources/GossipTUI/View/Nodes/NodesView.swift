@@ -16,7 +16,8 @@ enum NodesView: DashboardView {
         case nothing
 
         init(in snapshot: ClusterSnapshot) {
-            // `answers` sums up the nodes' replies to clients, unless values are broadcast.
+            // `answers` sums up the nodes' replies to clients. The snapshot has it only for the
+            // workloads that broadcast no values.
             guard let answers = snapshot.answers else {
                 self = .values
                 return
@@ -49,20 +50,21 @@ enum NodesView: DashboardView {
 
     static func layOut(_ layout: inout ScreenLayout) {
         let content = layout.content
-        // The layout has no snapshot. Its `answerRows`, the height of the pane of replies, is nil
-        // exactly if `snapshot.answers` is, so this is the test for `StoredData.values`.
+        // Nodes either broadcast values, or run a workload that is shown by their answers to
+        // clients. The layout reserves `answerRows`, which other views use, only in the second
+        // case.
         let broadcastsValues = content.answerRows == nil
         let hasValuesOrKeys = broadcastsValues || content.hasKeys
 
-        // Each pane claims its least number of rows, and gets spare rows by its weight. A claim of
-        // 0 rows stays in its column, but gets no frame. Without values or keys, the pane of values
-        // claims 0 rows, because it would be a second `NodePane`.
+        // Each pane claims its least number of rows, and gets spare rows by its weight. A pane that
+        // the run does not have claims 0 rows, and `layOutColumns` leaves it out.
         let values = PaneClaim(.values, rows: hasValuesOrKeys ? 7 : 0, weight: 4)
         let node = PaneClaim(.node, rows: 5, weight: 1)
         let load = PaneClaim(.load, rows: 5, weight: 2)
         let matrix = PaneClaim(.membership, rows: content.hasMembership ? 9 : 0, weight: 4)
         let uplink = PaneClaim(
             .uplink, rows: content.hasUplinks ? UplinkPane.rows.usual : 0, weight: 2)
+        let smallMap = PaneClaim.map
 
         // The left column has the most important pane, and the next column has the others. The
         // small map gets a third column on a wide screen.
@@ -76,10 +78,10 @@ enum NodesView: DashboardView {
             others = [node, load]
         } else {
             leftColumn = [node, uplink]
-            others = [values, load]  // The claim of `values` is 0 rows here.
+            others = [load]
         }
         layout.layOutColumns(
-            layout.isWide ? [leftColumn, others, [.map]] : [leftColumn, others + [.map]])
+            layout.isWide ? [leftColumn, others, [smallMap]] : [leftColumn, others + [smallMap]])
     }
 
     static func footer(in state: DashboardState) -> FooterKeys {
@@ -99,7 +101,8 @@ enum NodesView: DashboardView {
         }
     }
 
-    /// Returns the pane in the place of `PaneKind.values`.
+    /// Returns the pane in the place of `PaneKind.values`. The map view borrows this pane, and
+    /// shows it beside the map.
     private static func valuesPane(of state: DashboardState, in layout: ScreenLayout) -> any Pane {
         switch StoredData(in: state.run.cluster.snapshot) {
         case .values:

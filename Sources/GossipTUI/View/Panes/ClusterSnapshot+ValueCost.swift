@@ -20,16 +20,19 @@ extension ClusterSnapshot {
         let rest = total - counts.total
 
         // The rest is divided among the other outcomes, in their proportions in all the traffic.
-        // Messages in flight are left out, or the parts would change from frame to frame.
+        // Only messages that have ended count, or the parts would change from frame to frame.
         let others = MessageOutcome.allCases.filter { $0 != .useful && endedCount(of: $0) > 0 }
-        let shares = others.map(endedCount).apportioning(rest)
-        for (outcome, share) in zip(others, shares) { counts.add(share, to: outcome) }
+        if !others.isEmpty {
+            let shares = others.map(endedCount).apportioning(rest)
+            for (outcome, share) in zip(others, shares) { counts.add(share, to: outcome) }
+            return counts
+        }
 
-        // If no other outcome has occurred yet, the rest is still unassigned. It then counts as
-        // undelivered, up to the number of messages that are undelivered in all the traffic.
-        let unassigned = total - counts.total
-        let undeliveredCount = statistics.traffic.outcomes[.undelivered] * scale
-        counts.add(min(unassigned, undeliveredCount), to: .undelivered)
+        // Every message that has ended was useful, so the rest can only be in flight. One value
+        // cannot have more messages in flight than the whole cluster has. Anything beyond that
+        // gets no outcome, and the counts then add up to less than `total`.
+        let inFlightCount = statistics.traffic.outcomes[.undelivered] * scale
+        counts.add(min(rest, inFlightCount), to: .undelivered)
         return counts
     }
 

@@ -1,15 +1,15 @@
 import Drawing
 
 extension RaceLayout {
-    /// The parts of one cluster's frame in a race. These are the main forms:
+    /// The parts of one cluster's frame in a race. A lane has one of four forms, by its size:
     ///
     /// ```
-    ///  tall             medium           very low
-    ///  ╭ title ─────╮   ╭ title ─────╮   ╭ title ─ progress ╮
-    ///  │ picture    │   │ picture    │   │ picture          │
-    ///  │ legend     │   │ progress   │   │ histogram        │
-    ///  │ progress   │   ├ divider ───┤   ╰ its axis ────────╯
-    ///  ├ divider ───┤   │ histogram  │
+    ///  tall             medium           low              very low
+    ///  ╭ title ─────╮   ╭ title ─────╮   ╭ title ─────╮   ╭ title ─ progress ╮
+    ///  │ picture    │   │ picture    │   │ picture    │   │ picture          │
+    ///  │ legend     │   │ progress   │   │ progress   │   │ histogram        │
+    ///  │ progress   │   ├ divider ───┤   │ histogram  │   ╰ its axis ────────╯
+    ///  ├ divider ───┤   │ histogram  │   ╰ its axis ──╯
     ///  │ histogram  │   ╰ its axis ──╯
     ///  ╰────────────╯
     /// ```
@@ -19,12 +19,9 @@ extension RaceLayout {
         let title: Rect
         /// The cluster's map, or its *spread*: the tree along which the current value travelled.
         let picture: Rect
-        /// The area for the picture's legend, by the form of the lane:
-        ///
-        /// - Tall: a line of its own.
-        /// - Medium: nil, which puts the legend into the upper edge, beside the name.
-        /// - Very low: the edge is full, so the legend gets the rows by which the frame is higher
-        ///   than the shortest frame of the race. Without such a row, the area is empty.
+        /// The area for the picture's legend; nil if the legend goes into the upper edge, beside
+        /// the name, as it does in a medium or a low lane. A very low lane has no room in its edge.
+        /// Its legend gets any rows that are left below the picture, so the area may be empty.
         let legend: Rect?
         /// The line about the current value.
         let progress: Rect
@@ -33,27 +30,38 @@ extension RaceLayout {
         /// The histogram of all values.
         let histogram: Rect
 
-        /// The least height of a tall lane, and of a lane with a divider.
-        private static let minTallRows = 25
-        private static let minRowsForDivider = 11
-        /// A lane lower than this has its progress in the upper edge, if it is wide enough.
-        private static let minRowsForProgressLine = 10
-        private static let minColumnsForProgressInEdge = 40
+        private enum Form {
+            case tall, medium, low, veryLow
+
+            init(rows: Int, columns: Int) {
+                if rows >= 25 {
+                    self = .tall
+                } else if rows >= 11 {
+                    self = .medium
+                } else if rows >= 10 {
+                    self = .low
+                } else {
+                    // A line for the progress would leave the map too few rows to draw its links.
+                    // So the progress moves into the upper edge, if that is wide enough.
+                    self = columns >= 40 ? .veryLow : .low
+                }
+            }
+        }
+
         /// The width of the progress in the upper edge.
         private static let progressColumnsInEdge = 17
         /// The columns at the right end of an edge that stay free of text: a dash and the corner.
         private static let edgeEndColumns = 2
 
-        /// Divides `frame` from the bottom up. The form is chosen as if the frame's height were
-        /// `plannedRows`, so that frames of different heights can look alike.
+        /// Divides `frame` from the bottom up.
+        ///
+        /// The frames of a race may differ in height, but their lanes should look alike. So all get
+        /// the same `plannedRows`, which is at most the height of the lowest frame. It decides the
+        /// form and the height of the histogram.
         init(in frame: Rect, plannedRows: Int) {
-            let isTall = plannedRows >= Self.minTallRows
-            let hasDivider = plannedRows >= Self.minRowsForDivider
-            // In a very low lane, a line for the progress would leave the map too few rows to draw
-            // the links between its nodes.
-            let hasProgressInEdge =
-                plannedRows < Self.minRowsForProgressLine
-                && frame.columns >= Self.minColumnsForProgressInEdge
+            let form = Form(rows: plannedRows, columns: frame.columns)
+            let isTall = form == .tall
+            let hasDivider = form == .tall || form == .medium
 
             self.frame = frame
             histogram =
@@ -65,13 +73,13 @@ extension RaceLayout {
 
             let upperEdge = frame.line(0)
             let upperPart = frame.inner.highest((divider ?? histogram).row - frame.inner.row)
-            if hasProgressInEdge {
+            if form == .veryLow {
                 let progressEnd = frame.columns - Self.edgeEndColumns
                 let progressStart = progressEnd - Self.progressColumnsInEdge
                 progress = upperEdge.leftmost(progressEnd).droppingColumns(progressStart)
 
-                // A title is written as if it had a whole edge, with the end left free. Add that
-                // end, so that its text can reach up to the progress.
+                // The title's text may reach up to the progress. Its area is longer than that,
+                // because the code that writes a title leaves the last `edgeEndColumns` free.
                 title = upperEdge.leftmost(progressStart + Self.edgeEndColumns)
 
                 // The edge has one row, and the histogram of so low a lane has two.
@@ -89,7 +97,7 @@ extension RaceLayout {
 
         /// Returns a histogram inside the frame. As a lane grows from 25 to 28 rows, the picture
         /// gets the new rows, and the histogram keeps 5. Beyond that, the histogram gets them, up
-        /// to a third of the lane. These numbers are a matter of taste.
+        /// to a third of the lane.
         private static func tallHistogram(in frame: Rect, plannedRows: Int) -> Rect {
             let leastRows = 5
             let laneRowsBeforeGrowth = 28

@@ -135,8 +135,17 @@ struct FailureBox {
         return areaBeside(map, in: layout) ?? areaAcross(map, in: body, rows: rows)
     }
 
-    /// Returns a place that covers the panes beside the map, from the top one down to the first in
-    /// which the box can end; nil if there are no such panes, or if they are too narrow.
+    /// Returns a place that covers whole panes beside the map, as few as the text needs; nil if
+    /// there are no such panes, or if they are too narrow.
+    ///
+    /// ```
+    ///          without the box     with a box that needs 3 rows
+    /// row 0    ╭ first ───╮        ╭ box ─────╮     the first row of the body
+    /// row 1    │          │        │          │
+    /// row 2    │          │        │          │
+    /// row 3    │          │        ╰──────────╯
+    /// row 4    ├ second ──┤        ├ second ──┤     an edge that two panes share
+    /// ```
     private func areaBeside(_ map: Rect, in layout: ScreenLayout) -> Rect? {
         let body = layout.body
         let frames = layout.slots.map(\.frame).filter { $0.column == map.endColumn }
@@ -144,8 +153,8 @@ struct FailureBox {
 
         let neededRows = lines(columns: top.columns - Self.borderColumns).count + Self.borderRows
 
-        // The box leaves no pane half covered, so it ends just above a pane's lower edge, which is
-        // also the upper edge of any pane below. If no edge is low enough, it takes the body's.
+        // The box and the `top` pane both begin in the first row of the body. The box ends above
+        // the first edge that leaves it enough rows, or else above the last row of the body.
         let lowerEdges = frames.map { $0.endRow - 1 }
         let rowBelowBox = lowerEdges.first { $0 >= top.row + neededRows } ?? (body.endRow - 1)
         return body.droppingColumns(top.column).highest(rowBelowBox - body.row)

@@ -65,8 +65,9 @@ struct ScreenPainter {
         let nextRedraw = lastRedraw + state.run.clock.speed.clusterTime(of: Self.nextRedrawDeadline)
         if wouldMissMessage(in: new, between: lastRedraw, and: nextRedraw) { return nil }
 
-        // The map lights the nodes that hold one selected value. They stay lit as they were drawn,
-        // so `movingMessages` must not let that value leave a node that has got it since.
+        // The map lights the nodes that hold the shown value, and no node lights up until the next
+        // full redraw. `movingMessages` therefore hides new messages with that value if they might
+        // come from a node that is still dark.
         let shownValue = drawn.selection.value
         let moved = zip(old, new).map { drawnSnapshot, present in
             drawnSnapshot.movingMessages(to: present, shownValue: shownValue)
@@ -97,9 +98,10 @@ struct ScreenPainter {
 
     /// Returns true if a message that is now in flight needs a full redraw to be seen at all.
     ///
-    /// While messages are few enough to count, a partial redraw moves only those of the last full
-    /// redraw, so that their number matches the count on the screen. A message that is sent after
-    /// one full redraw and arrives before the next would then appear in no frame.
+    /// The screen states the number of messages in flight, as of the last full redraw. If there are
+    /// only a few (`hasCountableMessages`), the user could count them on the map, so a partial
+    /// redraw adds no new ones. A message that is sent after one full redraw and arrives before
+    /// the next would then appear in no frame. In a crowd of messages, nobody would miss it.
     private func wouldMissMessage(
         in snapshots: [ClusterSnapshot], between lastRedraw: Instant, and nextRedraw: Instant
     ) -> Bool {

@@ -34,31 +34,38 @@ struct PathCause {
     // MARK: The parts to name
 
     /// The parts that the sentences blame. Flight is unavoidable, so if it is the largest part,
-    /// the sentences also name the largest *delay*: another part of over a tenth of the time.
+    /// they also name the *runner-up*: the next largest part, if it takes over a tenth of the time.
+    ///
+    ///                     text                                           remark
+    ///     largestPart     Queues took 287 of 572 ms…
+    ///     flightAnd       Flight took 120 of 320 ms, and queues 100…
+    ///     mostlyFlight    Flight took 220 of 320 ms…                     Queues added 100 ms…
     private enum Blame {
-        /// Just the largest part: it is not flight, or there is no delay.
+        /// The largest part alone.
         case largestPart
-        /// Flight, which is less than half of the time, and the delay. `text` names both.
-        case flightAnd(delay: HopTimes.Part)
-        /// Flight, which is at least half of the time. The delay is left to `remark`.
-        case mostlyFlight(delay: HopTimes.Part)
+        /// Flight, which is less than half of the time, and the runner-up.
+        case flightAnd(runnerUp: HopTimes.Part)
+        /// Flight, which is at least half of the time, with the runner-up as an afterthought.
+        case mostlyFlight(runnerUp: HopTimes.Part)
     }
 
     private var blame: Blame {
         guard path.largestPart == .flight else { return .largestPart }
         let times = path.times
-        let delays = times.parts.filter { $0.part != .flight && $0.span * 10 > times.total }
-        guard let delay = delays.max(by: { $0.span < $1.span })?.part else { return .largestPart }
+        let notableParts = times.parts.filter { $0.part != .flight && $0.span * 10 > times.total }
+        guard let runnerUp = notableParts.max(by: { $0.span < $1.span })?.part else {
+            return .largestPart
+        }
 
         let isMostlyFlight = times[.flight] * 2 >= times.total
-        return isMostlyFlight ? .mostlyFlight(delay: delay) : .flightAnd(delay: delay)
+        return isMostlyFlight ? .mostlyFlight(runnerUp: runnerUp) : .flightAnd(runnerUp: runnerUp)
     }
 
-    /// The delay if there is one, and otherwise the largest part.
+    /// The runner-up if there is one, and otherwise the largest part.
     private var culprit: HopTimes.Part {
         switch blame {
         case .largestPart: path.largestPart
-        case .flightAnd(let delay), .mostlyFlight(let delay): delay
+        case .flightAnd(let runnerUp), .mostlyFlight(let runnerUp): runnerUp
         }
     }
 
@@ -78,23 +85,25 @@ struct PathCause {
         let times = path.times
         let share =
             "\(subject(of: part)) took \(milliseconds(times[part])) of \(milliseconds(times.total)) ms"
-        guard case .flightAnd(let delay) = blame else { return share + reason(for: part) }
-        return "\(share), and \(subject(of: delay).lowercased()) \(milliseconds(times[delay]))"
-            + reason(for: delay)
+        guard case .flightAnd(let runnerUp) = blame else { return share + reason(for: part) }
+        return
+            "\(share), and \(subject(of: runnerUp).lowercased()) \(milliseconds(times[runnerUp]))"
+            + reason(for: runnerUp)
     }
 
-    /// A sentence about a repair on the path, or else about a delay that `text` leaves out; nil if
-    /// there is nothing to add.
+    /// A sentence about a repair on the path, or else about a runner-up that `text` leaves out;
+    /// nil if there is nothing to add.
     var remark: String? {
         if let hop = repairWorthRemark { return "\(causeOfWait(before: hop))." }
-        guard case .mostlyFlight(let delay) = blame else { return nil }
-        return "\(subject(of: delay)) added \(milliseconds(path.times[delay])) ms"
-            + reason(for: delay)
+        guard case .mostlyFlight(let runnerUp) = blame else { return nil }
+        return "\(subject(of: runnerUp)) added \(milliseconds(path.times[runnerUp])) ms"
+            + reason(for: runnerUp)
     }
 
     /// The last hop that a repair made; nil if there is none, or if it needs no remark.
     private var repairWorthRemark: ValuePath.Hop? {
-        // A sentence that blames waiting already gives the cause of the longest wait.
+        // A repair shows up as a wait. If waiting is the culprit, the longest wait is explained
+        // anyway, and that is the only one to be explained, even if another hop was a repair.
         if culprit == .waiting { return nil }
         // If gossip spreads all values, a hop without a push is nothing special.
         if spreadsByGossipAlone { return nil }

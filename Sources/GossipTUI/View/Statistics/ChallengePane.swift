@@ -14,6 +14,8 @@ import Text
 /// ```
 struct ChallengePane: Pane {
     let snapshot: ClusterSnapshot
+    /// Both 3d and 3e if the run has their cluster and load, unless the user has chosen a challenge
+    /// without limits. Otherwise just the challenge that the user has chosen, if any.
     let challenges: [BroadcastChallenge]
 
     let title = "challenge"
@@ -54,6 +56,8 @@ struct ChallengePane: Pane {
 
         let verdicts = challenges.map { $0.result(of: [ChallengeEvidence(snapshot)]).verdict }
         if let text = textOnExcesses(in: verdicts) { return text }
+
+        // 3d and 3e prescribe the same cluster and load, so the first verdict speaks for both.
         return verdicts.first.map(textWithoutExcess) ?? ""
     }
 
@@ -105,31 +109,41 @@ struct ChallengePane: Pane {
         snapshot.valueStates.groups.first { $0.state.isUnderWay && !$0.state.isMoving }
     }
 
-    /// Returns why a run that exceeds no limit is not judged, or else that all is well.
+    /// Returns why a run that exceeds no limit is not judged, or else how it stands so far.
     private func textWithoutExcess(_ verdict: ChallengeVerdict) -> String {
-        let gaps = verdict.gaps
-        // This gap means that a metric with a limit has no value.
-        let lacksMeasurement = gaps.contains(.unmeasured)
-        // The groups are those of the values that some node still lacks, by their state.
-        if lacksMeasurement, let largestGroup = snapshot.valueStates.groups.first {
-            return "No value has reached every node yet; \(largestGroup.text)."
-        }
-        if gaps.contains(.faults) { return "The limits are for runs without faults." }
-
-        // Other gaps are named once the run has ended, or at once if the run does not have the
-        // cluster and the load for which the limits are meant.
-        let hasLimits = challenges.contains { $0.limits != nil }
-        let hasOtherLoad = hasLimits && !ChallengeLimits.areMeant(for: snapshot.scenario)
-        if snapshot.phase == .finished || hasOtherLoad, let reason = verdict.reasons.first {
-            return "The run is not judged: \(reason)."
-        }
+        if let text = textOnGaps(in: verdict) { return text }
         guard hasLimits else {
             return "This challenge has no limits: every node must have every value in the end."
         }
-        return lacksMeasurement
-            ? "Client reads will show how fast values spread."
-            : "Everything is below the limits of both challenges."
+
+        // No value is on its way, yet a figure is lacking. That is so at the start of a run: the
+        // challenges measure latency by the clients' reads, and there have been too few.
+        if verdict.gaps.contains(.unmeasured) {
+            return "Client reads will show how fast values spread."
+        }
+        return "Everything is below the limits of both challenges."
     }
+
+    /// Returns a sentence on what keeps the run from being judged; nil if nothing is worth naming.
+    private func textOnGaps(in verdict: ChallengeVerdict) -> String? {
+        // The gap `unmeasured` means that a metric with a limit has no figure yet. If values are
+        // still incomplete, describe the largest group of them that are in the same state.
+        if verdict.gaps.contains(.unmeasured), let largestGroup = snapshot.valueStates.groups.first
+        {
+            return "No value has reached every node yet; \(largestGroup.text)."
+        }
+        if verdict.gaps.contains(.faults) { return "The limits are for runs without faults." }
+
+        // Other gaps are named once the run has ended, or at once if the run does not have the
+        // cluster and the load for which the limits are meant.
+        let hasOtherLoad = hasLimits && !ChallengeLimits.areMeant(for: snapshot.scenario)
+        guard snapshot.phase == .finished || hasOtherLoad else { return nil }
+
+        // `reasons` puts the verdict's failures and gaps into words, the most important first.
+        return verdict.reasons.first.map { "The run is not judged: \($0)." }
+    }
+
+    private var hasLimits: Bool { challenges.contains { $0.limits != nil } }
 }
 
 extension ClusterSnapshot {

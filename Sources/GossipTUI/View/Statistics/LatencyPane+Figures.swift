@@ -68,8 +68,8 @@ extension LatencyPane {
     ///
     /// It stands in for the quantiles at the start of a run and after a change of the settings.
     /// Only the quickest deliveries have happened then, so quantiles would be too low.
-    /// `firstValues` has the progress of the values sent under the present settings, and becomes
-    /// nil as soon as one of them has reached every node.
+    /// `firstValues` has the progress of the values sent under the present settings. It becomes nil
+    /// once the run has recorded a true latency for one of them.
     var outstandingDeliveriesLine: StyledText? {
         guard let firstValues else { return nil }
         let pending = firstValues.backlog.pending
@@ -81,24 +81,31 @@ extension LatencyPane {
         if heldUp.deliveries > 0 {
             return StyledText(words(heldUp, firstValues.heldUpWord), .lagging)
         }
+
+        // `hasFinishedValue` does not depend on that record. It asks the backlog if some value is
+        // no longer on its way to any node, and then the quantiles are shown too.
         let isSpreading = pending.deliveries > 0 && !firstValues.hasFinishedValue
         return isSpreading ? .label(words(pending, "pending")) : nil
     }
 
+    /// True if the pane stands beside the text of a lesson.
+    private var isInLesson: Bool { isNarrated }
+
+    /// True if the median is that of the deliveries, whereas the lesson beside the pane uses
+    /// "median" for the time to the last node. The user would see two different medians.
+    private var wouldMedianContradictLesson: Bool { isInLesson && measure == .delivery }
+
     /// Returns the quantiles of the histogram, and the number of deliveries that a fault delayed.
     private func quantilesAndLateCount(width: Int) -> StyledText {
-        // A lesson's text uses "median" for the time to the last node, and the median of the
-        // deliveries would seem to contradict it. (So would the stable median, but `ownName` labels
-        // that.) Before a lesson's question, any median could look like the answer (`omitsMedian`).
-        let wouldContradictLesson = isNarrated && measure == .delivery
-        let showsOnlyMaximum = omitsMedian || wouldContradictLesson
+        // A lesson sets `omitsMedian` while a median could pass for the answer to its question.
+        let showsOnlyMaximum = omitsMedian || wouldMedianContradictLesson
         let figures =
             showsOnlyMaximum
             ? maximum(of: latencies)
             : fittingQuantiles(of: latencies, after: .label(ownName(width: width)), width: width)
 
         let lateCount = snapshot.statistics.lateCount
-        guard measure == .delivery, lateCount > 0, !isNarrated else { return figures }
+        guard measure == .delivery, lateCount > 0, !isInLesson else { return figures }
         let late = StyledText("\(lateCount.grouped) late", .lagging)
         // The count is dropped if it does not fit, but the figures always stay.
         return .joining([figures, late], by: ", ", within: max(width, figures.columns))
@@ -107,7 +114,7 @@ extension LatencyPane {
     /// Returns the word before the histogram's quantiles; empty if they need none, or lack room.
     private func ownName(width: Int) -> String {
         if showsTwoMeasures && width >= Self.minColumnsForName { return Self.name(of: measure) }
-        return isNarrated && measure == .stable ? "stable " : ""
+        return isInLesson && measure == .stable ? "stable " : ""
     }
 
     // MARK: Figures for comparison
@@ -147,9 +154,10 @@ extension LatencyPane {
         let groups = snapshot.missingValues
         guard let largest = groups.first else { return nil }
 
-        // The verdict on real nodes has its own count of lost values, so a second number would
-        // confuse. The text only explains why the two measures may differ: such a value has no true
-        // latency, but the verdict's stable latencies, which come from reads, can include it.
+        // Real nodes have a verdict with its own count of lost values, so give no second number.
+        // Say instead why the two measures may differ. A value that some node lacks has no true
+        // latency. It can still have a stable one, since that depends only on what clients have
+        // read, and the last reads may have gone to nodes that hold the value.
         if isJudged { return StyledText("lost values are only in stable", .fail) }
 
         let count = groups.reduce(0) { $0 + $1.count }

@@ -57,23 +57,26 @@ struct TradeOffPane: Pane {
     /// True if the current run has the cluster and the load of the challenges.
     private var runHasChallengeLoad: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
 
-    /// True if the scenario that was searched has them. The user may have changed the run since.
-    private var frontHasChallengeLoad: Bool { search.isChallenge }
+    /// True if the chart has the challenges' limits, and so an axis of stable latency. Once there
+    /// is a front, that depends on the scenario that was searched, and not on the current run.
+    var showsLimits: Bool { hasFront ? search.isChallenge : runHasChallengeLoad }
 
-    /// True if the chart has the challenges' limits, and so an axis of stable latency.
-    var showsLimits: Bool { hasFront ? frontHasChallengeLoad : runHasChallengeLoad }
+    /// True if the point "now" has the run's stable latency, and false if it has its true latency.
+    private var placesRunByStableLatency: Bool {
+        // Without the limits, the axis is that of the true latency.
+        guard showsLimits else { return false }
+
+        // The user may have changed the load since the search. A stable latency depends on how
+        // often clients read, so under another load it cannot be compared with the front. Use the
+        // true latency then: it is the time that the front's figures estimate, and needs no reads.
+        return runHasChallengeLoad
+    }
 
     /// The position of the point "now"; nil until both figures are above zero, as the logarithmic
     /// axes require.
-    ///
-    /// The point has the measure of the axis, with one exception. If the user changes the load
-    /// after a search with the challenges' load, the axis stays that of the stable latency. But
-    /// this estimate depends on how often clients read, so the run's own would not be comparable.
-    /// Its true latency stands in for it, and the point's label does not mention that.
     var runPlace: TradeOff? {
         let statistics = snapshot.statistics
-        let usesStableLatency = runHasChallengeLoad && showsLimits
-        let latencies = usesStableLatency ? statistics.stable : statistics.propagation
+        let latencies = placesRunByStableLatency ? statistics.stable : statistics.propagation
         guard let latency = latencies.maximum, latency > .zero,
             let messages = statistics.traffic.messagesPerOperation, messages > 0
         else { return nil }
@@ -100,6 +103,7 @@ struct TradeOffPane: Pane {
 
     /// Returns `1.71 messages` and `485 ms`. `suffix` follows the word "messages".
     static func figures(of place: TradeOff, _ suffix: String = "") -> [StyledText] {
+        // `TradeOff(latency:messages:)` stores its figures as the coordinates in the chart.
         let messages = place.y
         let milliseconds = place.x
         return [

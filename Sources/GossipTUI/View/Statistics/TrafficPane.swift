@@ -49,7 +49,7 @@ struct TrafficPane: Pane {
     func summary(within columns: Int) -> StyledText {
         if isByKind { return .joining([total, lost, rateText], within: columns) }
         guard let headline else { return .faint("after a few values") }
-        return .joining([headline, usefulShare] + costDetails + [rateText], within: columns)
+        return .joining([headline, usefulShare] + perValueDetail + [rateText], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
@@ -68,7 +68,7 @@ struct TrafficPane: Pane {
         canvas.append(outcomeLines(columns: area.columns), to: &rest)
 
         // Each detail gets a line, as long as that leaves a row for the rate.
-        for parts in [costDetails, payload] where rest.rows > 1 && !parts.isEmpty {
+        for parts in [perValueDetail, payload] where rest.rows > 1 && !parts.isEmpty {
             canvas.append([.joining(parts, by: "   ", within: area.columns)], to: &rest)
         }
 
@@ -94,29 +94,31 @@ struct TrafficPane: Pane {
 
     // MARK: The headline
 
-    /// `27.8 messages per operation  1,015 lost`; nil before there are enough values.
+    /// `27.8 messages per operation  1,015 lost`, or the same per value; nil before there are
+    /// enough values.
     private var headline: StyledText? {
-        if let count = headlineMessagesPerValue { return .joining([Self.perValue(count), lost]) }
+        if isHeadlinePerValue, let count = messagesPerValue {
+            return .joining([Self.perValue(count), lost])
+        }
         guard let cost = Cost(snapshot) else { return nil }
         return .joining([.metric(cost.text) + .label(" messages per operation"), lost])
     }
 
-    /// The messages per value, if the headline shows them; nil if it shows those per operation.
-    private var headlineMessagesPerValue: Double? { isOperationOneValue ? messagesPerValue : nil }
+    /// True if the headline has the messages per value, because those per operation would add
+    /// nothing. Otherwise it has those per operation, and `perValueDetail` has the other figure.
+    private var isHeadlinePerValue: Bool {
+        // Under a steady load, some values are always still spreading. The messages per operation
+        // count them with only a part of their cost, whereas the messages per value omit them.
+        if snapshot.scenario.workload.isConcurrent { return false }
 
-    /// True if the messages per operation and per value measure the same thing, so that the pane
-    /// needs just one of them: every operation is a broadcast, and the clients do not send at a
-    /// steady rate regardless of earlier values.
-    private var isOperationOneValue: Bool {
+        // The two figures also differ if clients read, since a read is an operation too.
         let traffic = statistics.traffic
-        return !snapshot.scenario.workload.isConcurrent
-            && traffic.operationCount == traffic.broadcastCount
+        let areAllBroadcasts = traffic.operationCount == traffic.broadcastCount
+        return areAllBroadcasts && messagesPerValue != nil
     }
 
     /// The messages per value; nil until some value has finished spreading.
     private var messagesPerValue: Double? { snapshot.settled(.messagesPerValue) }
-
-    private var isHeadlinePerValue: Bool { headlineMessagesPerValue != nil }
 
     private static func perValue(_ count: Double) -> StyledText {
         .metric(count.withOneDecimal) + .label(" messages per value")
@@ -136,8 +138,9 @@ struct TrafficPane: Pane {
         snapshot.protocolState.hasValues && snapshot.hasSpreadingWorkload
     }
 
-    /// Returns the `TrafficBar` in the unit of the first line: per value, per operation, or in
-    /// numbers of messages.
+    /// Returns the `TrafficBar`, which divides the messages by their outcomes. In the usual form,
+    /// it has the unit of the headline: per value or per operation. The form by kind has no such
+    /// cost to divide, so its bar has the plain numbers of messages.
     private func outcomeLines(columns: Int) -> [StyledText] {
         guard spreadsValues else { return [] }
         guard snapshot.areOutcomesKnown else {
@@ -170,7 +173,7 @@ struct TrafficPane: Pane {
     }
 
     /// The messages per value, unless the headline gives them or they are not known yet.
-    private var costDetails: [StyledText] {
+    private var perValueDetail: [StyledText] {
         guard !isHeadlinePerValue, let count = messagesPerValue else { return [] }
         return [Self.perValue(count)]
     }
