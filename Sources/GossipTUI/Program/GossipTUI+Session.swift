@@ -25,7 +25,8 @@ extension GossipTUI {
     }
 
     private func openAtEnd(_ session: Session, _ configuration: Configuration) throws {
-        // `ClusterRun(session)` simulates the session up to its end.
+        // `ClusterRun(session)` simulates the recording up to its end. A session that was exported
+        // at time 0, before any command, has no recording, so a new run is at its end already.
         let run = session.isRecorded ? ClusterRun(session) : ClusterRun(session.scenario)
 
         // If the run ends with another digest than the session's, `substitute` throws, because the
@@ -73,12 +74,12 @@ extension GossipTUI {
 
     /// Returns the speed at which `session` plays from its start.
     ///
-    /// The dashboard plays its own opening scenario in slow motion, and a scenario that the user
-    /// has picked, as a preset or a file, in real time. Recorded commands without a preset are
-    /// taken to come from the opening scenario, and so get its speed.
+    /// The dashboard's default scenario plays in slow motion (`.opening`), and others in real time.
+    /// A recording without a digest usually comes from `--do`, whose commands apply to the default
+    /// scenario unless `--preset` names another. A file with such a recording is treated alike.
     private func playbackSpeed(for session: Session) -> Speed {
-        let isPickedScenario = !session.isRecorded || options.presetWasGiven
-        return isPickedScenario ? .real : .opening
+        let assumesDefaultScenario = session.isRecorded && !options.presetWasGiven
+        return assumesDefaultScenario ? .opening : .real
     }
 
     /// Returns the time that `--print` shows by default. It is nil for a recorded session, which is
@@ -103,9 +104,9 @@ extension GossipTUI {
     /// Remembers the opening settings for `:reset`, and shows the session's notes.
     private func finishOpening(_ session: Session, in model: inout DashboardModel) {
         // The dashboard may change how often clients broadcast, unless the user has chosen that
-        // *pace*, with `--value-interval` or `--rest`. Here `--rest` is no proof of a choice: when
-        // the dashboard prints the command line that repeats a session, it spells out its own
-        // default pace as `--rest`. The default has no value interval, so that does count.
+        // *pace*. In a session, only `--value-interval` counts as such a choice. `--rest` does not,
+        // even if the user has typed it: the dashboard also writes its own default pace as `--rest`
+        // in the command line that repeats a session, and the two cases look the same.
         let hasValueInterval = session.scenario.workload.valueInterval != nil
         model.state.run.exploration.hasChosenPace = hasValueInterval
 

@@ -13,7 +13,8 @@ import Engine
 ///     stalled   it has to wait, and so will be late   (`backlog.heldUp`)
 ///     missing   it will never happen                  (`backlog.missing`)
 ///
-/// The screen sums up the late, stalled and missing deliveries as *held up*.
+/// `isHeldUp` and `heldUpCount` cover three of these groups: late, stalled and missing. Despite
+/// their names, `backlog.heldUp` and `heldUpWord` are about the stalled deliveries alone.
 ///
 /// A `LatencyMeasure` chooses the samples of a histogram. `.delivery` has one for each delivery.
 /// `.lastNode` (the period's `propagation`) has one for each value, the time until every live node
@@ -72,7 +73,8 @@ struct ComparedValues: Hashable {
             // it has not finished. So look for a value that has reached every node in time.
             return period.timely.propagation.count > 0
         case .all, .undisturbed:
-            // One value that is no longer spreading is enough.
+            // Nothing is stalled here: a value with a stalled delivery is not undisturbed. So one
+            // value that is no longer spreading is enough.
             return valueCount > backlog.spreadingCount
         }
     }
@@ -112,8 +114,7 @@ struct ComparedValues: Hashable {
 
     /// Returns the number of samples that are late, stalled or missing.
     ///
-    /// The backlog counts for every `selection`, since a value can miss nodes without any fault,
-    /// for example if random gossip dies out.
+    /// Even undisturbed values can have missing samples, for example if random gossip dies out.
     func heldUpCount(_ measure: LatencyMeasure) -> Int {
         lateCount(measure) + backlog.heldUp[measure] + backlog.missing[measure]
     }

@@ -176,7 +176,10 @@ enum KeyTable {
             .quit),
     ]
 
-    /// The keys of the menu of settings. The footer shows them while that menu is open.
+    /// The footer's entries while the menu of settings is open.
+    ///
+    /// These rows are only displayed, and their actions merely identify them. The keys are handled
+    /// by `menuActions` in `DashboardState+Keys.swift`, where Up and Left have the step -1.
     static let menu: [KeyBinding] = [
         .init(nil, [.up, .down], "choose a line", footer: "choose", .screen, .menu(.choose(1))),
         .init(nil, [.left, .right], "change it", footer: "change", .screen, .menu(.change(1))),

@@ -3,8 +3,12 @@ import Engine
 extension RaceCourse {
     /// One value of a race, and its spread through all clusters. A *side* is a cluster's index.
     ///
-    /// The value has one `Run` in each cluster. A run *finishes* when all live nodes have the
-    /// value, or *stops* if the value is no longer on its way to those that lack it.
+    /// The value has one `Run` in each cluster. Two words describe a run, and two the whole heat:
+    ///
+    ///     a run has finished   all live nodes have the value
+    ///     a run has stopped    some lack it, and it is no longer on its way to them
+    ///     the heat is over     every run has finished
+    ///     the heat is scored   every run has finished or stopped, and no fault has interrupted it
     struct Heat: Hashable {
         let value: ValueID
         let origin: NodeID
@@ -51,15 +55,8 @@ extension RaceCourse {
 ///     a fault that ends in it   ├──────────┤                   interrupts at its end
 ///     a fault that outlasts it  ├─────────────────────────┤    does not interrupt
 ///
-/// The heat's bar ends with its latest arrival if the value has finished in every cluster. If it
-/// has stopped somewhere, say at a partition, there is no natural end, and two rules apply:
-///
-/// - A fault that *begins* counts until the next heat starts, or as long as the value still reaches
-///   nodes. Without that limit, any later fault would interrupt the heat.
-/// - A fault that *ends* counts until the lap ends, because healing the partition may let the value
-///   go on.
-///
-/// After the end of the lap, nothing interrupts a heat.
+/// If the heat is over, its bar ends with its latest arrival. Otherwise the value may yet go on,
+/// for example when a partition heals, and the bar extends to the end of the lap.
 extension RaceCourse.Heat {
     /// The later events of the race that limit which faults can interrupt a heat. Each is
     /// `distantFuture` until it has happened.
@@ -82,8 +79,8 @@ extension RaceCourse.Heat {
         // Keep it, unless a rewind has gone back to before it.
         if let interruption, interruption <= clusters[0].now { return }
 
-        // A heat that had its result before this update ignores new faults. The end of an old fault
-        // still interrupts it, and so takes it out of the score.
+        // Once a heat is scored, a fault that begins cannot take its result away. The end of an old
+        // fault still can, because it may let a stopped value go on.
         let byNewFault = wasAlreadyScored ? [] : interruptingStarts(of: faults, within: horizon)
         let byEndOfFault = interruptingEnds(of: faults, within: horizon)
         interruption = (byNewFault + byEndOfFault).min()
@@ -105,13 +102,17 @@ extension RaceCourse.Heat {
         }
     }
 
-    /// Returns the times at which faults began during the heat.
+    /// Returns the times at which faults began during the heat, and before the race moved on.
+    ///
+    /// After a seek, a single update may cover a long time. It can then find a stopped heat that is
+    /// not scored yet, together with faults from much later in the lap. Those must not count.
     private func interruptingStarts(
         of faults: [FaultLog.Period], within horizon: Horizon
     ) -> [Instant] {
-        // This limit is for an unfinished heat, which `isDuringHeat` extends to the lap's end.
-        let deadline = max(latest, horizon.nextHeatStart)
-        return faults.map(\.start).filter { $0 < deadline && isDuringHeat(at: $0, within: horizon) }
+        // The race has moved on after both this value's latest arrival and the next heat's start.
+        let movedOnAt = max(latest, horizon.nextHeatStart)
+        let startsDuringHeat = faults.map(\.start).filter { isDuringHeat(at: $0, within: horizon) }
+        return startsDuringHeat.filter { $0 < movedOnAt }
     }
 
     /// Returns the times during the heat at which faults ended that had begun by its start.
@@ -122,8 +123,7 @@ extension RaceCourse.Heat {
         return faultsAtStart.map(\.end).filter { isDuringHeat(at: $0, within: horizon) }
     }
 
-    /// Returns true if `time` lies between the start of the heat and its latest arrival or, if the
-    /// heat is not over, the end of its lap.
+    /// Returns true if `time` lies within the heat's bar in the diagram above.
     private func isDuringHeat(at time: Instant, within horizon: Horizon) -> Bool {
         guard start < time, time < horizon.lapEnd else { return false }
         return !isOver || time <= latest

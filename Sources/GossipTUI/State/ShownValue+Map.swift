@@ -23,40 +23,42 @@ extension ShownValue {
 
     /// The arrival maps of the shown value in each cluster, which colour each node by the time at
     /// which it got the value; nil where its arrivals are unknown.
+    ///
+    /// The colours divide a span of time among them. A map begins with the span in which a value
+    /// usually spreads, and doubles it until it covers the actual arrivals. A time must have the
+    /// same colour in all maps, so all get the same usual span, and the arrivals of all clusters.
     var arrivalMaps: [ArrivalMap?] {
         let arrivalsBySide = arrivals
         let hasRivals = arrivalsBySide.count > 1
-        let scale = colorScale(for: arrivalsBySide)
-        // A time must have the same colour in all maps, so each map fits its colours to the
-        // earliest and latest times in this list. It does no harm that its own arrivals are listed.
+        let usualSpan = usualColorSpan(for: arrivalsBySide)
         let allArrivals = hasRivals ? arrivalsBySide.compactMap(\.self) : []
 
         return cluster.snapshots.enumerated().map { side, snapshot in
             guard let ownArrivals = arrivalsBySide[side] else { return nil }
 
-            // The map marks the arrivals by anti-entropy as repairs. They are not repairs if the
-            // protocol has no other way to spread values, or if its `goal` is a result such as
-            // push-sum's average.
+            // The map marks an arrival by anti-entropy as a repair if the protocol normally spreads
+            // values by forwarding them. (A protocol with a `goal` computes a result instead.)
             let spreading = snapshot.scenario.broadcastProtocol
             let forwardsValues = !spreading.rule.sendsNothing && spreading.rule.traits.goal == nil
             return ArrivalMap(
-                ownArrivals, nodeCount: snapshot.neighbors.count, usual: scale, rivals: allArrivals,
-                hasRepairs: forwardsValues, repairName: spreading.repair?.name)
+                ownArrivals, nodeCount: snapshot.neighbors.count, usual: usualSpan,
+                rivals: allArrivals, hasRepairs: forwardsValues, repairName: spreading.repair?.name)
         }
     }
 
-    /// Returns the span of time that the colours of the arrival maps cover at first. All maps share
-    /// it, so it must suit the slowest cluster.
+    /// Estimates the time in which a value usually reaches all nodes of the slowest cluster.
     ///
-    /// The span is a matter of tuning, and may be rough: a map doubles it if the value takes
-    /// longer.
-    private func colorScale(for arrivalsBySide: [ValueArrivals?]) -> TimeSpan {
+    /// A short estimate gives finer colours. But if it proves too short, the span doubles while the
+    /// value spreads, and nodes that already have the value change their colours.
+    private func usualColorSpan(for arrivalsBySide: [ValueArrivals?]) -> TimeSpan {
         let hasRivals = arrivalsBySide.count > 1
         let expectedTimes = zip(cluster.snapshots, arrivalsBySide).map { snapshot, arrivals in
             let time = snapshot.expectedTimeToLastNode(from: arrivals?.origin)
-            // `gossipTime` is a more generous estimate for gossip in rounds, and zero for other
-            // protocols. Clusters side by side get that extra room; one alone gets finer colours.
-            return hasRivals ? max(time, snapshot.scenario.gossipTime) : time
+            guard hasRivals else { return time }
+
+            // A doubling would recolour all maps at once. `gossipTime` makes it less likely: it is
+            // a generous estimate for gossip in rounds, and zero for other protocols.
+            return max(time, snapshot.scenario.gossipTime)
         }
 
         // Widen the estimate if the values so far have needed longer to reach their last node.

@@ -44,7 +44,8 @@ struct ShownValue {
         let isListed = snapshot.recentValues.contains { $0.value == value }
         if isListed { return latestFinishedValue(upTo: value) }
 
-        // The shown value is not in that list, so there is nothing to choose from.
+        // The shown value is too old for that list, or no node has accepted it yet. It then gets no
+        // stand-in, and counts only if it has itself reached every node.
         let holderCount = snapshot.spread(of: value)?.holderCount ?? 0
         return holderCount >= snapshot.liveCount ? value : nil
     }
@@ -63,23 +64,28 @@ struct ShownValue {
         return latest?.value
     }
 
-    /// The value whose hops to its last node are listed; nil while the first value is spreading.
+    /// The value whose hops to its last node are listed; nil if there is none to explain yet.
     ///
-    /// It is the `finishedValue` if the user has selected a value, or if values come one at a time.
-    /// Under load, where many values overlap, or without a finished value, it is the slowest value.
+    /// If the user has selected a value, or if values come one at a time, the list goes with the
+    /// map, and explains the `finishedValue`. Under load, where many values overlap, it explains
+    /// the slowest value. It also does so if there is no `finishedValue`, as when playback is too
+    /// fast for the map to show a value.
     var explainedValue: ValueID? {
         let followsSingleValues = isSelectedByUser || !snapshot.scenario.workload.isUnderLoad
         if followsSingleValues, let finishedValue { return finishedValue }
+        return slowestValue
+    }
 
-        // The slowest value is the finished value that took longest, or else an unfinished value
-        // that has already been spreading for longer than that.
+    /// The value that has taken longest since the last change of settings, whether or not it has
+    /// reached every node; nil if there is none, or if it is too early to tell.
+    private var slowestValue: ValueID? {
         let statistics = snapshot.statistics
         guard let slowest = statistics.slowestValue else { return nil }
-        let hasAnyValueFinished = statistics.propagation.count > 0
-        if hasAnyValueFinished { return slowest }
+        let hasAnyValueReachedAllNodes = statistics.propagation.count > 0
+        if hasAnyValueReachedAllNodes { return slowest }
 
-        // With no finished value to compare it with, `slowest` is merely the oldest value. It is
-        // explained only if it has got stuck.
+        // Until some value has reached all nodes, `slowest` is merely the oldest value. It is worth
+        // explaining only if it has got stuck.
         let isStillSpreading = snapshot.valueStates.state(of: slowest).isUnderWay
         return isStillSpreading ? nil : slowest
     }

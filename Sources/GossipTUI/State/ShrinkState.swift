@@ -28,24 +28,31 @@ enum ShrinkState: Hashable {
 /// Playing the result of shrinking, a minimal run, on the screen. Its `lines` describe its events,
 /// and playback stops at each line.
 ///
-/// The lines give their times only in whole milliseconds, so the event of a line at 12 ms may
-/// happen at any time up to 12.999 ms.
+/// The lines print their times in whole milliseconds, and playback is no more precise than that. It
+/// allows just under a millisecond on either side of a line. For a line at 12 ms:
+///
+///     11.001 ms   the screen shows the line as reached
+///     12.000 ms   the line's `instant`
+///     12.999 ms   playback stops
+///
+/// At that stop, a line at 13 ms is thus shown as reached too, a moment before its event.
 extension MinimalRun {
-    /// Returns the number of lines that playback has reached at `now`. These are the lines before
-    /// the first line that is at least a millisecond ahead.
+    /// The longest time that is less than a millisecond, since the clock counts microseconds.
+    private static let tolerance = TimeSpan.microseconds(999)
+
+    /// Returns the number of lines that the screen shows as reached at `now`.
     func lineCount(at now: Instant) -> Int {
         let firstLineAhead = lines.firstIndex { line in
+            // A line that summarizes others has no instant, and is reached with the line before it.
             guard let instant = line.instant else { return false }
-            return instant >= now + .milliseconds(1)
+            return instant > now + Self.tolerance
         }
         return firstLineAhead ?? lines.count
     }
 
-    /// Returns the next time after `now` at which playback stops; nil if there is none. It stops at
-    /// the last microsecond of a line's millisecond, when the line's event has happened.
+    /// Returns the next time after `now` at which playback stops; nil if there is none.
     func nextStop(after now: Instant) -> Instant? {
-        let restOfMillisecond = TimeSpan.microseconds(999)
-        let stops = lines.compactMap(\.instant).map { $0 + restOfMillisecond }
+        let stops = lines.compactMap(\.instant).map { $0 + Self.tolerance }
         return stops.first { $0 > now }
     }
 }

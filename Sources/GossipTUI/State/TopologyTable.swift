@@ -8,10 +8,9 @@ import Engine
 /// of topology. A row stays after a seek or a restart. It is computed again only if a setting
 /// changes on which it depends.
 ///
-/// A topology is an `Overlay`. A random overlay includes the seed of its links, so the same
-/// topology with two seeds is unequal. Storing an overlay in a `Scenario` gives it that scenario's
-/// seed (by a `didSet`), and so all rows have the present seed. An overlay from elsewhere may have
-/// another, and is therefore compared `unseeded`.
+/// A topology is an `Overlay`. Its *base size* is the number of nodes before the user added or
+/// removed any. A grid of 25 with an added node has the base size 25, and the *fixed size* 26. A
+/// plain grid has neither, because it is built for whatever size the cluster has.
 struct TopologyTable: Hashable {
     /// One topology, with the computed reach and cost of a flood over it.
     struct Row: Hashable {
@@ -105,13 +104,14 @@ struct TopologyTable: Hashable {
 
     /// Sets `own` to the latest graph in `path` that the user has loaded or edited.
     ///
-    /// Going back to the unedited graph discards the edits. The key then finds the plain grid in
-    /// its usual place again, because the grid as `own` only replaces itself:
+    /// Going back to the unedited graph discards the edits. Below, `own` ends as the plain grid.
+    /// That has the same effect as nil, since it takes the place of the plain grid in the list.
     ///
     ///     path    grid   edited grid   heap          grid
     ///     own     nil    edited grid   edited grid   grid
     private mutating func updateOwnGraph(along path: [Overlay]) {
-        // The standard topologies are listed without a seed.
+        // Two random overlays are equal only if their seeds are. `unseeded` gives an overlay the
+        // default seed, which is the seed of the standard topologies in `topologyOrder`.
         for overlay in path.map(\.unseeded) {
             let isLoadedOrEdited = !Scenario.topologyOrder.contains(overlay)
             let discardsEdits = overlay == own?.base.unseeded
@@ -129,7 +129,8 @@ struct TopologyTable: Hashable {
             var variant = scenario
             variant.overlay = overlay
             variant.nodeCount = overlay.fixedNodeCount ?? nodeCount
-            // Compare `variant.overlay`, which has the scenario's seed now, and not `overlay`.
+            // A scenario gives its own seed to an overlay that is stored in it. So a random
+            // topology that was tried with two seeds yields equal variants, and is kept once.
             if !variants.contains(where: { $0.overlay == variant.overlay }) {
                 variants.append(variant)
             }
@@ -137,11 +138,15 @@ struct TopologyTable: Hashable {
         return variants
     }
 
-    /// Returns true if the topology of `variant` can be built, and has `size` nodes, or had that
-    /// many before the user added or removed nodes.
+    /// Returns true if `variant` belongs in a table of clusters of `size` nodes. A grid of 25 with
+    /// an added node belongs in the table for 25, but a loaded graph of 30 nodes does not.
     private static func isComparable(_ variant: Scenario, atSize size: Int) -> Bool {
-        guard variant.overlay.nodeCounts.contains(variant.nodeCount) else { return false }
-        return variant.nodeCount == size || variant.overlay.baseNodeCount == size
+        let supportedSizes = variant.overlay.nodeCounts
+        guard supportedSizes.contains(variant.nodeCount) else { return false }
+
+        let hasThatSize = variant.nodeCount == size
+        let hadThatSizeBeforeEdits = variant.overlay.baseNodeCount == size
+        return hasThatSize || hadThatSizeBeforeEdits
     }
 
     // MARK: Comparing two rows
@@ -157,7 +162,7 @@ struct TopologyTable: Hashable {
     /// Compares the topology of `snapshot` with the `previous` topology. Returns nil if the table
     /// lacks either.
     func comparison(with previous: Overlay, in snapshot: ClusterSnapshot) -> TopologyComparison? {
-        // `previous` may have another seed than the rows.
+        // The rows have the present seed, but `previous` may have another, so ignore the seeds.
         let previousIndex = rows.firstIndex { $0.overlay.unseeded == previous.unseeded }
         guard let current, let previousIndex, previousIndex != current else { return nil }
 

@@ -28,6 +28,20 @@ struct KeyReader {
     /// The time for which Esc is held back.
     private static let holdTime = Duration.milliseconds(125)
 
+    /// The states between two reads, which `waiting` derives from `unfinished` and `isHolding`.
+    private enum Waiting {
+        /// Esc has arrived, and has not been reported as a key yet.
+        case heldEscape
+        /// Esc has been reported as a key, or is part of a paste. A sequence may still follow.
+        case unheldEscape
+        /// Esc and an opener have arrived in two reads, so a person may have typed them.
+        case heldOpener
+        /// Esc and an opener have arrived in one read or in a paste, as from a terminal.
+        case unheldOpener
+        /// Nothing is unfinished, or something that only a terminal sends.
+        case other
+    }
+
     /// The inputs of an incomplete key or mouse report.
     private var unfinished: [CursesScreen.Input] = []
     /// The time at which the latest input arrived.
@@ -45,6 +59,12 @@ struct KeyReader {
     /// complete.
     private var hasEscapeAndOpener: Bool { unfinished.count == 2 && unfinished.first == .escape }
 
+    private var waiting: Waiting {
+        if hasLoneEscape { return isHolding ? .heldEscape : .unheldEscape }
+        if hasEscapeAndOpener { return isHolding ? .heldOpener : .unheldOpener }
+        return .other
+    }
+
     /// The time at which `keys(in:at:)` must be called even without input; nil if no key is held.
     var deadline: ContinuousClock.Instant? {
         isHolding ? lastArrival?.advanced(by: Self.holdTime) : nil
@@ -59,7 +79,8 @@ struct KeyReader {
 
         let pause = lastArrival.map { now - $0 } ?? .zero
         let continuesKey = isContinued(by: inputs, after: pause)
-        let wasHoldingEscape = isHolding && hasLoneEscape
+        let isOpenerAfterHeldEscape =
+            waiting == .heldEscape && continuesKey && Self.isLoneOpener(inputs)
 
         // 1. Unrelated input shows that a person has typed the held keys, so release them. An
         // unfinished key that is not held is dropped.
@@ -78,8 +99,7 @@ struct KeyReader {
 
         // 3. Hold the rest if a person may have typed it: a lone Esc, or Esc and an opener that
         // have arrived one by one.
-        let hasOpenerComeAlone = wasHoldingEscape && continuesKey && Self.isLoneOpener(inputs)
-        let mayBeTyped = hasLoneEscape || hasOpenerComeAlone
+        let mayBeTyped = hasLoneEscape || isOpenerAfterHeldEscape
         isHolding = mayBeTyped && !isPasting
         return keys
     }
@@ -105,28 +125,18 @@ struct KeyReader {
     /// Returns true if `inputs`, which follow a `pause`, belong to the unfinished key.
     private func isContinued(by inputs: [CursesScreen.Input], after pause: Duration) -> Bool {
         guard pause <= Self.maxGap else { return false }
-        if hasLoneEscape { return isEscapeContinued(by: inputs) }
-        if hasEscapeAndOpener { return isOpenerContinued(by: inputs, after: pause) }
 
-        // Anything else that is unfinished comes from the terminal, which will complete it.
-        return true
-    }
-
-    /// Returns true if `inputs` belong to the lone Esc before them.
-    private func isEscapeContinued(by inputs: [CursesScreen.Input]) -> Bool {
-        if inputs.count > 1 { return looksLikeSequence(with: inputs) }
-        guard Self.isLoneOpener(inputs) else { return false }
-
-        // An opener joins an Esc that is still held. After the release, it is a typed `[` or `O`,
-        // except in a paste: there, Esc is not held, and the two may begin the paste's end marker.
-        return isHolding || isPasting
-    }
-
-    /// Returns true if `inputs`, which follow a `pause`, belong to the Esc and opener before them.
-    private func isOpenerContinued(by inputs: [CursesScreen.Input], after pause: Duration) -> Bool {
-        // If the two are not held, they are taken for the start of a sequence, whose rest is fast.
-        if !isHolding && pause <= Self.maxBurstGap { return true }
-        return looksLikeSequence(with: inputs)
+        switch waiting {
+        case .heldEscape:
+            return inputs.count > 1 ? looksLikeSequence(with: inputs) : Self.isLoneOpener(inputs)
+        case .unheldEscape:
+            if inputs.count > 1 { return looksLikeSequence(with: inputs) }
+            // A lone `[` or `O` is a typed key by now. In a paste, it may begin the end marker.
+            return Self.isLoneOpener(inputs) && isPasting
+        case .heldOpener: return looksLikeSequence(with: inputs)
+        case .unheldOpener: return pause <= Self.maxBurstGap || looksLikeSequence(with: inputs)
+        case .other: return true
+        }
     }
 
     /// Returns true if the unfinished key and `inputs`, together at least three inputs, begin as a
@@ -166,7 +176,11 @@ struct KeyReader {
     /// Returns true if a paste is in progress whose end marker seems to be lost, because `inputs`,
     /// which follow a `pause`, look typed. Without this test, that paste would swallow all keys.
     ///
-    /// Pasted text arrives in large chunks. A single key after a pause was pressed by a person.
+    /// A paste has two time limits of its own, which are independent of those for keys:
+    ///
+    /// - After `Paste.maxGap` (2 s), any input ends it.
+    /// - After `Paste.typingGap` (100 ms), a single key ends it. Pasted text arrives in large
+    ///   chunks, so a person must have pressed that key.
     private func isPasteAbandoned(before inputs: Inputs, after pause: Duration) -> Bool {
         guard isPasting else { return false }
         if pause > Paste.maxGap { return true }

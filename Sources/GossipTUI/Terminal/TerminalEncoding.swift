@@ -40,13 +40,18 @@ enum TerminalEncoding {
         localeName.contains(".") && !localeName.contains("utf")
     }
 
-    /// True inside screen or tmux if that would garble UTF-8, given that the user's locale is C or
-    /// is not installed. Screen then does. Tmux goes by the locale's name, and so accepts a UTF-8
-    /// locale that is not installed.
+    /// True if the program runs inside a terminal multiplexer that would garble UTF-8 output.
+    ///
+    /// This is asked only if the user's locale is C or is not installed. With such a locale, GNU
+    /// screen garbles UTF-8. Tmux looks only at the locale's name, and so passes UTF-8 on if that
+    /// name has "utf" in it.
     private static var isInASCIIMultiplexer: Bool {
+        // GNU screen sets `STY`.
         let isInScreen = Environment.value(of: "STY") != nil
         if isInScreen { return true }
 
+        // `TERM=screen` does not identify GNU screen, because tmux uses that value too. So without
+        // `STY`, apply the rule for tmux.
         let type = Environment.value(of: "TERM") ?? ""
         let isInMultiplexer =
             Environment.value(of: "TMUX") != nil || type.hasPrefix("screen")

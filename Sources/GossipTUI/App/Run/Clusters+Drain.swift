@@ -11,12 +11,15 @@ import Engine
 ///     they `rest` after each value         just wait, since a rest begins when a value has spread
 ///     they send at most a value a second   wait briefly for a gap, and else stop them
 ///     they send more                       stop them with the command `rate 0`, and wait
+///
+/// Stopped clients stay silent here. `DrainedClusters.resuming` restarts them after the change.
 extension Clusters {
     /// The things that draining has done, apart from advancing the time.
     struct DrainResult {
         /// True if the clients were stopped with `rate 0`.
         var hasStoppedClients = false
-        /// True if that command has replaced the rest of the run.
+        /// True if the user had rewound the run when `rate 0` was given. A command at a past moment
+        /// *forks* the run: it discards everything that was recorded after that moment.
         var isFork = false
 
         /// The result of a drain that has needed no command.
@@ -60,6 +63,7 @@ extension Clusters {
         }
         if advanceToGap(in: workload) { return .withoutCommands }
 
+        // Stop the clients. `apply` reports whether the command has discarded a recorded future.
         let isFork = apply(.change(.rate(0)))
         guard waitForValues(stepLimit: Self.maxDrainSteps) else { return nil }
         return DrainResult(hasStoppedClients: true, isFork: isFork)
@@ -115,8 +119,11 @@ extension Clusters {
 }
 
 extension ClusterSnapshot {
-    /// True if some value is still on its way by ordinary dissemination. A drain waits for such
-    /// values, but not for *stranded* values, which have stopped, are blocked, or await a repair.
+    /// True if a drain must still wait for some value.
+    ///
+    /// A value is *under way* while it is in a message, or waits to be sent. If it waits for a
+    /// repair, because ordinary dissemination has missed some node, it is also *stranded*. A drain
+    /// does not wait for that repair.
     var isSpreading: Bool {
         valueStates.incomplete.contains { $0.state.isUnderWay && !$0.state.isStranded }
     }

@@ -57,8 +57,11 @@ package protocol RealRun: Sendable {
     /// Returns a new run of `scenario`, with the program as it is now. A recorded run has no
     /// program to start, and returns itself.
     func restarted(as scenario: Scenario) -> any RealRun
-    /// Starts the nodes again without tracing, which is how the tester controls their clocks, if
-    /// tracing may have made them fail. Returns the new run, with a notice about it; otherwise nil.
+    /// Makes a second attempt if the result of this finished run cannot be trusted. Returns the new
+    /// run, with a notice that says why; nil if the result stands.
+    ///
+    /// The tester controls the programs' clocks through the system call `ptrace`, which can itself
+    /// make a correct program fail. The second attempt therefore runs without it, in real time.
     func repeated() -> (run: any RealRun, notice: String)?
     /// Searches for a minimal run that fails in the same way, while `shouldContinue` returns true.
     /// That closure gets the number of runs tried so far, or nil before the first.
@@ -67,11 +70,13 @@ package protocol RealRun: Sendable {
 
     // MARK: The screen
 
-    /// Returns the facts to show about the run at `now`; `isLatest` is true if that is its end so
-    /// far.
+    /// Returns what the screen shows about the run at `now`, such as its mistakes and its verdict.
     ///
-    /// `node` is the selected node if its tab is open. `errorRows` is the screen's height if that
-    /// tab fills the screen, and so has room for the node's standard error.
+    /// - Parameters:
+    ///   - now: The moment on the screen, which the user may have rewound.
+    ///   - isLatest: True if `now` is the latest moment of the run so far.
+    ///   - node: The node whose last lines of standard error are included; nil for none.
+    ///   - errorRows: The most lines to include; nil for a brief excerpt.
     func facts(
         at now: Instant, isLatest: Bool, node: NodeID?, errorRows: Int?
     ) -> RealNodes

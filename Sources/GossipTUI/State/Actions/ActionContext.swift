@@ -64,12 +64,16 @@ struct ActionContext {
             nodes.count <= 2
             ? nodes.map(\.description).joined(separator: ",") : "\(NodeGroup.nodes(nodes))"
 
-        // The list calls the nodes n0, n1 … by their positions. Real nodes are addressed by their
-        // own names. Simulated nodes need their names only where a position would be misread.
+        // `list` calls the nodes by their positions: n0, n1 …. Real nodes are addressed by their
+        // own names, so `naming` replaces each position in the text by the node's name.
         let snapshot = cluster.snapshot
-        let isSimulated = cluster.realNodes == nil
-        let named = isSimulated ? snapshot.scenario.unambiguous(list) : snapshot.names.naming(list)
-        return typing("partition \(named)")
+        let hasRealNodes = cluster.realNodes != nil
+        if hasRealNodes { return typing("partition \(snapshot.names.naming(list))") }
+
+        // Simulated nodes keep their positions, unless a loaded graph has names that look like
+        // positions. If it calls its first node "n3", typing `n3` would not mean the fourth node.
+        // For such a graph, `unambiguous` replaces the positions by names.
+        return typing("partition \(snapshot.scenario.unambiguous(list))")
     }
 
     /// An example of the command `partition` whose nodes exist: n3 and n4, or else n0.

@@ -32,8 +32,8 @@ extension ClusterCommands {
         return request(commandsToHealPartitions + [.strike(.cut(links))], notice: words)
     }
 
-    /// The commands that heal the current partitions; empty if there are none. Unless a partition
-    /// is random, they leave other faults of links in place.
+    /// The commands that ask to heal the current partitions, scheduled or not; empty if there are
+    /// no partitions. Unless a partition is random, they leave other faults of links in place.
     private var commandsToHealPartitions: [LiveCommand] {
         // The fault of a random partition does not list its links, which `.healLinks` would need.
         let isRandom = snapshot.faults.contains { if case .partition = $0 { true } else { false } }
@@ -58,35 +58,49 @@ extension ClusterCommands {
     private var toggleKey: String { context.keys.label(for: .cluster(.toggleCut)) }
     private static let digitsHint = "1-5 pick another partition"
 
-    /// True if `toggleCut` would try to heal, and false if it would partition the cluster.
-    var toggleHeals: Bool {
-        let hasCutLinks = !snapshot.blockedLinks.isEmpty
-        guard hasCutLinks else { return false }
-        if snapshot.isHealable { return true }
-
-        // `.heal` would end nothing, as when the scenario has scheduled the cut. If that cut is a
-        // partition, the key still means "heal", though in vain, and adds no second partition.
-        let isPartitioned = !commandsToHealPartitions.isEmpty
-        return isPartitioned
+    /// The meanings of the key, which depend on the links that are cut now.
+    private enum ToggleMeaning {
+        case cutInHalves
+        case healPartitions
+        /// The cut links form no partition, so heal all links.
+        case healAllLinks
+        /// The scenario has scheduled the partition. No command can end it, and the key must not
+        /// add a second partition, so it only explains that.
+        case refuseToHeal
     }
 
-    /// Heals if `toggleHeals` is true, and otherwise partitions the cluster in halves.
+    private var toggleMeaning: ToggleMeaning {
+        let hasCutLinks = !snapshot.blockedLinks.isEmpty
+        guard hasCutLinks else { return .cutInHalves }
+
+        let isPartitioned = !commandsToHealPartitions.isEmpty
+        let wouldHealEndAnyFault = snapshot.isHealable
+        if wouldHealEndAnyFault { return isPartitioned ? .healPartitions : .healAllLinks }
+        return isPartitioned ? .refuseToHeal : .cutInHalves
+    }
+
+    /// True if `toggleCut` would try to heal, and false if it would partition the cluster.
+    var toggleHeals: Bool { toggleMeaning != .cutInHalves }
+
+    /// Partitions the cluster in halves, or heals it, according to `toggleMeaning`.
     ///
     /// The notice offers the digits of the partition menu, which work for as long as it is shown.
     /// So the user can pick another partition without opening the menu.
     func toggleCut() -> ActionResult {
-        if toggleHeals { return healByToggle() }
-
-        let result = cutInHalves(hint: "\(toggleKey) or 0 heals, \(Self.digitsHint)")
-        return offeringDigits(with: result, includingHeal: true)
+        switch toggleMeaning {
+        case .cutInHalves:
+            let result = cutInHalves(hint: "\(toggleKey) or 0 heals, \(Self.digitsHint)")
+            return offeringDigits(with: result, includingHeal: true)
+        case .healPartitions: return requestHealing(by: commandsToHealPartitions)
+        case .healAllLinks: return requestHealing(by: [.heal])
+        case .refuseToHeal:
+            // `request` refuses a `.heal` that would end nothing, and its notice says why.
+            return requestHealing(by: [.heal])
+        }
     }
 
-    /// Heals the partitions or, if the cut links form no partition, everything.
-    private func healByToggle() -> ActionResult {
-        // No command ends a cut that the scenario has scheduled. `request` refuses a plain `.heal`
-        // in that case, and says why.
-        let healsPartitions = snapshot.isHealable && !commandsToHealPartitions.isEmpty
-        let commands = healsPartitions ? commandsToHealPartitions : [.heal]
+    /// Requests the healing `commands`, with a notice that says whether other faults remain.
+    private func requestHealing(by commands: [LiveCommand]) -> ActionResult {
         let leavesFaults = leavesLinkFaults(commands)
 
         let words =

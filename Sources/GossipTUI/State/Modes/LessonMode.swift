@@ -11,6 +11,9 @@ import Lessons
 ///     watching ─▶ reading ─▶ asking ─▶ answering ─▶ answered
 ///                 (text)    (question)              (answer)
 ///
+/// The chapter's text, its introduction, is on the screen from the start. The run stops at
+/// `reading` only so that the question does not replace a text that the user is still reading.
+///
 /// In a puzzle, the usual actions on the cluster are *moves*, which the model grades. The keys and
 /// the footer are in the extensions of this type. `ModeBehavior` says when its methods are called.
 struct LessonMode: ModeBehavior, Hashable {
@@ -37,8 +40,12 @@ struct LessonMode: ModeBehavior, Hashable {
         traits.commandsAreMoves = true
         traits.selectsMessages = true
         traits.click = puzzle.changes.contains(.crashes) ? .crash : .nothing
+        // A drag from node to node either makes the network lose (*drop*) a message between them,
+        // or changes their link.
         traits.drag = puzzle.dragsDrop ? .drop : .link
+        // A drag that begins beside the nodes may cut the links that it crosses.
         traits.cutsAcrossLinks = puzzle.changes.contains(.links)
+        // The map marks the messages that the user's moves have dropped.
         traits.drops = attempts.current.attempt.drops
         return traits
     }
@@ -143,7 +150,8 @@ struct LessonMode: ModeBehavior, Hashable {
             updateChapter(in: &state) { $0.hasReadIntroduction = true }
             return .done
         case .watching, .answering:
-            // Fast-forward to `shown.stop`, the time of the next still frame.
+            // Fast-forward to `shown.stop`, the time of the question or the answer. A user who
+            // hurries on has finished with the text, so the frame `reading` is skipped.
             updateChapter(in: &state) { $0.hasReadIntroduction = true }
             return .perform(.advance(Waypoint(limit: shown.stop, resumesPlayback: true)))
         case .asking:
@@ -207,6 +215,7 @@ struct LessonMode: ModeBehavior, Hashable {
         return result
     }
 
+    /// Returns to the run from before the lesson. In contrast, `leave` keeps the chapter's cluster.
     func close(in state: inout DashboardState) -> ActionResult { .perform(.popRun()) }
 
     // MARK: The menu, undo and the clock

@@ -11,9 +11,12 @@ import Engine
 /// The first heats of a lap play in slow motion, and later heats faster and faster. *Wall time* is
 /// the time that passes for the user; `speed.clusterTime(of:)` converts it to simulated time.
 ///
-/// Speeding up must not change the run itself, such as the simulated times at which values start.
-/// So with the automatic speed, every rest has the simulated length that it has in slow motion,
-/// `automaticRest`, and merely plays faster.
+/// The length of a rest decides the simulated time at which the next value starts:
+///
+/// - The *automatic* speed-up must not move those times. So every rest has the simulated length
+///   that it has in slow motion, `automaticRest`, and merely plays faster.
+/// - A speed that the user has chosen does move them, because the rest is then computed to be
+///   readable at that speed.
 extension RaceMode {
     // MARK: The speed
 
@@ -55,13 +58,19 @@ extension RaceMode {
     }
 
     /// Returns the simulated time between the end of a heat and the next value.
+    ///
+    /// It is the time for reading the result, up to a cap, which shortens the wait at high speeds.
+    /// Without a chart, for example:
+    ///
+    ///     speed   simulated time   wall time
+    ///     1/10    0.4 s            4 s
+    ///     1/4     1 s              4 s
+    ///     1       1 s (the cap)    1 s
     private func rest(at speed: Speed) -> TimeSpan {
         // The next value replaces the picture of this one. A chart of the value's progress takes
         // longer to read than the maps alone, so it gets a longer rest.
         let readingWallTime: TimeSpan = race.hasChart ? .seconds(8) : .seconds(4)
 
-        // The caps are a matter of tuning: they shorten the wait at higher speeds. In real time,
-        // for example, the maps rest for 1 s instead of 4 s, while a chart keeps its 8 s.
         let maxSimulatedTime: TimeSpan = race.hasChart ? .seconds(60) : .seconds(1)
         return min(speed.clusterTime(of: readingWallTime), maxSimulatedTime)
     }
@@ -110,8 +119,11 @@ extension RaceMode {
     /// The simulated time for which the race waits for a node to accept the next value.
     private static let acceptanceTimeout = TimeSpan.seconds(1)
 
-    /// Returns true if the race has asked a node to broadcast the next value, and the node has not
-    /// accepted it yet. The request may wait there behind a message of the protocol.
+    /// Returns true if a node may have been asked to broadcast a value, and has not accepted it
+    /// yet. The request may wait there behind a message of the protocol.
+    ///
+    /// `race.latestStart` is the time at which this wait began: that of the race's latest request
+    /// for a value, or of a user's command that may be such a request (see `noteCommand`).
     private func awaitsValue(at now: Instant) -> Bool {
         // After a rewind, the latest request may lie in the future.
         guard let requestTime = race.latestStart, requestTime <= now else { return false }
@@ -135,8 +147,7 @@ extension RaceMode {
         var next = self
         next.race.lapPauseTime = nil
         // The command may be a broadcast, and the race must not start a second value beside it. So
-        // make `awaitsValue` wait as if the race had asked for a value now. After any other command
-        // no value comes, and the race goes on once the `acceptanceTimeout` has passed.
+        // begin the wait of `awaitsValue`. If no value comes, it ends after `acceptanceTimeout`.
         next.race.latestStart = state.run.cluster.now
         state.run.mode = .race(next)
         state.run.clock.playback = .playing

@@ -10,6 +10,11 @@ import Lessons
 /// three views: the maps, the *spread* (each value's broadcast tree), and the statistics. The
 /// statistics come from a *load test*: separate runs, in which clients send values.
 ///
+/// So each cluster has two scenarios, which differ in their `workload`, the clients' behaviour:
+///
+///     on the screen      the scenario of its snapshot   silent clients (see `forRace`)
+///     in the load test   its entry in `race.scenarios`  clients that send values
+///
 /// This file has the race's actions. `RaceMode+Pace.swift` decides when each value starts, and
 /// `RaceMode+Screen.swift` has the footer and the header.
 struct RaceMode: ModeBehavior, Hashable {
@@ -104,13 +109,14 @@ struct RaceMode: ModeBehavior, Hashable {
         start(state.run.cluster.snapshots.map { $0.scenario.seeded(seed) }, race.names, in: &state)
     }
 
-    /// Starts another race, whose load test keeps the workload of the present load test.
+    /// Starts another race of `scenarios`, which may be of either kind.
+    ///
+    /// A scenario that comes from the screen has silent clients, and so is useless for the new load
+    /// test. `state.start` gives such a scenario the workload of the present load test.
     private func start(_ scenarios: [Scenario], _ names: [String], in state: inout DashboardState)
         -> ActionResult
     {
-        // The racing clusters cannot supply a workload: their clients are silent (see `forRace`).
-        let loadTestScenarios = race.scenarios
-        let loadTestWorkload = loadTestScenarios.first?.workload ?? Workload()
+        let loadTestWorkload = race.scenarios.first?.workload ?? Workload()
         return state.start(race: scenarios, names: names, workload: loadTestWorkload)
     }
 

@@ -12,7 +12,8 @@ import Engine
 ///     switched following on      moves on with the focus    false
 ///     picked a certain value     stays that value           true
 ///
-/// `DashboardState` calls `moveFocus`, and then copies the focus to an unpinned `followedValue`.
+/// On each update, `DashboardState` calls `moveFocus` (in `Selection+Focus.swift`), and then copies
+/// the focus to an unpinned `followedValue`.
 struct Selection: Hashable {
     /// A drag with the mouse. All members are nil while the button is up.
     struct Drag: Hashable {
@@ -143,79 +144,5 @@ struct Selection: Hashable {
         focus = nil
         if isPinned { followedValue = nil }
         isPinned = false
-    }
-
-    // MARK: The focus
-
-    /// The wall time for which the focus stays on a value that has reached every node, unless a
-    /// demonstration has a time of its own.
-    private static let usualReadingTime = TimeSpan.seconds(1)
-
-    /// Chooses the `focus` for this update.
-    ///
-    /// A `Demonstration` names the value that shows the effect of the user's latest command, such
-    /// as a value broadcast after a change of topology. `previous` is the demonstration of the
-    /// previous update.
-    mutating func moveFocus(
-        in context: ActionContext, at speed: Speed, after previous: Demonstration?
-    ) {
-        let cluster = context.cluster
-
-        // 1. There is no focus while playback is too fast for the eye, except in a lesson and in
-        // the final picture of a run. Nor is there one while a demonstration waits for its value.
-        let needsValue = context.mode.traits.isNarrated || cluster.snapshot.phase == .finished
-        let isAwaitingValue = cluster.awaitedValue != nil
-        guard speed.isWatchable || needsValue, !isAwaitingValue else {
-            focus = nil
-            return
-        }
-
-        // 2. A demonstration's value has priority.
-        if let demonstration = cluster.demonstration,
-            let progress = cluster.snapshot.spread(of: demonstration.value)
-        {
-            // After a partition has healed, the map stays on this value while the nodes catch up.
-            let isClusterCatchingUp = demonstration.isBeingRepaired
-            if isClusterCatchingUp {
-                focus = progress.value
-                return
-            }
-
-            // Take the focus from another value only when the demonstration is new or has changed.
-            // Taking it on every update would undo step 3 each time that it moves on.
-            let mayTakeFocus = focus == nil || demonstration != previous
-            let isRecent = Self.isRecent(
-                demonstration, acceptedAt: progress.acceptedAt, now: cluster.snapshot.now)
-            if mayTakeFocus && isRecent { focus = progress.value }
-        }
-
-        // 3. Whichever value is now in focus gives way to a newer one once it is complete or stuck.
-        moveOnIfDue(in: cluster, at: speed)
-    }
-
-    /// Returns true if `demonstration` has only just begun. It begins once its command is given and
-    /// a node has accepted its value. Usually the value comes second, but the healing of a
-    /// partition is shown with an older value, which some nodes have missed.
-    private static func isRecent(_ demonstration: Demonstration, acceptedAt: Instant, now: Instant)
-        -> Bool
-    {
-        let commandTime = demonstration.start
-        return now - max(commandTime, acceptedAt) < Demonstration.timeout
-    }
-
-    /// Moves the focus on to a newer value once the present one has been shown for long enough.
-    /// `Focus` has the rule for that, and gets the facts about the present value from here.
-    private mutating func moveOnIfDue(in cluster: ClusterState, at speed: Speed) {
-        // The cluster's demonstration and arrivals count only if they are about the value in focus.
-        let demonstration = cluster.demonstration?.value == focus ? cluster.demonstration : nil
-        let history = cluster.details.arrivals?.value == focus ? cluster.details.arrivals : nil
-
-        let readingTime = demonstration?.readingTime ?? Self.usualReadingTime
-        let stayWhenComplete = speed.clusterTime(of: readingTime)
-        let rule = Focus(
-            snapshot: cluster.snapshot, lastArrival: history?.arrivals.last?.at,
-            rest: stayWhenComplete, demonstrationStart: demonstration?.start)
-        let sameOrNewerValue = rule.following(focus)
-        focus = sameOrNewerValue
     }
 }

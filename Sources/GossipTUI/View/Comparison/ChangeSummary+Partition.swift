@@ -7,6 +7,9 @@ import Text
 /// cut have the value that the map follows. The first sentence says what the cut does, and the
 /// second what will become of the missing values. Each `[String]` is one text in several lengths,
 /// longest first. `ChangeSummary+Healing.swift` takes over once the cut has healed.
+///
+/// `PartitionSides` puts the nodes into two groups, however many sides the partition has: `home` is
+/// the side of the value's origin, and `far` has all other nodes.
 extension ChangeSummary {
     /// Shows how far the value on the map has got on each side.
     mutating func explainPartition(
@@ -15,7 +18,13 @@ extension ChangeSummary {
     ) {
         let snapshot = shown.cluster.snapshot
         guard let valuesSinceCut = comparison.valuesSinceCut else { return }
-        let duration = snapshot.now - valuesSinceCut.period.start
+
+        // The user may cut again without healing. The measurements then go on from the first cut,
+        // whereas the user's latest change, which `id` identifies by its time, is the latest cut.
+        let firstCutTime = valuesSinceCut.period.start
+        let latestCutTime = comparison.change.id.start
+
+        let duration = snapshot.now - firstCutTime
         let state = snapshot.isPartitioned ? "partitioned" : "cut one way"
         titles = ["\(state) for \(duration.inSeconds.withOneDecimal) s"]
 
@@ -33,12 +42,8 @@ extension ChangeSummary {
         addHolderBars(of: spread, on: sides, in: snapshot)
 
         // If the bars would surprise the user, the first sentence explains them instead of the cut.
-        // The user may have cut again without healing. The title counts from the first of those
-        // cuts, but the explanation is about the latest.
-        let cutTime = comparison.change.id.start
-        if let surprise = Self.explainSurprise(in: spread, on: sides, cutAt: cutTime, of: shown) {
-            reason = surprise
-        }
+        let surprise = Self.explainSurprise(in: spread, on: sides, cutAt: latestCutTime, of: shown)
+        if let surprise { reason = surprise }
     }
 
     /// Adds a bar for each side: the share of its live nodes that have the value of `spread`.
@@ -60,10 +65,12 @@ extension ChangeSummary {
     private static func effectOfCut(between sides: PartitionSides, in snapshot: ClusterSnapshot)
         -> [String]
     {
+        // A one-way cut has exactly two sides, with the numbers 0 and 1. `openDirection` has the
+        // numbers of the sides from and to which messages still pass. The opposite way is blocked.
         if let open = snapshot.openDirection {
-            // A one-way cut drops the messages that go against its open direction.
-            let blockedSender = sides.both[open.to]
-            let blockedReceiver = sides.both[open.from]
+            let sidesByNumber = sides.both
+            let blockedSender = sidesByNumber[open.to]
+            let blockedReceiver = sidesByNumber[open.from]
             let direction = "from \(blockedSender.name) to \(blockedReceiver.name)"
             return ["The cut drops messages only \(direction).", "Cut only \(direction)."]
         }

@@ -1,0 +1,88 @@
+import Drawing
+import Engine
+
+/// Choosing the `focus`: the broadcast value that the map shows unless the user has picked one.
+///
+/// Usually the focus stays on a value until that is complete or stuck, and then moves on to a newer
+/// value. A `Demonstration` interrupts this. It names the value that shows the effect of the user's
+/// latest command, such as the value that the dashboard broadcasts after a change of topology.
+extension Selection {
+    /// The wall time for which the focus stays on a value that has reached every node, unless a
+    /// demonstration has a time of its own.
+    private static let usualReadingTime = TimeSpan.seconds(1)
+
+    /// Chooses the `focus` for this update. `previous` is the demonstration of the previous update.
+    mutating func moveFocus(
+        in context: ActionContext, at speed: Speed, after previous: Demonstration?
+    ) {
+        let cluster = context.cluster
+
+        // 1. There is no focus while playback is too fast for the eye, except in a lesson and in
+        // the final picture of a run.
+        let ignoresSpeed = context.mode.traits.isNarrated || cluster.snapshot.phase == .finished
+        guard speed.isWatchable || ignoresSpeed else {
+            focus = nil
+            return
+        }
+
+        // 2. A command has requested a value, which no node has accepted yet. Show none meanwhile,
+        // because the existing values are not the value that the user is waiting to see.
+        guard cluster.awaitedValue == nil else {
+            focus = nil
+            return
+        }
+
+        // 3. Turn to the value of the demonstration.
+        if let demonstration = cluster.demonstration,
+            let progress = cluster.snapshot.spread(of: demonstration.value)
+        {
+            // After a partition has healed, the map stays on this value while the nodes catch up.
+            if demonstration.isBeingRepaired {
+                focus = progress.value
+                return
+            }
+
+            // Replace another value only if the demonstration has changed since the last update.
+            // Otherwise the focus would jump back here each time that step 4 has moved it on.
+            let mayReplaceFocus = focus == nil || demonstration != previous
+            // An old demonstration passes that test too, for example when the user slows down
+            // after step 1 has cleared the focus. The map must not go back to its value.
+            let isRecent = Self.isRecent(
+                demonstration, acceptedAt: progress.acceptedAt, now: cluster.snapshot.now)
+            if mayReplaceFocus && isRecent { focus = progress.value }
+        }
+
+        // 4. Whichever value is now in focus gives way to a newer one once it is complete or stuck.
+        moveOnIfDue(in: cluster, at: speed)
+    }
+
+    /// Returns true if `demonstration` has only just begun.
+    ///
+    /// It begins with the later of two events: its command, and the acceptance of its value by a
+    /// node. A new topology is shown with a value that is broadcast after the command. A healing is
+    /// shown with a value from before the command, which some nodes have missed.
+    private static func isRecent(_ demonstration: Demonstration, acceptedAt: Instant, now: Instant)
+        -> Bool
+    {
+        let commandTime = demonstration.start
+        let age = now - max(commandTime, acceptedAt)
+        let maxAge = Demonstration.timeout
+        return age < maxAge
+    }
+
+    /// Moves the focus on to a newer value once the present one has been shown for long enough.
+    /// `Focus` has the rule for that, and gets the facts about the present value from here.
+    private mutating func moveOnIfDue(in cluster: ClusterState, at speed: Speed) {
+        // The cluster's demonstration and arrivals count only if they are about the value in focus.
+        let demonstration = cluster.demonstration?.value == focus ? cluster.demonstration : nil
+        let history = cluster.details.arrivals?.value == focus ? cluster.details.arrivals : nil
+
+        let readingTime = demonstration?.readingTime ?? Self.usualReadingTime
+        let stayWhenComplete = speed.clusterTime(of: readingTime)
+        let rule = Focus(
+            snapshot: cluster.snapshot, lastArrival: history?.arrivals.last?.at,
+            rest: stayWhenComplete, demonstrationStart: demonstration?.start)
+        let sameOrNewerValue = rule.following(focus)
+        focus = sameOrNewerValue
+    }
+}
