@@ -2,24 +2,17 @@ import Engine
 
 /// The line below the map that explains the colours, digits or marks of the arrival times.
 ///
-/// The map shows a node's arrival time in one of three ways. Which one depends on the terminal's
-/// colours (the `form`, an `ArrivalScale`) and on the size of the nodes:
+/// Arrivals on time have six blue colours, which divide the time from 0 to `blueSpan`, by when the
+/// value should have reached all nodes. Arrivals that a fault has made late have four orange
+/// colours. A terminal with too few colours (the `form` says which kind it is) shows text instead:
 ///
-/// ```
-/// form                                     nodes of one cell   larger nodes
-/// .colors          (many colours)          colour              colour
-/// .digitsOnColors  (one blue, one orange)  digit on colour     mark such as `+4`
-/// .digits          (no colours)            digit               mark such as `+4`
-/// ```
+/// - A node of one cell shows the index of its colour as a *digit*: 0 to 5, or 6 to 9 if late.
+/// - A larger node gets a *mark* such as `+4`, which counts eighths of `blueSpan` (`markUnit`).
 ///
-/// `legends(_:)` explains colours and digits, and `markLegends(_:)` marks. Each explanation, called
-/// a *scale*, comes in several versions, longest first, and the caller takes one that fits. A
-/// version has a part for the arrivals that were on time (blue), and perhaps a part for those that
-/// a fault has made late (orange).
-///
-/// A digit is the index of the colour that it replaces: 0 to 5 are blue, and 6 to 9 orange.
+/// Each legend comes in several versions, longest first, and the caller takes one that fits. A
+/// version has a part for the arrivals on time, and perhaps a part for the late ones.
 extension ArrivalMap {
-    /// The versions of a scale, each list longest first.
+    /// The versions of a legend, each list longest first.
     struct ScaleVersions {
         static var none: ScaleVersions { ScaleVersions(withHeading: [], withoutHeading: []) }
 
@@ -38,7 +31,7 @@ extension ArrivalMap {
         }
     }
 
-    /// Returns the longest version of the scale that fits into `columns`; empty if none does. Here
+    /// Returns the longest version of the legend that fits into `columns`; empty if none does. Here
     /// is one for colours, and one for digits:
     ///
     /// ```
@@ -49,7 +42,7 @@ extension ArrivalMap {
         legends(form).longest(within: columns)
     }
 
-    /// Returns the versions of the scale for nodes that show their time as a colour or a digit.
+    /// Returns the versions of the legend for nodes that show their time as a colour or a digit.
     func legends(_ form: ArrivalScale) -> ScaleVersions {
         guard namesTimes else { return orderLegends(form) }
         return form == .colors ? colorLegends : digitLegends(form)
@@ -58,17 +51,17 @@ extension ArrivalMap {
     // MARK: Colours
 
     private var colorLegends: ScaleVersions {
-        let wide = [blueScale("reached after ", width: 2), orangeScale(width: 2)]
+        let wide = [bluePart("reached after ", width: 2), orangePart(width: 2)]
         let headed: [[StyledText]] = [
             wide + [antiEntropySign],
             wide,
-            [blueScale("reached after "), orangeScale()],
-            [blueScale("latency "), orangeScale()],
+            [bluePart("reached after "), orangePart()],
+            [bluePart("latency "), orangePart()],
         ]
 
         // The shortest version has room for only one part. If an arrival was late, it says
         // what orange means, which matters more than the times of the blue colours.
-        let blue = blueScale("")
+        let blue = bluePart("")
         let orange = hasLateArrivals ? Self.orangeWithoutTimes : .empty
         let shortest = hasLateArrivals ? orange : blue
         return ScaleVersions(
@@ -76,21 +69,25 @@ extension ArrivalMap {
             withoutHeading: [.joining([blue, orange]), shortest])
     }
 
-    /// The versions of the colour scale for a value that a cut (a partition) has held up. They say
+    /// The versions of the colour legend for a value that a cut (a partition) has held up. They say
     /// that orange means late, but give no times for it.
     var legendsAfterCut: ScaleVersions {
         let late = Self.orangeWithoutTimes
         return ScaleVersions(
-            withHeading: ["reached after ", "latency "].map { .joining([blueScale($0), late]) },
-            withoutHeading: [.joining([blueScale(""), late]), late])
+            withHeading: ["reached after ", "latency "].map { .joining([bluePart($0), late]) },
+            withoutHeading: [.joining([bluePart(""), late]), late])
     }
 
-    /// Returns `reached after 0 ██████ 2.6 s`, with `width` cells for each colour. In a large tree,
-    /// whose colours count hops, it returns `hop 1-3 ██████ 8+`, whatever the heading.
-    private func blueScale(_ heading: String, width: Int = 1) -> StyledText {
+    /// Returns `reached after 0 ██████ 2.6 s`, with `width` cells for each colour.
+    private func bluePart(_ heading: String, width: Int = 1) -> StyledText {
         let blue = Self.bar(of: Style.heard.prefix(Self.blueCount), width: width)
-        guard let hops else { return .faint("\(heading)0 ") + blue + .faint(" \(blueSpan.brief)") }
+        // Only the map of a large tree has `hops`. Its colours count hops instead of time.
+        if let hops { return Self.hopRange(of: hops, around: blue) }
+        return .faint("\(heading)0 ") + blue + .faint(" \(blueSpan.brief)")
+    }
 
+    /// Returns `hop 1-3 ██████ 8+`, given the bar of `blue` colours.
+    private static func hopRange(of hops: HopCounts, around blue: StyledText) -> StyledText {
         // The first colour includes all earlier hops. A `+` says that the last includes later hops.
         let colored = hops.coloredHops
         let first = colored.lowerBound > 1 ? "1-\(colored.lowerBound)" : "1"
@@ -100,7 +97,7 @@ extension ArrivalMap {
 
     /// Returns `late: 4.8 s ████ over 7.0 s`, with `width` cells for each colour; empty if no
     /// arrival was late.
-    private func orangeScale(width: Int = 1) -> StyledText {
+    private func orangePart(width: Int = 1) -> StyledText {
         guard let lateTimes else { return .empty }
         let orange = Self.bar(of: Style.heard.dropFirst(Self.blueCount), width: width)
         return .faint("late: \(lateTimes.lowerBound.brief) ") + orange
@@ -114,13 +111,13 @@ extension ArrivalMap {
 
     // MARK: Digits
 
-    /// Returns the scale for digits. The `form` decides whether its sample digits are on colours.
+    /// Returns the legend for digits. The `form` decides whether its sample digits are on colours.
     private func digitLegends(_ form: ArrivalScale) -> ScaleVersions {
         // Both stay empty if no arrival was late.
         var briefLate = StyledText.empty  // 6 = 4.8 s
         var late = StyledText.empty  // late: 6 = 4.8 s, 9 = over 7.0 s
         if let lateTimes {
-            let lastOrange = Self.blueCount + Self.orangeBounds.count
+            let lastOrange = Self.blueCount + Self.orangeCount - 1
             let last = Self.digitEntry(lastOrange, "over \(lateTimes.upperBound.brief)", form)
             briefLate = Self.digitEntry(Self.blueCount, lateTimes.lowerBound.brief, form)
             late = .faint("late: ") + briefLate + .faint(", ") + last
@@ -148,8 +145,8 @@ extension ArrivalMap {
             return .faint(lastHop < 10 ? "digit: hop" : "digit: hop (A = 10)")
         }
 
-        // The digits 0 to 3 stand for about 0 to 3 times `markUnit`, an eighth of `blueSpan`, so
-        // one example explains them all. The digits 4 and 5 stand for wider ranges of time.
+        // With a `markUnit` of 100 ms, the digits 1, 2 and 3 mean about 100, 200 and 300 ms, so one
+        // example explains them. "4-5 more" says that the digits 4 and 5 mean later than that.
         return .faint(heading) + Self.digitEntry(3, "\((markUnit * 3).brief), 4-5 more", form)
     }
 
@@ -163,7 +160,7 @@ extension ArrivalMap {
 
     // MARK: Other legends
 
-    /// Returns the scale for marks: `+4` for a node that was reached after about four times
+    /// Returns the legend for marks: `+4` for a node that was reached after about four times
     /// `markUnit`, and a sign for late nodes.
     func markLegends(_ form: ArrivalScale) -> ScaleVersions {
         guard namesTimes else { return orderLegends(form) }
@@ -186,7 +183,7 @@ extension ArrivalMap {
             withoutHeading: [.joining([shortest, late]), shortest])
     }
 
-    /// Returns versions of the scale that show only the order of the arrivals. They are used while
+    /// Returns versions of the legend that show only the order of the arrivals. They are used while
     /// times could give away the answer to a question, which turns `namesTimes` off.
     private func orderLegends(_ form: ArrivalScale) -> ScaleVersions {
         let steps =
@@ -211,12 +208,16 @@ extension ArrivalMap {
         styles.map { StyledText.sign(" ", $0, count: width) }.reduce(.empty, +)
     }
 
+    /// The number of orange colours. `orangeBounds` are the boundaries between them.
+    private static var orangeCount: Int { orangeBounds.count + 1 }
+
     private var hasLateArrivals: Bool { firstLateTime != nil }
 
     /// The times at which the first and the last orange colour begin; nil if no arrival was late.
     private var lateTimes: ClosedRange<TimeSpan>? {
         guard let start = firstLateTime, let lastBound = Self.orangeBounds.last else { return nil }
-        // `orangeBounds` are in sixteenths of `blueSpan`, counted from the first late arrival.
+        // A bound counts sixteenths of `blueSpan` from the first late arrival. With a span of
+        // 800 ms, the last bound, 14, lies 700 ms after that arrival.
         let offset = TimeSpan.microseconds(blueSpan.microseconds * lastBound / Self.partsPerSpan)
         return start...(start + offset)
     }

@@ -7,9 +7,10 @@ import Engine
 extension ClusterPane {
     /// Returns the layout of a picture in `area`, without any animation.
     package func restingLayout(in area: Rect) -> ClusterLayout {
-        // `hasRivals` is true in a race, where the maps of several clusters stand side by side.
-        let options = ClusterLayout.Options(
-            hasOnlyNames: valueForm == .hidden, hasRivals: hasRivals)
+        // Nodes that show no values need no room for more than their names. `hasRivals` is true in
+        // a race, where the maps of several clusters stand side by side.
+        let hidesValues = valueForm == .hidden
+        let options = ClusterLayout.Options(hasOnlyNames: hidesValues, hasRivals: hasRivals)
         return ClusterLayout(snapshot, columns: area.columns, rows: area.rows, options: options)
     }
 
@@ -21,8 +22,10 @@ extension ClusterPane {
         return layout.interpolated(transition, columns: columns, rows: rows)
     }
 
-    /// Returns the lines between the nodes of `layout`. If the nodes are in groups, the plan has
-    /// only the groups' frames and no lines, because `GroupLayout` routes the lines between groups.
+    /// Returns the lines between the nodes of `layout`.
+    ///
+    /// Grouped nodes get no lines from the plan, because `GroupLayout` joins their frames. The
+    /// picture still needs a plan then, to look up which cells the frames cover.
     func linkPlan(for layout: ClusterLayout, columns: Int, rows: Int) -> LinkPlan {
         let boxes = layout.groups?.groups.map(\.frame) ?? layout.positions.indices.map(layout.area)
         let hasLines = snapshot.showsLinks && !layout.isGrouped
@@ -39,13 +42,18 @@ extension ClusterPane {
         // Lines that can change in any frame are routed without regard to the topology.
         let nodesChooseLinks = snapshot.hasVolatileLinks
         input.isVolatile = nodesChooseLinks || drawsOnlyLinksOfSelectedNode
-        guard !input.isVolatile else { return LinkPlan.plan(for: input) }
+        if !input.isVolatile { describeTopology(in: &input, for: layout) }
+        return LinkPlan.plan(for: input)
+    }
 
-        // Tell the router about the shapes for which it has special routes.
+    /// Notes the topology's shape in `input`, so that any lines can take routes that suit it.
+    private func describeTopology(in input: inout LinkPlan.Input, for layout: ClusterLayout) {
         let overlay = snapshot.drawnOverlay
         if case .tree(let arity) = overlay.base.outline {
             input.arity = arity
-            if !layout.isGrouped { input.ranks = treePlaces(in: overlay, nodeCount: boxes.count) }
+            if !layout.isGrouped {
+                input.ranks = treePlaces(in: overlay, nodeCount: layout.positions.count)
+            }
         }
         // The `heap` topology is drawn as a tree, but also has links from the leaves back up.
         input.isHeap = overlay.base.hasLinksOutsideTree
@@ -53,7 +61,6 @@ extension ClusterPane {
         input.isSerpentine = overlay.base.outline == .line
         // The links that edits have added to the topology's regular shape, its `base`.
         input.added = overlay.addedArcs
-        return LinkPlan.plan(for: input)
     }
 
     private var drawsOnlyLinksOfSelectedNode: Bool { snapshot.showsOneMesh }
@@ -64,8 +71,9 @@ extension ClusterPane {
     /// indices 0, 1 and 2, but keep the places 0, 2 and 3. Edits to the topology refer to nodes by
     /// these original numbers, hence the name `editNumber`.
     private func treePlaces(in overlay: Overlay, nodeCount: Int) -> [Int] {
-        // Removing a node fixes the size of a topology, so one without a fixed size has lost none.
-        // If it is fixed to another size, its edits do not describe the nodes that are drawn.
+        // A topology from which a node was removed is made for one number of nodes, its
+        // `fixedNodeCount`. If that is nil, no node was removed. If it is another number, as may
+        // happen with a cluster of real processes, the edits are not about these nodes.
         guard overlay.fixedNodeCount == nodeCount else { return [] }
         return (0..<nodeCount).map { overlay.editNumber(of: NodeID($0)) }
     }

@@ -28,42 +28,44 @@ extension ClusterPane {
     }
 
     /// Returns the entries for batches that are not empty, and for the values queued at a node.
-    /// They are put together from parts such as these:
-    ///
-    /// ```
-    /// [3] batch of 3     any batch
-    /// [3] with value 5   a batch with the value in focus, which has a style of its own
-    /// (3) queued         the values that wait at a node
-    /// ```
     private func loadedBatchEntries(in layout: ClusterLayout) -> [StyledText] {
         let look = expectedBatchLook(in: layout)
         let sample = StyledText.label(
             look.mayShrinkToSquare ? "\(look.sized) \(ClusterGlyphs(glyphs).batch)" : look.sized)
-        let anyBatch = sample + .faint(" batch")
+        let short = sample + .faint(" batch")
         // The square `■` shows no size, so the words then name none either.
-        let anyBatchWithSize = look.mayShrinkToSquare ? anyBatch : sample + .faint(" batch of 3")
-        let general = [anyBatchWithSize, anyBatch]
-        guard let value = focus?.value else { return general }
+        let long = look.mayShrinkToSquare ? short : sample + .faint(" batch of 3")
 
-        // This sample is there to show the style of the value in focus, and keeps its brackets.
-        let focusSample = StyledText(ClusterGlyphs.batch(of: 3), .batch)
-        let queue = StyledText.label("(3)") + .faint(" queued")
+        // Without a focus: `[3] batch of 3`, or else `[3] batch`.
+        guard let value = focus?.value else { return [long, short] }
+        if hasOneValueAtATime { return Self.entriesForOneValue(shortest: short) }
 
-        // With one value at a time, nearly all batches carry the value in focus, so that sample
-        // stands for all. Such a picture is taken to be quiet enough to show its queues.
-        if hasOneValueAtATime {
-            return [
-                .joining([focusSample + .faint(" batch of 3"), queue]),
-                .joining([focusSample + .faint(" batch"), queue]),
-                anyBatch,
-            ]
-        }
-
-        let bothKinds = StyledText.joining([anyBatch, focusSample + .faint(" with value \(value)")])
-        let entries = [bothKinds] + general
+        // With a focus, the best entry shows both styles: `[3] batch  [3] with value 5`.
+        let bothStyles = StyledText.joining(
+            [short, Self.focusSample + .faint(" with value \(value)")])
+        let entries = [bothStyles, long, short]
         guard mayShowQueues(in: layout) else { return entries }
-        return entries.map { .joining([$0, queue]) } + general
+
+        // The same three, followed by `(3) queued`, and then the shorter two without it.
+        return entries.map { .joining([$0, Self.queueEntry]) } + [long, short]
     }
+
+    /// Returns the entries for a run with one value at a time. Nearly all of its batches carry the
+    /// value in focus, so that sample stands for all. Queues are explained whenever they fit in the
+    /// legend, whether or not the picture shows any.
+    private static func entriesForOneValue(shortest: StyledText) -> [StyledText] {
+        [
+            .joining([focusSample + .faint(" batch of 3"), queueEntry]),
+            .joining([focusSample + .faint(" batch"), queueEntry]),
+            shortest,
+        ]
+    }
+
+    /// The text `[3]` in the style of a batch that carries the value in focus.
+    private static var focusSample: StyledText { StyledText(ClusterGlyphs.batch(of: 3), .batch) }
+
+    /// The entry for the values that wait at a node for its next batch.
+    private static var queueEntry: StyledText { StyledText.label("(3)") + .faint(" queued") }
 
     /// True if clients broadcast by a schedule (`isPaced`) that leaves time to watch each value. A
     /// *stream* is a schedule whose interval is too short for that.
@@ -95,17 +97,19 @@ extension ClusterPane {
 
     /// Guesses the look of the batches in `layout`, without measuring its links.
     ///
-    /// The cases are rules of thumb, and those for the heap and the star are plain exceptions for
-    /// these two pictures. A wrong guess only makes the legend's sample differ from the map.
+    /// The cases are rules of thumb. A wrong guess only makes the legend's sample differ from the
+    /// map.
     private func expectedBatchLook(in layout: ClusterLayout) -> BatchLook {
         let bracketed = ClusterGlyphs.batch(of: 3)
         let bare = "3\(smallRightArrow)"
         let topology = snapshot.drawnOverlay.base
 
-        // Exception: the `heap` topology, a tree with extra links from the leaves back up, counts
-        // as roomy if its nodes are just as wide as a name such as `n10`.
+        // The `heap` topology is the only tree with links from the leaves back up. With nodes of
+        // three columns (`n10`), it is special-cased to get brackets and no square. With any other
+        // width, it follows the general rules below.
         let isHeap = topology.hasLinksOutsideTree
-        if isHeap && layout.size.columns == 3 { return BatchLook(sized: bracketed) }
+        let nameColumns = 3
+        if isHeap && layout.size.columns == nameColumns { return BatchLook(sized: bracketed) }
 
         // Nodes that are only one row high suggest a crowded picture, in which links are short. But
         // if nodes are grouped in frames, such as data centres, lines join only the frames.

@@ -13,7 +13,7 @@ extension ClusterPane {
     /// counts of missing values that nodes show, such as `-8`, and the sizes of batches.
     func numberChoices(in layout: ClusterLayout) -> [StyledText] {
         let counts = countEntries(in: layout)
-        let batches = drawsBatches(in: layout) ? batchEntries(in: layout) : []
+        let batches = explainsBatches(in: layout) ? batchEntries(in: layout) : []
         guard let longBatch = batches.first, let shortBatch = batches.last else { return counts }
 
         // The wording for counts is shortened first, and then that for batches:
@@ -27,9 +27,15 @@ extension ClusterPane {
         let choices = [longest] + [shortCount].each(followedBy: batches)
         guard hasAntiEntropy else { return choices }
 
-        // If the protocol has anti-entropy, choices that end in its sign, `◆ gossip`, come first,
-        // from the widest to the narrowest. But that sign is not worth shortening the numbers to
-        // their tersest wording, which is the last line above.
+        // If the protocol has anti-entropy, choices that end in its sign come before all of these,
+        // the widest first:
+        //
+        //     -8 lacks 8 values  [3] batch of 3  ◆ gossip
+        //     -8 lacks 8  [3] batch of 3  ◆ gossip
+        //
+        // The sign is not worth shortening both numbers to their tersest wording. That wording can
+        // occur several times in `choices`, so it is recognized by its width. (The width includes
+        // the gap even if there are no counts.)
         let tersestColumns = shortCount.columns + LegendRow.gapColumns + shortBatch.columns
         let allButTersest = choices.filter { $0.columns > tersestColumns }
         let withAntiEntropy = allButTersest.each(followedBy: antiEntropyEntries)
@@ -43,13 +49,14 @@ extension ClusterPane {
         return values.legends
     }
 
-    /// Returns true if batches can be seen on their way along the links.
-    private func drawsBatches(in layout: ClusterLayout) -> Bool {
+    /// Returns true unless the picture is one of two kinds that need no entry for batches.
+    private func explainsBatches(in layout: ClusterLayout) -> Bool {
         // In a territory, the nodes are patches of colour without links.
         if layout.isTerritory { return false }
 
-        // Without latency, a batch is never in flight, and only leaves a trail. The dashboard sets
-        // `hasFastLinks` on maps that draw such trails; it is false in a pane by default.
+        // Without latency, a batch is never in flight. If the pane `hasFastLinks`, it shows trails,
+        // the paths of messages that have already arrived, and the legend explains those. Any other
+        // pane keeps the entry, whatever the latency.
         let hasNoLatency = snapshot.scenario.network.meanLatencies.upperBound == .zero
         let leavesOnlyTrails = hasFastLinks && hasNoLatency
         return !leavesOnlyTrails
@@ -84,8 +91,8 @@ extension ClusterPane {
         let meshParts: [StyledText] = mesh.isEmpty ? [.empty] : mesh
         let starts = meshParts.each(followedBy: [markedNodes])
 
-        // The mesh has up to three wordings. The third omits the node's other peers. Only the
-        // first two starts get endings.
+        // Only the two best wordings of the start are tried with an ending. If none of those
+        // fits, the messages go unexplained, and then the mesh too.
         let allEndings = endings(messages: messages, repair: repair, in: layout)
         let withEndings = starts.prefix(2).each(followedBy: allEndings)
         return withEndings + starts + [markedNodes]

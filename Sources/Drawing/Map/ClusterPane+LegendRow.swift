@@ -12,6 +12,10 @@ import Engine
 /// in the picture. Each part comes as a list of wordings, best first. The functions here list the
 /// combinations of entries in order of preference, and a `LegendRow` picks the first that fits.
 /// That order is a judgement of what a viewer would miss most: as a rule, the numbers.
+///
+/// `each(followedBy:)` makes the combinations. For the lists `a, b` and `x, y`, it returns the
+/// texts `a  x`, `a  y`, `b  x` and `b  y`, in that order. An empty text adds nothing, not even a
+/// gap.
 extension ClusterPane {
     /// The room for a legend, which one scale and one entry share.
     struct LegendRow {
@@ -59,17 +63,22 @@ extension ClusterPane {
         // entry is an extra: it may join the symbols, but does not replace them.
         let sets = tileValues(in: layout)?.legends ?? []
         let symbolsOrNothing: [StyledText] = symbols.isEmpty ? [.empty] : symbols
-        let withSets = symbolsOrNothing.flatMap { sets.each(followedBy: [$0]) }
+        var withSets: [StyledText] = []
+        for symbol in symbolsOrNothing {
+            for set in sets { withSets.append(.joining([set, symbol])) }
+        }
         let choices = row.fittingBesideHeading(withSets) + symbols
 
+        // A row picks its entry first, and leaves room only for the shortest scale that it has. So
+        // taking the short scales away protects the longer ones from being crowded out.
         var scales = row.scales
         let hasValueCrossedHealedPartition = crossing != nil
         if hasValueCrossedHealedPartition {
-            // The symbols now explain the repair that brought the value across, which is worth more
-            // than the heading. The scale may shrink for them, but not to its tersest wording.
+            // The symbols explain the repair that brought the value across, which is worth more
+            // than the heading. So the scales without a heading stay, except for the tersest.
             scales.withoutHeading = Array(scales.withoutHeading.dropLast())
         } else {
-            // The heading is worth more than ordinary symbols.
+            // Ordinary symbols get only the room that a scale with a heading leaves.
             scales.withoutHeading = []
         }
         return LegendRow(scales: scales, columns: row.columns).text(withFirstOf: choices)
@@ -83,8 +92,13 @@ extension ClusterPane {
     /// 3. Any scale, the protocol's own symbols, and the numbers in any wording.
     /// 4. Any scale, and the numbers.
     ///
-    /// Step 2 leaves out the tersest wording, so that `[3] batch of 3` without a heading wins over
-    /// `[3] batch` with one.
+    /// Step 2 leaves out the tersest wording, because clear numbers matter more than a heading.
+    /// Both of these would fit into 36 columns, and the first is chosen:
+    ///
+    /// ```
+    /// 0 ██████ 800 ms  [3] batch of 3
+    /// latency 0 ██████ 800 ms  [3] batch
+    /// ```
     private func scaleWithNumbers(
         _ numbers: [StyledText], symbols: [StyledText], in row: LegendRow
     ) -> StyledText {
@@ -92,7 +106,10 @@ extension ClusterPane {
         let bestWording = Array(numbers.prefix(1))
         let allowedBesideSymbols = snapshot.sendsBatches ? bestWording : numbers
         let withSymbols = allowedBesideSymbols.each(followedBy: symbols)
-        let withProtocolSymbols = [symbolMarkingLegend].each(followedBy: numbers)
+
+        // If the protocol has no symbols of its own, `withProtocolSymbols` equals `numbers`.
+        let protocolSymbols = symbolMarkingLegend
+        let withProtocolSymbols = [protocolSymbols].each(followedBy: numbers)
         let allButTersest = Array(withProtocolSymbols.dropLast())
 
         var choices = row.fittingBesideHeading(withSymbols)  // 1.

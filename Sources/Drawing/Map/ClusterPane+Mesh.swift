@@ -3,14 +3,14 @@ import Text
 
 /// The parts of the map that show the peers which the selected node has chosen to send values to.
 ///
-/// The nodes of two kinds of protocol choose peers: those of GossipSub (`snapshot.hasMesh`), which
+/// The nodes of two kinds of protocol choose peers: those of GossipSub, which
 /// calls them a node's *mesh*, and those of some protocol files, which the user writes. The code
 /// says "mesh" for both, but the screen uses that word only for GossipSub.
 ///
 /// Dense links would be a tangle, so the picture depends on their number:
 ///
 /// ```
-///                 sparse links                  dense links (`snapshot.showsOneMesh`)
+///                 sparse links                  dense links
 /// GossipSub       all links, mesh highlighted   only the selected node's links
 /// protocol file   all links, no mesh            only the selected node's links
 /// ```
@@ -33,8 +33,8 @@ extension ClusterPane {
 
     /// The mesh of the selected node; nil if the picture shows none.
     var mesh: Mesh? {
-        // This admits the three cases of the table above that show a mesh.
-        guard snapshot.hasMesh || snapshot.showsOneMesh else { return nil }
+        // GossipSub shows a mesh at any density, and a protocol file only if its links are dense.
+        guard snapshot.isGossipSub || snapshot.hasDenseChosenLinks else { return nil }
         guard let node = selectedNode, node.index < snapshot.neighbors.count else { return nil }
         // `chosenLinks` is the selected node's own report of its peers, in either kind of protocol.
         guard let peers = chosenLinks else { return nil }
@@ -43,7 +43,7 @@ extension ClusterPane {
 
     /// The adjacency lists of the links that get a line.
     var drawnNeighbors: [[NodeID]] {
-        guard snapshot.showsOneMesh else { return snapshot.drawnLinks }
+        guard snapshot.hasDenseChosenLinks else { return snapshot.drawnLinks }
         var lists = [[NodeID]](repeating: [], count: snapshot.neighbors.count)
         guard let mesh else { return lists }
         lists[mesh.node.index] = mesh.peers
@@ -76,18 +76,22 @@ extension ClusterPane {
 
     /// The titles for a picture of dense links, longest first; empty for any other picture.
     var meshTitles: [String] {
-        guard snapshot.showsOneMesh, let mesh else { return [] }
+        guard snapshot.hasDenseChosenLinks, let mesh else { return [] }
         let name = snapshot.names[mesh.node]
         let count = mesh.peers.count
-        // `size` is a phrase such as `25 nodes, 300 links`, and `nodesPhrase` only `25 nodes`.
+        let nodesAndLinks = size  // Such as `25 nodes, 300 links`; `nodesPhrase` is `25 nodes`.
+
         // The links that a protocol file has chosen are not called a mesh.
-        guard snapshot.hasMesh else {
-            return ["\(size); those of \(name) are drawn", "\(nodesPhrase); the links of \(name)"]
-                .map { "cluster ── \($0)" }
+        guard snapshot.isGossipSub else {
+            return [
+                "\(nodesAndLinks); those of \(name) are drawn",
+                "\(nodesPhrase); the links of \(name)",
+            ]
+            .map { "cluster ── \($0)" }
         }
         let ofTotal = mesh.others.isEmpty ? "" : " of its \((count + mesh.others.count).grouped)"
         return [
-            "\(size); the mesh of \(name) has \(count)\(ofTotal) peers",
+            "\(nodesAndLinks); the mesh of \(name) has \(count)\(ofTotal) peers",
             "\(nodesPhrase); the mesh of \(name) has \(count)\(ofTotal) peers",
             "\(nodesPhrase); mesh of \(name)",
         ].map { "cluster ── \($0)" }
@@ -96,12 +100,12 @@ extension ClusterPane {
     /// Returns the wordings of the legend's entry for the mesh, longest first; empty if no mesh is
     /// drawn, or if the links are those of a protocol file.
     func meshEntries(in layout: ClusterLayout) -> [StyledText] {
-        guard let mesh, snapshot.hasMesh, !layout.isGrouped else { return [] }
+        guard let mesh, snapshot.isGossipSub, !layout.isGrouped else { return [] }
         let name = snapshot.names[mesh.node]
 
         // The samples look like the picture. With dense links, the selected node's lines are
         // slanted, and consist of braille dots if the terminal has those.
-        let isDotted = glyphs == .braille && snapshot.showsOneMesh
+        let isDotted = glyphs == .braille && snapshot.hasDenseChosenLinks
         var meshSample = StyledText(isDotted ? "⠶⠶" : "══", .title)
         var otherSample = StyledText(isDotted ? "⠒" : "─", .link)
         var selectedNodeEntry = StyledText.empty
@@ -125,7 +129,7 @@ extension ClusterPane {
     /// Shows the mesh in a picture whose nodes are single cells: the selected node becomes `+`, its
     /// mesh `m`, and its other peers `p`.
     func drawMeshLetters(on canvas: inout Canvas, layout: ClusterLayout) {
-        guard let mesh, snapshot.hasMesh, layout.hasSingleCells else { return }
+        guard let mesh, snapshot.isGossipSub, layout.hasSingleCells else { return }
 
         // A letter replaces the cell that shows whether the node has the value. So the `p`s are
         // left out if they would cover a quarter of the cluster or more.
@@ -144,13 +148,22 @@ extension ClusterPane {
     }
 }
 
+extension ClusterSnapshot {
+    /// True if the protocol is GossipSub, the one that has a mesh by that name.
+    fileprivate var isGossipSub: Bool { hasMesh }
+
+    /// True if the nodes choose their peers, in either kind of protocol, and the links are dense.
+    fileprivate var hasDenseChosenLinks: Bool { showsOneMesh }
+}
+
 extension ClusterPicture {
     /// The length of a stub in cells.
     private static let stubLength = 2
 
     /// Draws the start of a line from each peer outside the mesh towards the selected node.
     mutating func drawStubs() {
-        guard snapshot.showsOneMesh, !layout.isGrouped, layout.size != .dot, let mesh = pane.mesh
+        guard snapshot.hasDenseChosenLinks, !layout.isGrouped, layout.size != .dot,
+            let mesh = pane.mesh
         else { return }
         for peer in mesh.others {
             let steps = plan.direct(from: peer.index, to: mesh.node.index)?.steps ?? []

@@ -19,9 +19,10 @@ import Text
 /// 3. `ClusterPicture` copies the plan's lines, and adds what changes from frame to frame:
 ///    messages, faults and the nodes' colours.
 ///
-/// If the nodes do not fit, the layout is a "territory", in which each node is a patch of colour
-/// without links, and `TerritoryPicture` replaces steps 2 and 3. The exception is a cluster that is
-/// drawn in groups, such as data centres: its frames and their links still need both steps.
+/// If the nodes do not fit, the layout is a "territory", in which each node is a patch of colour.
+/// A territory that fills the picture has no links, so `TerritoryPicture` replaces steps 2 and 3.
+/// A territory can also be divided into the frames of groups, such as data centres. Lines join
+/// those frames, so it takes the usual three steps.
 ///
 /// Most pictures are about one broadcast value, the `focus`. `arrivals`, `arrivalMap` and
 /// `crossing` give details about that value, and `followed` adds the tree of a value's path.
@@ -174,20 +175,22 @@ package struct ClusterPane {
         let rows = area.rows
         guard columns > 0 && rows > 0 else { return nil }
 
-        // A protocol may *mark* its nodes with colours of its own (below). `paneUnderMarking`
-        // then lacks the arrival times, which would colour the nodes too. Otherwise it is `self`.
         let layout = currentLayout(columns: columns, rows: rows)
+
+        // A protocol may *mark* its nodes with colours of its own. The picture is then drawn from a
+        // copy of this pane without the arrival times, which would colour the nodes too.
+        let basePane = paneUnderMarking
         var drawn =
             layout.isUngroupedTerritory
-            ? TerritoryPicture(paneUnderMarking, layout: layout, columns: columns, rows: rows)
-                .canvas
-            : ClusterPicture(paneUnderMarking, layout: layout, columns: columns, rows: rows).canvas
+            ? TerritoryPicture(basePane, layout: layout, columns: columns, rows: rows).canvas
+            : ClusterPicture(basePane, layout: layout, columns: columns, rows: rows).canvas
 
         // These go on top of either kind of picture, each only if it applies.
         // The statuses that a failure detector gives the nodes, such as suspect:
         membership?.draw(on: &drawn, layout: layout, of: self)
-        // The protocol's own colours for its nodes, or else its symbols, such as `*` for a hub:
+        // The protocol's own colours for its nodes (nil if the protocol shows symbols instead):
         markingOverlay?.draw(on: &drawn, layout: layout, of: self)
+        // The protocol's own symbols, such as `*` for a hub:
         drawSymbolMarking(on: &drawn, layout: layout)
         // Letters for the selected node's peers in GossipSub, if nodes are single cells:
         drawMeshLetters(on: &drawn, layout: layout)
@@ -195,7 +198,7 @@ package struct ClusterPane {
         draft?.draw(on: &drawn, layout: layout, glyphs: ClusterGlyphs(glyphs))
 
         // Below a large tree, a bar counts the nodes that each hop has reached.
-        if let place = layout.hopBar, let hops = paneUnderMarking.arrivalMap?.hops {
+        if let place = layout.hopBar, let hops = basePane.arrivalMap?.hops {
             HopBar(hops, nodeCount: layout.positions.count, scale: scale(in: layout))
                 .draw(on: &drawn, in: place)
         }
@@ -231,8 +234,9 @@ package struct ClusterPane {
     /// lacks it, and those that have recently done so.
     var repairPaths: [(source: NodeID, destination: NodeID)] {
         guard let focus else { return [] }
-        // Some protocols have a built-in repair for only some values, such as the recent ones. Its
-        // messages follow the links, and are drawn like any others.
+        // A protocol may repair only some values, such as the recent ones. Those messages follow
+        // the links, and are drawn like any others. If the protocol has anti-entropy as well, the
+        // scope of its `repair` is `.allValues`, so its paths are drawn.
         if let repair = snapshot.scenario.broadcastProtocol.repair, repair.scope != .allValues {
             return []
         }

@@ -16,7 +16,7 @@ extension ClusterSnapshot {
     /// True if a file defines the protocol. Its nodes may send to any node, at any time.
     package var runsProtocolFile: Bool { scenario.broadcastProtocol.traits.file != nil }
 
-    /// True if `neighbors` holds the peers that the nodes of a protocol file have chosen.
+    /// True if the nodes of a protocol file report the peers that they have chosen.
     package var hasChosenLinks: Bool { runsProtocolFile && protocolState.links != nil }
 
     /// Returns true if `node` is down in a cluster whose nodes choose their own peers. Any node
@@ -28,7 +28,12 @@ extension ClusterSnapshot {
         switch scenario.broadcastProtocol.routing {
         case .given:
             // The protocol is given the user's topology, and a built-in protocol follows it.
-            return runsProtocolFile && fileSendsOverUnknownLinks
+            guard runsProtocolFile else { return false }
+
+            // A file may never read the neighbours that it is given. That misleads only if the map
+            // has no better links to put in their place: neither reported nor observed ones.
+            let neverReadsNeighbors = ignoresTopology
+            return neverReadsNeighbors && !hasChosenLinks && observedOverlay == nil
         case .own(let protocolsTopology):
             // For example, `hub` always sends over a star. Its values follow `overlay` if the user
             // happens to have set a star too, but not if the user has set a grid.
@@ -38,15 +43,7 @@ extension ClusterSnapshot {
         }
     }
 
-    /// True if the protocol file never reads the neighbours that it is given, and the map has no
-    /// other links to show for it.
-    private var fileSendsOverUnknownLinks: Bool {
-        ignoresTopology && !hasChosenLinks && observedOverlay == nil
-    }
-
-    /// True if a change of the topology would have no effect on simulated nodes. This is about the
-    /// setting, whereas `ignoresLinks` is about the picture: `hub` on a star follows the links on
-    /// the map, but would do the same on any other topology.
+    /// True if changing the topology in the settings would have no effect on simulated nodes.
     package var isTopologyUnused: Bool { !scenario.broadcastProtocol.usesTopology }
 
     /// True if the nodes of a protocol file choose their links, and these do not form any known
@@ -59,9 +56,11 @@ extension ClusterSnapshot {
     /// The topology whose layout the map has.
     package var drawnOverlay: Overlay { isDrawnAroundHub ? .star : overlay }
 
-    /// The adjacency lists of the links on the map.
+    /// The adjacency lists of the links on the map: those that the protocol reports, if any. For
+    /// `hub` on a grid, these are the links of its star, while `neighbors` has those of the grid.
     var drawnLinks: [[NodeID]] { protocolState.links ?? neighbors }
 
-    /// True if the map has links: those of the topology, or the protocol's own star.
+    /// True if the map has links. `hub` on a grid ignores the grid's links, but still shows links,
+    /// because the map draws the hub's star in place of the grid.
     package var showsLinks: Bool { !ignoresLinks || isDrawnAroundHub }
 }

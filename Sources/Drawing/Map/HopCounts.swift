@@ -54,8 +54,9 @@ extension ClusterSnapshot {
     /// The smallest tree whose hops are too many to be counted by eye.
     package static let smallestLargeTree = 64
 
-    /// The number of children per node if values follow the links of a tree in heap order, that is,
-    /// numbered level by level; otherwise nil.
+    /// The number of children per node if the map shows the links of a tree whose nodes are
+    /// numbered level by level; otherwise nil. That covers the true trees, and also the `heap`
+    /// topology, which is drawn as a binary tree but has further links from its leaves.
     var treeArity: Int? {
         let overlay = drawnOverlay
         guard case .tree(let arity) = overlay.base.outline, showsLinks else { return nil }
@@ -80,8 +81,9 @@ extension ClusterSnapshot {
     func treeHopCount(from origin: NodeID) -> Int {
         let levels = ClusterLayout.Region.layers(nodeCount: neighbors.count, arity: treeArity ?? 2)
 
-        // In the directed `heap` topology, the leaves also have two links each, which wrap around
-        // to other nodes. A value therefore fans out from any origin as it does from the root.
+        // In the directed `heap` topology, node i sends to 2i+1 and 2i+2, modulo the node count.
+        // From any origin, hop k thus covers 2^k consecutive nodes. With as many hops as levels,
+        // that is more than all nodes: 25 nodes have 5 levels, and 5 hops cover 32.
         let isHeap = !drawnOverlay.base.isUndirected
         if isHeap { return levels.count }
 

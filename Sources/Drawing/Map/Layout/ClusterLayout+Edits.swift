@@ -7,6 +7,10 @@ import Engine
 ///
 /// Removing a node changes the IDs of later nodes, so edits name nodes by "edit numbers", which
 /// never change: first the nodes of the unedited base, then the added nodes in order.
+///
+/// In a fixed shape such as a grid, all nodes have one size, and the layout's `widths` and `labels`
+/// are empty. In a free graph, a `NodeForm` derives each node's width from its label, and both
+/// arrays have an entry per node (except that dots, nodes of one cell, have no labels).
 extension ClusterLayout {
     /// The largest number of added nodes for which places are searched.
     private static let maxAddedNodes = 200
@@ -24,8 +28,8 @@ extension ClusterLayout {
             self.area = area
         }
 
-        /// Returns `base` with the edits; nil if an added node has no room. `form` is nil if all
-        /// nodes have the same size.
+        /// Returns `base` with the edits; nil if an added node has no room. `form` is that of a
+        /// free graph, and nil for a fixed shape.
         mutating func tryEdits(on base: ClusterLayout, form: NodeForm?) -> ClusterLayout? {
             if let original {
                 // Rather than move the nodes, first let them shrink at their original positions.
@@ -52,8 +56,7 @@ extension ClusterLayout {
     }
 
     /// Returns the layout of `overlay`, given that this is the layout of its base; nil if an added
-    /// node has no room. With a `form`, each node has a width of its own, and a label unless it is
-    /// a dot. Without one, all nodes have the same size.
+    /// node has no room.
     private func applyingEdits(of overlay: Overlay, form: NodeForm?, in area: Rect)
         -> ClusterLayout?
     {
@@ -74,23 +77,32 @@ extension ClusterLayout {
 
             let number = layout.positions.count
             var width = size.columns
-            if let form, size != .dot {
-                let name = Self.name(ofNumber: number, in: overlay, survivors: survivors)
-                let label = [name].abbreviated(to: form.labelColumns)[0]
-                width = form.width(of: label)
-                layout.labels.append(label)
+            if let form {
+                // A free graph stores the label and the width of each node.
+                if size != .dot {
+                    let name = Self.name(ofNumber: number, in: overlay, survivors: survivors)
+                    let label = Self.shortened(name, to: form.labelColumns)
+                    width = form.width(of: label)
+                    layout.labels.append(label)
+                }
+                layout.widths.append(width)
             }
-            if form != nil { layout.widths.append(width) }
 
             let neighbors = Self.firstNeighbors(of: number, in: edits[(index + 1)...])
             guard let box = room.add(Rect(columns: width, rows: size.rows), linkedTo: neighbors)
             else { return nil }
             layout.positions.append(box.middle)
+            // The new node may lie between rows, so the arrow keys no longer move row by row.
             layout.isInRows = false
         }
 
         layout.keepOnly(survivors)
         return layout
+    }
+
+    /// Shortens a single name by the rules for a graph's labels, which work on a whole list.
+    private static func shortened(_ name: String, to columns: Int) -> String {
+        [name].abbreviated(to: columns)[0]
     }
 
     /// Returns the name of the node with this edit number. A node that a later edit removes has no

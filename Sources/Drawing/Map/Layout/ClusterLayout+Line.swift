@@ -10,56 +10,62 @@
 ///
 /// A `Region` has the nodes' `size`. Its `columns` and `rows` count the cells at which a node's top
 /// left corner may be. A node may show a "value set", such as `{0-4}`, in a second row. A "dot" is
-/// a node of a single cell.
+/// a node of a single cell. A "run" is a row of nodes, as opposed to a row of cells.
 extension ClusterLayout.Region {
-    /// Returns the top left cells of the nodes, in as few rows as leave room for the links.
+    /// Returns the top left cells of the nodes, in as few runs as leave room for the links.
     func serpentine() -> [Point] {
-        // Tall nodes take as many rows as they need. The caller rejects them if they are too close.
-        if size.rows > 1 { return winding(inAtMost: rows) }
+        // There can be at most one run for each row of cells at which a node may start.
+        let maxRuns = rows
 
-        // Nodes of one row first try spaced rows, which use every second row of the region.
-        let maxSpacedRows = (rows + 1) / 2
+        // Tall nodes get as many runs as they need. The caller rejects them if they are too close.
+        if size.rows > 1 { return winding(inAtMost: maxRuns) }
+
+        // Nodes of one row first try spaced runs, with a free row of cells between them.
+        let maxSpacedRuns = (maxRuns + 1) / 2
         let isTooNarrowForSideTurns = columns <= 2
-        if fits(inRows: maxSpacedRows) || isTooNarrowForSideTurns {
-            return winding(inAtMost: maxSpacedRows)
+        if fits(inRuns: maxSpacedRuns) || isTooNarrowForSideTurns {
+            return winding(inAtMost: maxSpacedRuns)
         }
 
-        // The rows may have to touch, as on the right of the picture above. Keep the first and the
+        // The runs may have to touch, as on the right of the picture above. Keep the first and the
         // last column free for the turns.
         var inner = self
         inner.columns -= 2
-        return inner.winding(inAtMost: rows).map { $0.moved(.right) }
+        return inner.winding(inAtMost: maxRuns).map { $0.moved(.right) }
     }
 
-    /// The columns that a link between two nodes of a row should have.
+    /// The columns that a link between two nodes of a run should have.
     ///
-    /// Value sets and links compete for the width. A small cluster favours its value sets, and
-    /// accepts short links. A larger cluster shows value sets only with links that are long enough
-    /// to watch a message move.
+    /// Nodes with value sets in a large cluster ask for links on which a message can be seen to
+    /// move. If they do not get them, `withFixedOutline` rejects their size, and a smaller one is
+    /// tried.
     private var preferredGap: Int {
         let needsLongLinks = size.hasValueSet && nodeCount > ClusterLayout.largestSmallCluster
         return needsLongLinks ? ClusterLayout.messageColumns : ClusterLayout.shortestLineLink
     }
 
-    /// Returns the nodes in rows, `preferredGap` apart. If that would take more than `limit` rows,
+    /// Returns the nodes in runs, `preferredGap` apart. If that would take more than `limit` runs,
     /// the nodes move closer together instead.
     private func winding(inAtMost limit: Int) -> [Point] {
-        let count = min(limit, rowCount(gap: preferredGap))
-        let nodesPerRow = (nodeCount + count - 1) / count
-        return inRows(of: nodesPerRow, turning: true)
+        let count = min(limit, runCount(gap: preferredGap))
+        let nodesPerRun = (nodeCount + count - 1) / count
+        return inRows(of: nodesPerRun, turning: true)
     }
 
-    /// Returns true if `limit` rows hold the nodes without moving them too close together. Dots
+    /// Returns true if `limit` runs hold the nodes without moving them too close together. Dots
     /// may be as close as one column; other nodes need their `preferredGap`.
-    private func fits(inRows limit: Int) -> Bool {
+    private func fits(inRuns limit: Int) -> Bool {
         let leastGap = size == .dot ? 1 : preferredGap
-        return rowCount(gap: leastGap) <= limit
+        return runCount(gap: leastGap) <= limit
     }
 
-    /// Returns the number of rows if nodes are `gap` columns apart.
-    private func rowCount(gap: Int) -> Int {
-        let nodesPerRow = (columns - 1) / (size.columns + gap) + 1
-        return (nodeCount + nodesPerRow - 1) / nodesPerRow
+    /// Returns the number of runs if nodes are `gap` columns apart.
+    private func runCount(gap: Int) -> Int {
+        // The first node starts in column 0, and each further node one `pitch` to the right.
+        let lastStartColumn = columns - 1
+        let pitch = size.columns + gap
+        let nodesPerRun = 1 + lastStartColumn / pitch
+        return (nodeCount + nodesPerRun - 1) / nodesPerRun
     }
 }
 

@@ -23,13 +23,10 @@ extension ClusterLayout {
     /// edges. A lower picture gives those cells to the links (see `Region.hasMargins`).
     private static let minRowsForMargins = 24
 
-    // A node with a value set grows wider than its name to show more of the set. Up to the next two
-    // widths, that is worth short links. A wider node must leave room for messages, or else give
-    // way to a narrower size.
-
-    /// The widest node with a value set that may have short links in a small cluster.
+    /// The most columns of a node with a value set that may have short links in a small cluster.
+    /// A wider node shows more of its set, but fits only if its links have room for messages.
     private static let widestWithShortLinks = 9
-    /// The widest node with a value set that may be close to the next leaf of a star.
+    /// The most columns of a node with a value set that may be close to the next leaf of a star.
     private static let widestCloseLeaf = 7
 
     /// Returns the layout of a topology with a fixed outline; nil if nodes of this size do not fit.
@@ -45,9 +42,11 @@ extension ClusterLayout {
             var region = Region(nodeCount: topology.nodeCount, size: size, area: area)
         else { return nil }
 
-        // 2. Spread the nodes. In the heap topology, links lead from the leaves back up the tree.
-        // They are written as labels below the leaves, such as `→n6`, which need rows of their own.
+        // 2. Spread the nodes. Those with value sets usually need wide gaps, so in a low
+        // picture they give up the margins, and spread from edge to edge.
         region.hasMargins = !size.hasValueSet || area.rows >= minRowsForMargins
+        // In the heap topology, links lead from the leaves back up the tree. They are written as
+        // labels below the leaves, such as `→n6`, which need rows of their own.
         region.hasLabels = size != .dot && overlay.hasLinksOutsideTree
         var layout = ClusterLayout(size: size, positions: region.positions(of: outline))
 
@@ -134,12 +133,9 @@ extension ClusterLayout {
     private func isLegible(as outline: Overlay.Outline, hasLabels: Bool, in area: Rect) -> Bool {
         switch outline {
         case .tree(let arity):
-            // The heap, whose leaves have labels, is judged only by the room for its lines and
-            // labels. Its parents may be off centre, even if they show value sets.
-            if hasLabels { return isLegibleTree(arity: arity, in: area) }
+            if hasLabels { return isLegibleHeap(arity: arity, in: area) }
 
-            // Other trees have no labels to make room for. Their one rule is about looks: give up
-            // the value sets rather than squeeze the tree until its parents are off centre.
+            // Give up the value sets rather than squeeze a tree until its parents are off centre.
             return !size.hasValueSet || hasCenteredParents(arity: arity)
         case .line:
             return isLegibleLine
@@ -154,6 +150,12 @@ extension ClusterLayout {
             // Not reached: a graph without a fixed shape goes to `withFreeOutline` instead.
             return true
         }
+    }
+
+    /// Returns true if the heap, the tree whose leaves have labels, has room for its lines and for
+    /// those labels. Its parents may be off centre.
+    private func isLegibleHeap(arity: Int, in area: Rect) -> Bool {
+        isLegibleTree(arity: arity, in: area)
     }
 
     /// True if the nodes have the size of `█n10█`: one row, with a name and a cell on either side.

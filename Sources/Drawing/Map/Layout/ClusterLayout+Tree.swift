@@ -9,9 +9,12 @@
 ///
 /// Only the `heap` topology has labels, for the links from its leaves back up.
 ///
-/// A `Region` has the `size` of one node. Its `columns` and `rows` count the cells at which a
-/// node's top left corner may be, so the last layer may start as low as row `rows - 1`.
+/// A `Region` is the room for nodes of one `size`. A node is placed by its top left cell, which may
+/// lie anywhere from (0, 0) to (`lastColumn`, `lastRow`).
 extension ClusterLayout.Region {
+    private var lastColumn: Int { columns - 1 }
+    private var lastRow: Int { rows - 1 }
+
     /// Returns the top left cells of the nodes of a tree with `arity` children per node.
     func tree(arity: Int) -> [Point] {
         let layers = Self.layers(nodeCount: nodeCount, arity: arity)
@@ -39,7 +42,7 @@ extension ClusterLayout.Region {
     /// Entry i is the row of layer i. Spare rows go to the lower layers, whose links are the most
     /// crowded.
     private func rowsOfTree(_ count: Int) -> [Int] {
-        let (step, spare) = (rows - 1).quotientAndRemainder(dividingBy: max(1, count - 1))
+        let (step, spare) = lastRow.quotientAndRemainder(dividingBy: max(1, count - 1))
 
         // Two cases are left to `evenly`: a shallow tree, which may keep a margin above and below,
         // and a tree with more layers than there are rows.
@@ -62,12 +65,12 @@ extension ClusterLayout.Region {
         let gapCount = layers.count - 1
         // Without gaps, the last layer starts right below the others. It can move down from there.
         let highestStartOfLastLayer = gapCount * size.rows
-        let lowestStartOfLastLayer = rows - 1
-        let spareRows = max(0, lowestStartOfLastLayer - highestStartOfLastLayer)
+        let spareRows = max(0, lastRow - highestStartOfLastLayer)
         var gaps = LayerGaps(count: gapCount, spare: spareRows)
 
         // 1. The forks, from the bottom up. In a deep tree, the root's fork waits for step 4: the
-        // root's links can leave at its sides, and so can do without a free row.
+        // root's links can leave at its sides, and so can do without a free row. Tall nodes get two
+        // rows, because `withFixedOutline` rejects most of them if they are any closer.
         let forkRows = size.rows > 1 ? 2 : 1
         let isDeep = layers.count > 3
         for index in (0..<gapCount).dropFirst(isDeep ? 1 : 0).reversed() {
@@ -79,6 +82,7 @@ extension ClusterLayout.Region {
 
         // 3. If the last layer is not full, the nodes at the right end of the layer above lack
         // children, and have labels too. The last gap must hold these, and a row for the forks.
+        // Its rows from step 1 count towards that, so its forks may have just one row until step 4.
         let nodeCountIfFull = arity * layers[layers.count - 1].lowerBound + 1
         let isLastLayerFull = nodeCount == nodeCountIfFull
         let labelRows = isLastLayerFull ? 0 : LinkLabel.rows
@@ -110,15 +114,14 @@ extension ClusterLayout.Region {
 
         // The tidy tree centres each parent above its children, and keeps the nodes of a layer at
         // least 1 apart. It is scaled to the picture's width, if its nodes then stay apart.
-        let fitsTidily = Double(columns - 1) >= tree.width * Double(separation)
-        if fitsTidily || widestCount == 1 { return tree.columns(over: columns) }
+        let fitsTidily = Double(lastColumn) >= tree.width * Double(separation)
 
-        let widestLayerFits = columns - 1 >= (widestCount - 1) * separation
-        if widestLayerFits { return squeezed(tree, layers, arity: arity) }
-
-        // Nodes touch or overlap however they are placed. `withFixedOutline` checks the result, and
-        // rejects this node size, unless the nodes are single cells that merely touch.
-        return tree.columns(over: columns)
+        // If they do not, squeezing helps, provided that the widest layer fits side by side. If not
+        // even that fits, no placement keeps the nodes apart. The caller checks every layout for
+        // that, and then tries smaller nodes.
+        let widestLayerFits = lastColumn >= (widestCount - 1) * separation
+        let squeezingHelps = !fitsTidily && widestCount > 1 && widestLayerFits
+        return squeezingHelps ? squeezed(tree, layers, arity: arity) : tree.columns(over: columns)
     }
 
     /// Packs the widest layer from the left, and moves nodes of the others inwards where they
@@ -128,7 +131,7 @@ extension ClusterLayout.Region {
         let widest = layers.max { $0.count < $1.count } ?? 0..<1
         let first = tree.positions[widest.lowerBound]
         let span = tree.positions[widest.upperBound - 1] - first
-        let scale = min(Double(separation), Double(columns - 1) / span)
+        let scale = min(Double(separation), Double(lastColumn) / span)
         var across = tree.positions.map { Int((($0 - first) * scale).rounded()) }
 
         for layer in layers.reversed() {
@@ -146,7 +149,7 @@ extension ClusterLayout.Region {
                 across[node] = max(across[node], least)
                 least = across[node] + separation
             }
-            var most = columns - 1
+            var most = lastColumn
             for node in layer.reversed() {
                 across[node] = min(across[node], most)
                 most = across[node] - separation

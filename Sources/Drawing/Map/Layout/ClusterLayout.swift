@@ -45,7 +45,8 @@ package struct ClusterLayout: Hashable, Sendable {
     // MARK: Laying out a topology
 
     /// Lays out `nodeCount` nodes in a picture of `columns` by `rows` cells, at least one each. The
-    /// nodes are as large as the picture allows.
+    /// nodes are as large as the picture allows. `content` says what they should have room for,
+    /// such as long names or a row of values.
     ///
     /// Positions depend on nothing that changes during a run, so that nodes do not jump.
     package init(
@@ -67,25 +68,31 @@ package struct ClusterLayout: Hashable, Sendable {
     private static func largestFitting(
         _ overlay: Overlay, nodeCount: Int, content: NodeContent, in area: Rect
     ) -> ClusterLayout? {
-        let base = GraphPlacement.Key(
+        // The topology is first laid out as it was before the user's edits.
+        let unedited = GraphPlacement.Key(
             overlay: overlay.base, nodeCount: overlay.baseNodeCount ?? nodeCount)
-        let sizes = content.sizes(nodeCount: base.nodeCount, in: area)
+        let outline = overlay.base.outline
+        let sizes = content.sizes(nodeCount: unedited.nodeCount, in: area)
+        // The applier remembers the first layout that it gets, and tries to keep those positions.
         var applier = EditApplier(overlay: overlay, area: area)
 
-        if base.overlay.outline == .free {
-            for form in NodeForm.all(sizes: sizes, graph: base) {
-                guard let unedited = withFreeOutline(base, as: form, in: area) else { continue }
-                if let layout = applier.tryEdits(on: unedited, form: form) { return layout }
+        // In a free outline, nodes differ in width. A *form* is a least size, with a rule for how a
+        // node grows to hold its label.
+        if outline == .free {
+            for form in NodeForm.all(sizes: sizes, graph: unedited) {
+                guard let base = withFreeOutline(unedited, as: form, in: area) else { continue }
+                if let layout = applier.tryEdits(on: base, form: form) { return layout }
             }
             return nil
         }
 
-        // A grid without room for names becomes a territory, and never a grid of dots.
-        let isGrid = base.overlay.outline == .square
-        if isGrid, base.nodeCount > largestNamedGrid { return nil }
+        // In a fixed outline, all nodes have one size, so there is no form. A grid without room for
+        // names becomes a territory, and never a grid of dots (nodes of one cell).
+        let isGrid = outline == .square
+        if isGrid, unedited.nodeCount > largestNamedGrid { return nil }
         for size in isGrid ? sizes : sizes + [.dot] {
-            guard let unedited = withFixedOutline(base, size: size, in: area) else { continue }
-            if let layout = applier.tryEdits(on: unedited, form: nil) { return layout }
+            guard let base = withFixedOutline(unedited, size: size, in: area) else { continue }
+            if let layout = applier.tryEdits(on: base, form: nil) { return layout }
         }
         return nil
     }
@@ -209,7 +216,8 @@ package struct ClusterLayout: Hashable, Sendable {
     /// True if a node has a row for its values below its name.
     var hasRoomForValueSets: Bool { size.rows > 1 }
 
-    /// True if the nodes are so small that they show their numbers without the `n`.
+    /// True if the nodes are so small that they show their numbers without the `n`. Nodes with
+    /// `labels` show those instead, and nodes in groups do not count, whatever their width.
     var showsNumbers: Bool {
         size.columns == NodeSize.number.columns && labels.isEmpty && !isGrouped
     }

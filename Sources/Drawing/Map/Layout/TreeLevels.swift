@@ -18,9 +18,10 @@ import Text
 /// The nodes are numbered level by level. A slot is a place in a level, counted from the
 /// left; the last level may have empty slots. A fork is the line from a parent to its children.
 /// `TerritoryPicture` fills the cells, and calls `drawOutline` for the forks and the labels.
+/// `TreeLevels+Cells.swift` says which nodes a cell stands for.
 struct TreeLevels: Hashable, Sendable {
     /// The rows of one level, or of several that share them.
-    private struct Band: Hashable {
+    struct Band: Hashable {
         let levels: Range<Int>
         let area: Rect
     }
@@ -28,12 +29,12 @@ struct TreeLevels: Hashable, Sendable {
     /// The number of children per node.
     private let arity: Int
     /// Entry i holds the nodes of level i. Only the last level may lack some.
-    private let levels: [Range<Int>]
+    let levels: [Range<Int>]
     /// The number of top levels that are drawn as a tree: single cells with forks between them.
     /// It is at least 1, because the root qualifies even in the `smallest` area.
-    private let forkedLevelCount: Int
+    let forkedLevelCount: Int
     /// All rows with nodes, from the top. Each forked level counts as a band of one row.
-    private var bands: [Band] = []
+    private(set) var bands: [Band] = []
 
     /// The columns for the number of nodes in each level.
     private static let labelColumns = 6
@@ -63,16 +64,14 @@ struct TreeLevels: Hashable, Sendable {
 
     /// Adds the levels below the forks, each band below an empty row.
     private mutating func addBands(in area: Rect) {
-        // A band needs two rows: the empty row and a row of nodes. Allowing four rows per band
-        // leaves some to make the larger levels taller. A low area still gets three bands if they
-        // fit.
-        let tightBandCount = area.rows / 2
-        let roomyBandCount = area.rows / 4
-        let maxBandCount = max(min(3, tightBandCount), roomyBandCount)
+        // A band needs two rows: the empty row and a row of nodes. A tall area allows four rows per
+        // band, to make the larger levels taller. A low area gets up to three bands, as they fit.
+        let isTall = area.rows >= 12
+        let maxBandCount = isTall ? area.rows / 4 : min(3, area.rows / 2)
         let bandCount = min(levels.count - forkedLevelCount, maxBandCount)
 
-        // Each band but the first has one of the lowest levels. The other levels share the first
-        // band. For example, three bands for the levels 4 to 9 hold 4...7, 8 and 9.
+        // Three bands for the levels 4 to 9 hold 4...7, 8 and 9: the lowest levels get a band each,
+        // and the top band takes all that are left over.
         let unsharedLevels = levels.indices.suffix(bandCount - 1)
         let sharedLevels = forkedLevelCount..<levels.count - unsharedLevels.count
         let levelsOfBands = [sharedLevels] + unsharedLevels.map { $0..<$0 + 1 }
@@ -101,44 +100,9 @@ struct TreeLevels: Hashable, Sendable {
     /// Returns the number of nodes that a level has when it is full, which is `arity` to the power
     /// of `level`. That follows from the number of nodes above: in a ternary tree, level 2 has
     /// 1 + 3 = 4 nodes above it, and 4 × 2 + 1 = 9 slots.
-    private func slotCount(of level: Int) -> Int {
+    func slotCount(of level: Int) -> Int {
         let nodesAbove = levels[level].lowerBound
         return nodesAbove * (arity - 1) + 1
-    }
-
-    /// Returns the nodes of `level` at a cell of its band. They fill the band column by column.
-    private func nodes(of level: Int, at cell: Point, in band: Band) -> Range<Int> {
-        let area = band.area
-        let slotsOfColumn = Self.part(
-            cell.column - area.column, of: area.columns, in: slotCount(of: level))
-        // `owner(of:)` also asks for the empty row above the band, which counts as its first row.
-        let rowInBand = max(0, cell.row - area.row)
-        let withinColumn = Self.part(rowInBand, of: area.rows, in: slotsOfColumn.count)
-        let first = levels[level].lowerBound + slotsOfColumn.lowerBound + withinColumn.lowerBound
-        return (first..<first + withinColumn.count).clamped(to: levels[level])
-    }
-
-    /// Divides `0..<count` into `partCount` parts, and returns the part at `index`. Five elements
-    /// in two parts are `0..<3` and `3..<5`.
-    ///
-    /// Element e belongs to the part `e * partCount / count`, rounded down, which is how
-    /// `middle(of:)` finds a slot's column. This is the inverse, so it rounds up: the second part
-    /// above begins at 2.5, and its first whole element is 3.
-    private static func part(_ index: Int, of partCount: Int, in count: Int) -> Range<Int> {
-        func firstElement(ofPart part: Int) -> Int { (part * count + partCount - 1) / partCount }
-        let start = firstElement(ofPart: index)
-        let end = firstElement(ofPart: index + 1)
-
-        // With fewer elements than parts, a part that would be empty repeats the previous element.
-        return min(start, end - 1)..<end
-    }
-
-    /// Returns the middle column of a node in a level that has a column for each.
-    private func column(ofSlot slot: Int, in level: Int) -> Int {
-        let area = bands[0].area  // All bands have the same columns.
-        let left = slot * area.columns / slotCount(of: level)
-        let right = (slot + 1) * area.columns / slotCount(of: level)
-        return area.column + (left + right) / 2
     }
 
     /// Draws the forks, and the number of nodes beside each level.
@@ -174,53 +138,6 @@ struct TreeLevels: Hashable, Sendable {
             if column < right { sides |= Direction.right.bit }
             canvas[column, stem.row + 1] = Cell(glyph: LineWeight.light[Int(sides)], style: .link)
         }
-    }
-}
-
-/// The mapping between nodes and cells. A `Territory` draws nodes as patches without names.
-extension TreeLevels: Territory {
-    func middle(of node: Int) -> Point {
-        let level = levels.firstIndex { node < $0.upperBound } ?? levels.count - 1
-        let area = (bands.first { $0.levels.contains(level) } ?? bands[0]).area
-        let slot = node - levels[level].lowerBound
-        let slotsInLevel = slotCount(of: level)
-        guard slotsInLevel > area.columns else {
-            return Point(column: column(ofSlot: slot, in: level), row: area.middle.row)
-        }
-
-        // Several nodes share a column, and are spread over its rows.
-        let column = slot * area.columns / slotsInLevel
-        let slots = Self.part(column, of: area.columns, in: slotsInLevel)
-        let row = (slot - slots.lowerBound) * area.rows / slots.count
-        return Point(column: area.column + column, row: area.row + row)
-    }
-
-    func nodes(in cell: Point) -> [Range<Int>] {
-        guard let band = bands.first(where: { cell.row < $0.area.endRow }), band.area.contains(cell)
-        else { return [] }
-
-        return band.levels.compactMap { level in
-            let candidates = nodes(of: level, at: cell, in: band)
-            guard let first = candidates.first else { return nil }
-
-            // Below the forks, the lowest level of a band is spread over the band's whole width.
-            let fillsBand = level >= forkedLevelCount && level == band.levels.upperBound - 1
-            if fillsBand { return candidates }
-
-            // That leaves the forked levels, and the upper levels of a shared band. Their nodes
-            // count only in their middle column. In a shared band, a cell there stands both for
-            // such a node and for the nodes of the lowest level.
-            return middle(of: first).column == cell.column ? candidates : nil
-        }
-    }
-
-    /// Returns the node that decides on which side of a partition a cell lies. A row without nodes
-    /// belongs to the band below it, so that the wall between the sides has no gaps.
-    func owner(of cell: Point) -> Int? {
-        guard let band = bands.first(where: { cell.row < $0.area.endRow }),
-            band.area.columnRange.contains(cell.column)
-        else { return nil }
-        return nodes(of: band.levels.upperBound - 1, at: cell, in: band).first
     }
 }
 

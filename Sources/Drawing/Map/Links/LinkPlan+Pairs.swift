@@ -5,6 +5,9 @@ import Engine
 ///
 /// A branch is an arc from a parent to its child in a tree. An added arc is one that the user has
 /// added by editing the topology.
+///
+/// A directed tree can have other arcs too. The heap topology is drawn as a tree, but its leaves
+/// send to nodes further up. Lines for those arcs would cross the whole tree, so they get labels.
 extension LinkPlan {
     /// The indices of two nodes that a line or a label is to join.
     struct Pair {
@@ -48,8 +51,11 @@ extension LinkPlan {
         }
         func hasReverse(_ arc: Arc) -> Bool { codes.contains(code(arc.destination, arc.source)) }
 
-        let isDirected = (input.isHeap && !arcs.isEmpty) || !arcs.allSatisfy(hasReverse)
-        let isDirectedTree = isDirected && input.arity != nil
+        // In a tiny heap, each arc may happen to have a reverse, but it is still drawn as
+        // directed. A picture without any arcs has no directions to show.
+        let isHeapWithArcs = input.isHeap && !arcs.isEmpty
+        let isDirected = isHeapWithArcs || !arcs.allSatisfy(hasReverse)
+        let isDirectedTree = isDirected && isTree
         var classified = ClassifiedArcs(isDirected: isDirected)
         for arc in arcs {
             let source = arc.source
@@ -62,7 +68,9 @@ extension LinkPlan {
                 continue
             }
 
-            // An arc shares a line with its reverse; in a directed tree, only if both were added.
+            // An arc usually shares a line with its reverse. In a directed tree, a branch keeps a
+            // one-way line, and its reverse gets a label or, if added, a line of its own. So only
+            // two added arcs share a line there.
             let mayShareLine =
                 !isDirectedTree || (isAdded && input.added.contains(Arc(destination, source)))
             let isMutual = mayShareLine && hasReverse(arc)

@@ -16,10 +16,12 @@ extension LinkPlan {
     /// The bulges for a slanted line without any curve.
     private static let noBulge: [Double] = [0]
 
+    private var areNodesSingleCells: Bool { !hasNames }
+
     /// Adds the lines, and returns the pairs for which there is no room. The simplest shapes come
     /// first, because each line is an obstacle for later ones. The forks of a tree leave room for
     /// the labels of nodes that start in `labelRows`.
-    mutating func routeLines(_ pairs: [Pair], clearingLabelsOf labelRows: Set<Int> = [])
+    mutating func routeLines(_ pairs: [Pair], leavingRoomForLabelsIn labelRows: Set<Int> = [])
         -> [Pair]
     {
         var rest = pairs
@@ -27,10 +29,10 @@ extension LinkPlan {
 
         // Two cases do without the full search: nodes that glide to a new layout or are single
         // cells, and links that may change in every frame, whose detours would jump about.
-        if input.isMoving || !hasNames { return routeBehindNodes(rest) }
+        if input.isMoving || areNodesSingleCells { return routeBehindNodes(rest) }
         if input.isVolatile { return routeWithoutDetours(rest) }
 
-        if isTree { rest = routeBranches(rest, clearingLabelsOf: labelRows) }
+        if isTree { rest = routeBranches(rest, leavingRoomForLabelsIn: labelRows) }
         rest = routeStraight(rest)
 
         // Among horizontal and vertical lines, a detour looks better than a curve.
@@ -68,24 +70,31 @@ extension LinkPlan {
         }
     }
 
-    /// Adds the forks from the parents of a tree to their children.
-    private mutating func routeBranches(_ pairs: [Pair], clearingLabelsOf labelRows: Set<Int>)
+    /// Adds the forks of a tree. A fork is the set of lines from one parent to its children.
+    private mutating func routeBranches(_ pairs: [Pair], leavingRoomForLabelsIn labelRows: Set<Int>)
         -> [Pair]
     {
-        // In a crowded tree, parents are to the left of their children, so forks run to the right.
-        // The first fork takes the best row, and a fork that finds it taken tries the row below.
-        // So `b` must come first. With `a` in the upper row, the way down from `b` would be cut.
+        // In a crowded tree, forks run to the right, and the first to be routed gets the upper row.
+        // That must be the right one, `b`. Otherwise, the line from `a` would block its way down.
         //
-        //     a   b
-        //     │   ╰─────╮
-        //     ╰─────╮   │
-        //           c   d
+        //     b first          a first
+        //     a   b            a   b
+        //     │   ╰─────╮      ╰───╳─╮
+        //     ╰─────╮   │            │
+        //           c   d            c   d
+        //
+        // The pairs are in the order of their source nodes, which is left to right in each layer.
         let rightToLeft: [Pair] = pairs.reversed()
         return rightToLeft.filter { pair in
             guard isBranch(pair.source, pair.destination) else { return true }
-            let stemRows = labelRows.contains(input.boxes[pair.source].row) ? LinkLabel.rows : 0
-            let elbow = router.elbow(from: pair.source, to: pair.destination, stemRows: stemRows)
-            return !tryToAdd(pair, elbow, bundle: pair.source)
+            let parent = pair.source
+
+            // If the parent's layer has labels below it, the line first runs straight down past
+            // them. That piece is its stem.
+            let stemRows = labelRows.contains(input.boxes[parent].row) ? LinkLabel.rows : 0
+            let elbow = router.elbow(from: parent, to: pair.destination, stemRows: stemRows)
+            // Lines of the same bundle may join, so those of one parent merge into a fork.
+            return !tryToAdd(pair, elbow, bundle: parent)
         }
     }
 
@@ -117,7 +126,7 @@ extension LinkPlan {
 
     /// Adds the lines of links that the user has added, without moving any other line.
     mutating func routeAdded(_ pairs: [Pair]) -> [Pair] {
-        if input.isMoving || !hasNames { return routeLines(pairs) }
+        if input.isMoving || areNodesSingleCells { return routeLines(pairs) }
 
         router.searchBudget = max(router.searchBudget, Self.searchBudgetForAddedLinks)
         return pairs.filter { pair in

@@ -82,17 +82,14 @@ struct LinkPlan: Sendable {
         let added = classified.lines.filter(isAdded)
         let original = thinOut(classified.lines.filter { !isAdded($0) })
 
-        // Route the topology's own links. A link without room for its line gets a label instead,
-        // unless `thinOut` has left out links anyway.
+        // Route the topology's own links, and then place the labels.
         let labelRows = Set(classified.labelled.map { input.boxes[$0.source].row })
-        let unrouted = routeLines(original, clearingLabelsOf: labelRows)
-        let labelsUnrouted = hasNames && !omitsLinks
-        addLabels(for: classified.labelled + (labelsUnrouted ? unrouted : []))
+        let unrouted = routeLines(original, leavingRoomForLabelsIn: labelRows)
+        addLabels(for: classified.labelled + fallingBackOnLabels(unrouted))
 
-        // Added links come last, so that they move no other line. They too fall back on labels only
-        // while no link is missing, and by now the labels above may have run out of room.
+        // Added links come last, so that they move no other line.
         let unroutedAdded = routeAdded(added)
-        if hasNames && !omitsLinks { addLabels(for: unroutedAdded) }
+        addLabels(for: fallingBackOnLabels(unroutedAdded))
 
         // The explanations take whatever room is left.
         if isTree { explanations = LabelPlacement(input, router: router).explanations(of: labels) }
@@ -162,9 +159,9 @@ struct LinkPlan: Sendable {
             omitsLinks = true
         }
 
-        // Rows of nodes that touch have no room for lines between them. A few of these links could
-        // make detours at the edges, but that would suggest another graph.
-        // Trees and winding lines of nodes are exempt: they have forks and U-turns for such links.
+        // A pair is *stacked* if one node is right above the other, with no row for a line between
+        // them. If many are, a few could make detours at the edges, but that would suggest another
+        // graph. Trees and winding lines of nodes keep such links: they have special routes.
         let mayOmitStacked = hasNames && !isTree && !input.isSerpentine
         if mayOmitStacked, kept.count(where: isStacked) > input.boxes.count / 2 {
             kept = kept.filter { !isStacked($0) }
@@ -192,7 +189,8 @@ struct LinkPlan: Sendable {
 
         let source = NodeID(pair.source)
         let destination = NodeID(pair.destination)
-        // A fork's bundle is the index of its parent, so the other bundles start above the nodes.
+        // In a tree, the lines from a parent to its children use the parent's index as their
+        // bundle. The other bundles therefore start above the indices of the nodes.
         let ownBundle = input.boxes.count + links.count
         router.add(route, bundle: bundle ?? ownBundle)
         routedArcs[pair.source].append((destination, links.count))
@@ -205,6 +203,14 @@ struct LinkPlan: Sendable {
     }
 
     // MARK: Labels
+
+    /// Returns the pairs that get a label because their line found no room: all of them, or none.
+    ///
+    /// Such labels keep the picture complete. Once it `omitsLinks`, it is incomplete anyway, and
+    /// the note "some links are hidden" covers these pairs too.
+    private func fallingBackOnLabels(_ unrouted: [Pair]) -> [Pair] {
+        hasNames && !omitsLinks ? unrouted : []
+    }
 
     /// Adds labels for the arcs of the pairs. Later lines go around the labels.
     private mutating func addLabels(for pairs: [Pair]) {

@@ -33,8 +33,9 @@ extension ClusterPicture {
         let isImportant = batch.standsOut && message.role == .useful
         if isBusy && !isImportant { return false }
 
-        // Some messages must not fly at all, such as those that would cross the drawn tree of the
-        // heap topology. `drawMessages` may put an arrowhead beside their receiver instead.
+        // The plan keeps some messages from flying, such as those that would cross the drawn tree
+        // of the heap topology. They are shown only at the two ends of their way, at the sender
+        // and the receiver, which is left to `drawMessages`.
         if plan.isShownAtEnds(from: message.source, to: message.destination) { return false }
 
         guard let place = place(of: message, isProminent: true) else { return false }
@@ -49,8 +50,8 @@ extension ClusterPicture {
     mutating func drawOnLine(_ batch: ShownBatch, of link: LinkPlan.Link) -> Bool {
         let message = messages[batch.index]
         var steps = link.route(from: message.source).steps[...]
-        // The last cell of a one-way link is left to its arrowhead, unless the line bends there, as
-        // at the end of a tree's fork.
+        // The last cell of a one-way link holds the link's arrowhead. The batch keeps off that cell
+        // if the line runs straight through it. If the line bends there, the batch may cover it.
         let endsStraight = steps[steps.count - 1].isStraight
         if !link.isMutual, steps.count > 1, endsStraight { steps.removeLast() }
 
@@ -116,18 +117,21 @@ extension ClusterPicture {
         // In a busy picture, a two-way link is expected to carry a batch in each direction.
         let isSharedByTwoBatches = link.isMutual && isBusy
 
-        // On a horizontal link, the size lies along the line. One cell of the line stays visible,
-        // and each batch needs a cell for its head. So the 9 cells of `◂[2]─[5]▸` give each size 3.
+        // On a horizontal link, the size lies along the line. For example, the 9 cells of
+        // `◂[2]─[5]▸` are one of visible line, and four for each batch: its head and its size.
         if isHorizontal {
             let batchCount = isSharedByTwoBatches ? 2 : 1
-            return (steps.count - 1) / batchCount - 1
+            let visibleLineCells = 1
+            let headCells = 1
+            let cellsPerBatch = (steps.count - visibleLineCells) / batchCount
+            return cellsPerBatch - headCells
         }
 
         // On a vertical or slanted link, the size sticks out sideways, so the link's length sets no
-        // limit. Two cells are too few for brackets.
+        // limit. But two batches between small nodes are limited to the width of a bare `12`.
         let hasSmallNodes = layout.size.rows == 1
-        let omitsBrackets = isSharedByTwoBatches && hasSmallNodes
-        return omitsBrackets ? 2 : Int.max
+        let widthOfTwoDigits = 2
+        return isSharedByTwoBatches && hasSmallNodes ? widthOfTwoDigits : Int.max
     }
 
     /// Returns the shape of a batch. Given a `heading`, it has an arrowhead in `cell`; otherwise it

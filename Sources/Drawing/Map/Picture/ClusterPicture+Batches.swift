@@ -15,7 +15,7 @@ import Text
 /// all. This file chooses the batches, and shows those whose link is a label.
 /// `ClusterPicture+BatchSizes.swift` finds room for the others.
 extension ClusterPicture {
-    /// The grey of ordinary text. The style's name does not refer to the labels of links.
+    /// The grey of ordinary text.
     static var greyBatchStyle: Style { .label }
 
     /// A batch that has been chosen to be drawn.
@@ -52,19 +52,25 @@ extension ClusterPicture {
             let isFirstOnArc = shownArcs.insert(arc).inserted
             guard isFirstOnArc else { continue }
 
-            let style: Style =
-                switch ranks[index] {
-                case .selected: .selected
-                case .carryingFocus: .batch
-                // A featured message has the value in focus, if the picture has such a value.
-                case .featured: hasFocus ? .batch : Self.greyBatchStyle
-                case .repair, .useful, .redundant: Self.greyBatchStyle
-                case .lost: .faint
-                }
+            let style = Self.batchStyle(for: ranks[index], hasFocus: hasFocus)
             let isDrawn = draw(ShownBatch(index: index, size: size, style: style))
             if !isDrawn { rest.append(index) }
         }
         return rest
+    }
+
+    /// Returns the style of a batch. `.batch` is the colour for the value in focus.
+    private static func batchStyle(for rank: Rank, hasFocus: Bool) -> Style {
+        switch rank {
+        case .selected: .selected
+        // It has the value in focus, and brings its receiver something new. In a quiet picture
+        // without a focus, any message that brings something new has this rank.
+        case .featured: hasFocus ? .batch : greyBatchStyle
+        // It has the value in focus, but nothing that its receiver lacks.
+        case .carryingFocus: .batch
+        case .repair, .useful, .redundant: greyBatchStyle
+        case .lost: .faint
+        }
     }
 
     /// Draws a batch. Returns false if it has no room.
@@ -84,7 +90,8 @@ extension ClusterPicture {
     /// would read as the number of a node.
     private mutating func draw(_ batch: ShownBatch, on label: LinkLabel) {
         guard !hasMessage(at: label.markCell) else { return }
-        // Without a size, only the colour shows the batch, so a grey batch gets a colour here.
+        // A label at rest is grey too, so a grey batch would hardly show. It takes the style
+        // `.useful` here, while a batch with the value in focus keeps the style `.batch`.
         let isGrey = batch.style == Self.greyBatchStyle
         write(label, style: isGrey ? .useful : batch.style)
         // Claim the label, so that later messages leave it alone.

@@ -33,15 +33,17 @@ extension ClusterPicture {
         markArrivalsOfFollowedValue()
     }
 
-    /// Draws an arrow beside each node at which the followed value arrived without crossing the
-    /// picture. Such links are "shown at their ends": those that are meant to have a label, whether
-    /// or not it found room, and in the heap topology all that have no line.
+    /// Draws an arrow, as in `▸ n8`, at each node that got the followed value over a link which the
+    /// plan shows only at its ends, such as a label. No line shows that arrival.
     private mutating func markArrivalsOfFollowedValue() {
         // Entry i of `sources` is the node from which node i got the value.
         for (index, source) in (pane.followed?.sources ?? []).enumerated() {
-            guard let source, plan.isShownAtEnds(from: source, to: NodeID(index)),
-                let port = port(of: NodeID(index))
-            else { continue }
+            let receiver = NodeID(index)
+            guard let source, plan.isShownAtEnds(from: source, to: receiver) else { continue }
+
+            // A node's port is a cell next to it for such arrows. The arrow points from there at
+            // the node, wherever the source is.
+            guard let port = port(of: receiver) else { continue }
             canvas[port.cell] = Cell(glyph: glyphs.arrows[port.heading.rawValue], style: .tree)
         }
     }

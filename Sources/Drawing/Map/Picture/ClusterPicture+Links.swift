@@ -30,6 +30,7 @@ extension ClusterPicture {
         }
 
         // Some protocols let a node choose its own peers, to which the plan may have no lines.
+        // If nodes are drawn in groups, the plan knows only the groups, and cannot route to a node.
         let hasChosenPeers = pane.chosenLinks != nil
         if plan.omitsLinks || (hasChosenPeers && !layout.isGrouped) { drawOmittedLinks() }
 
@@ -93,27 +94,39 @@ extension ClusterPicture {
         }
     }
 
-    /// Draws a link that the user has added over the lines that it crosses, with a plus sign in its
-    /// middle. It forms a junction with a line that it runs along, or would hide completely.
+    /// Draws the line of a user-added link on top of other lines, with a plus sign in its middle.
     private mutating func drawAdded(_ link: LinkPlan.Link) {
         for step in link.route.steps {
-            let below = plan.router.strokes[step.cell]
-            // A cell that the plan already gives to this line keeps its present weight.
-            var glyph = below == step.stroke ? canvas[step.cell].glyph : step.stroke.glyph
-            // `own` and `other` have a bit for each side of the cell that their line leads to.
-            if case .box(let own) = step.stroke, case .box(let other)? = below, own != other {
-                let runsAlong = own & other != 0
-                // The other line is only this one cell long if all its sides lead into nodes.
-                let wouldHideOther = Direction.all.allSatisfy { side in
-                    let leadsThere = other & side.bit != 0
-                    return !leadsThere || isCovered(step.cell.moved(side))
-                }
-                if runsAlong || wouldHideOther { glyph = LineWeight.light[Int(own | other)] }
-            }
+            let glyph = glyphOfAddedLine(at: step)
             canvas[step.cell] = Cell(glyph: glyph, style: .addedLink)
         }
         let hasCellBetweenEnds = link.route.steps.count > 2
         if hasCellBetweenEnds { canvas[link.route.middle].glyph = "+" }
+    }
+
+    /// Returns the glyph for one cell of an added line.
+    private func glyphOfAddedLine(at step: LinkRoute.Step) -> Unicode.Scalar {
+        // The plan has one stroke per cell. Where lines meet, that is the stroke of the earlier
+        // line, or a blend of both. If it is this line's, keep the glyph and its weight.
+        let planned = plan.router.strokes[step.cell]
+        if planned == step.stroke { return canvas[step.cell].glyph }
+
+        // Only box-drawing lines can form a junction. `own` and `other` have a bit for each side of
+        // the cell that their line leads to.
+        guard case .box(let own) = step.stroke, case .box(let other)? = planned else {
+            return step.stroke.glyph
+        }
+
+        // The added line usually hides the other line in this cell. They form a junction instead if
+        // they run along each other, or if this cell is all there is of the other line.
+        let runsAlong = own & other != 0
+        let isOtherOneCellLong = Direction.all.allSatisfy { side in
+            let leadsThere = other & side.bit != 0
+            let isNodeOrLabelThere = isCovered(step.cell.moved(side))
+            return !leadsThere || isNodeOrLabelThere
+        }
+        return runsAlong || isOtherOneCellLong
+            ? LineWeight.light[Int(own | other)] : step.stroke.glyph
     }
 
     /// Draws a cut link, with a gap in every fourth cell, starting two cells from its middle:

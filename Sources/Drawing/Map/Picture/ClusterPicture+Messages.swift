@@ -10,7 +10,8 @@ import Engine
 /// ──·◆────   anti-entropy             ━•━◦━━━━   a link under load
 /// ```
 ///
-/// In a picture with many messages (`isBusy`), the unimportant ones take less room.
+/// In a picture with many messages (`isBusy`), the unimportant ones take less room. Such a
+/// *quiet* message gets no tail, and is left out where it would obscure a line.
 extension ClusterPicture {
     /// Returns the messages to draw, including calls to services such as a key-value store.
     static func visibleMessages(in pane: ClusterPane) -> [InFlightMessage] {
@@ -38,19 +39,17 @@ extension ClusterPicture {
             nonempty.filter { ranks[$0] == rank }
         }
 
-        // 1. The batches, and the heads of the other messages.
-        let remaining = drawBatches(among: mostImportantFirst, ranks: ranks)
+        // 1. The batches, and then a head for each message that `drawBatches` has handed back.
+        let needingHeads = drawBatches(among: mostImportantFirst, ranks: ranks)
         var tails: [(index: Int, place: MessagePlace, style: Style, rank: Rank)] = []
-        for index in remaining {
+        for index in needingHeads {
             let message = messages[index]
             let rank = ranks[index]
-            // A quiet message gets no tail, and is left out where it would obscure a line. A
-            // remaining message can have several values too: it may be one of anti-entropy, or a
-            // batch whose size found no room.
-            let hasManyRedundantValues = rank == .redundant && message.content.valueCount > 1
-            let isQuiet = (isBusy && !rank.isProminent) || hasManyRedundantValues
+            let isQuiet = self.isQuiet(message, rank)
 
             // If the link is shown as a label, such as `→n6`, the message lights up that label.
+            // Its head also appears on whichever side of the receiver has room, so it is offered
+            // in all directions.
             if plan.isShownAtEnds(from: message.source, to: message.destination) {
                 let heads = Direction.all.map { headCell(of: message, rank, heading: $0) }
                 lightLabel(for: index, heads: heads, isQuiet: isQuiet)
@@ -78,6 +77,13 @@ extension ClusterPicture {
         if nonempty.count < messages.count { drawEmptyBatches() }
     }
 
+    /// Returns true for an unimportant message in a busy picture. A redundant message with several
+    /// values, such as anti-entropy between nodes that agree, is quiet in any picture.
+    private func isQuiet(_ message: InFlightMessage, _ rank: Rank) -> Bool {
+        if isBusy && !rank.isProminent { return true }
+        return rank == .redundant && message.content.valueCount > 1
+    }
+
     // MARK: Cells
 
     /// Returns the message that is drawn at a cell or, failing that, right beside it.
@@ -93,8 +99,7 @@ extension ClusterPicture {
         guard !hasMessage(at: cell), !isCovered(cell), canvas.bounds.contains(cell) else {
             return false
         }
-        // `drawRepairs` draws all heavy lines in this style. It is named after their chief use: the
-        // message that crossed a partition after it had healed.
+        // The style `.crossing` is that of the heavy lines which `drawRepairs` draws.
         let isOnRepairLine = canvas[cell].style == .crossing
         return !isOnRepairLine
     }

@@ -10,8 +10,9 @@ import Text
 /// ```
 ///
 /// Here, n10 has queued three values for its next batch. The note of n11 tells when it got the
-/// value in focus, the value whose spread the picture shows. Nodes that are too small for more than
-/// their number (`layout.showsNumbers`) get neither note.
+/// value in focus, the value whose spread the picture shows: after about three units of time, whose
+/// length the legend gives. Nodes that are too small for more than their number
+/// (`layout.showsNumbers`) get neither note.
 extension ClusterPicture {
     /// Draws the length of the node's queue or, failing that, its arrival time. The time needs a
     /// note only if the terminal has too few colours to show it by the colour of the tile.
@@ -32,14 +33,15 @@ extension ClusterPicture {
     /// Draws the arrival time, such as `+3`, outside the tile, where it cannot be taken for a name
     /// or a value.
     private mutating func drawArrival(at index: Int) {
-        // If `drawRepairs` had no room for the line of a message, it has written "from" and "to" at
-        // the message's two nodes, the `crossingEnds`. They get no second note.
+        // A repair, a message that brings missed values, may have found no room for its line. Its
+        // sender and receiver (`crossingEnds`) then already have the notes "from" and "to".
         let hasFromOrToNote = crossingEnds.contains(NodeID(index))
         guard !layout.showsNumbers, !hasFromOrToNote,
             let mark = pane.arrivalMap?.mark(at: index)
         else { return }
-        // With few colours, a node whose value was held up by a fault (a late node) has a colour of
-        // its own, and needs no mark.
+
+        // The terminal has either no colours, or just enough for "on time" and "late" (held up by a
+        // fault). In the second case, `.digitsOnColors`, a late node's colour says it all.
         if scale == .digitsOnColors, pane.arrivalMap?.isLate(at: index) == true { return }
         annotate(index, with: mark, style: .faint)
     }
@@ -72,8 +74,7 @@ extension ClusterPicture {
             (-1...width).allSatisfy { offset in
                 let cell = Point(column: start.column + offset, row: start.row)
                 let isMargin = offset == -1 || offset == width
-                if isMargin { return !isCovered(cell) && !hasMessage(at: cell) }
-                return isVacant(cell) && canvas[cell] == .blank && !isOnWall(cell)
+                return isMargin ? mayTouchText(cell) : mayHoldText(cell)
             }
         }
         guard let start else { return false }
@@ -81,4 +82,13 @@ extension ClusterPicture {
         return true
     }
 
+    /// Returns true if `cell` has no node, label or message, which would run together with a text.
+    private func mayTouchText(_ cell: Point) -> Bool { !isCovered(cell) && !hasMessage(at: cell) }
+
+    /// Returns true if `cell` is free for text. A blank on the canvas is not enough, because some
+    /// things may be drawn after the text: nodes, which `isVacant` rules out, and the wall, which
+    /// is the line between the sides of a partition.
+    private func mayHoldText(_ cell: Point) -> Bool {
+        isVacant(cell) && canvas[cell] == .blank && !isOnWall(cell)
+    }
 }

@@ -39,8 +39,8 @@ extension ClusterPicture {
         if !plan.input.isMoving { drawHeavyLines() }
     }
 
-    /// Draws a `◆` beside each repaired node that still holds the value in focus, except for the
-    /// receiver of the crossing, which `drawHeavyLines` marks.
+    /// Draws a `◆` beside each repaired node that still holds the value in focus. The receiver of
+    /// the crossing needs none: it gets the arrowhead of the heavy line, or the word "to".
     private mutating func markRepairedNodes() {
         guard let repaired = pane.arrivalMap?.repairedNodes, let holders = pane.focus?.holders
         else {
@@ -68,7 +68,8 @@ extension ClusterPicture {
             let name = crossing.isByAntiEntropy ? pane.repairName : nil
             arcs.append(HeavyArc(arc: LinkPlan.Arc(from: source, to: crossing.node), name: name))
         }
-        // A picture of groups has no heavy lines. Only the crossing is shown, by words at its ends.
+        // If the nodes are drawn in the frames of groups, such as data centres, no line finds room.
+        // The crossing stays in the list to get the words "from" and "to"; the trails are left out.
         guard !layout.isGrouped else { return arcs }
 
         for trail in pane.repairs {
@@ -126,6 +127,7 @@ extension ClusterPicture {
 
     private mutating func drawHeavy(_ route: LinkRoute) {
         // The wall of a partition is a heavy line too, and only colour would tell the two apart.
+        // On a terminal without colours, where nodes show times as `.digits`, the line is double.
         let isColorless = scale == .digits
         let weight = isColorless ? LineWeight.double : strongLines
         for step in route.steps {
@@ -204,40 +206,5 @@ extension ClusterPicture {
                 canvas[line.path.cell(at: step)] = Cell(glyph: glyphs.tail, style: .repair)
             }
         }
-    }
-}
-
-extension ClusterPane {
-    /// The largest number of repairs whose lines can be told apart.
-    private static let maxRepairs = 3
-
-    /// The trails of the repairs that brought the most values, largest first.
-    var repairs: [MessageTrail] {
-        let all = trails.filter { $0.result == .repaired }
-        return Array(all.sorted { $0.repairedCount > $1.repairedCount }.prefix(Self.maxRepairs))
-    }
-
-    /// Returns a sentence about the largest repair whose trail is on the map, in at most `columns`;
-    /// nil if there is none, or if the map is about the value that crossed a cut.
-    package func repairCaption(within columns: Int) -> StyledText? {
-        guard crossing == nil, let repair = repairs.first else { return nil }
-
-        let name = repairName.prefix(1).uppercased() + repairName.dropFirst()
-        let source = snapshot.names[repair.source]
-        let receiver = snapshot.names[repair.destination]
-        let values = repair.repairedCount.grouped("missing value")
-        let sentences = [
-            "from \(source) has brought \(values) to \(receiver).",
-            "brought \(values) to \(receiver).",
-        ].map { StyledText(name, .crossing) + .label(" \($0)") }
-        return sentences.first { $0.columns <= columns }
-    }
-
-    /// The word for a message that repairs a loss.
-    var repairName: String {
-        let spreading = snapshot.scenario.broadcastProtocol
-        let hasAntiEntropy = spreading.antiEntropy != nil
-        if hasAntiEntropy { return "gossip" }
-        return spreading.repair?.name ?? "repair"
     }
 }

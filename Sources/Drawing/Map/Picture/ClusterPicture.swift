@@ -40,14 +40,16 @@ struct ClusterPicture {
     /// The number of `messages` that are not empty batches.
     let nonemptyMessageCount: Int
     /// Entry i is the number of messages on `plan.links[i]`, without those that a cut will stop.
-    /// A link with more traffic is drawn brighter or heavier. If the nodes send batches, the
-    /// entries stay 0.
+    /// A link with more traffic is drawn brighter or heavier. That applies only to protocols
+    /// without batches; for the others, nothing is counted.
     private(set) var traffic: [Int]
     /// The index in `messages` of the message that is drawn in a cell, or else `noMessage`.
     var messageAt: CellMap<Int32>
-    /// The two nodes of a repair whose heavy line found no room; usually empty. `drawRepairs` sets
-    /// them, and writes "from" and "to" beside them. `drawNodes` later gives them a colour of their
-    /// own. The name comes from the typical case, the repair that crossed a healed cut.
+    /// The sender and the receiver of a repair that has no room for its line; usually empty.
+    ///
+    /// A notable repair, such as the first to cross a healed cut (`pane.crossing`), is drawn as a
+    /// heavy line. Without room for that, `drawRepairs` writes "from" and "to" beside its nodes,
+    /// and stores them here, so that `drawNodes` gives them a colour of their own.
     var crossingEnds = NodeSet()
 
     /// The largest number of messages for which a picture is not `isBusy`.
@@ -109,6 +111,8 @@ struct ClusterPicture {
         drawLabels()
 
         // 2. Messages: those that have just arrived, those in flight, and those that were lost.
+        // A trail is the path of a message that was too quick to be seen in flight. If a cut has
+        // stopped the message, its trail ends early, in a cell that gets a cross in step 3.
         let stoppedTrailEnds = drawTrails()
         drawRepairs()  // heavy lines for the message that crossed a cut, and the largest repairs
         drawMessages()
