@@ -21,8 +21,8 @@ final class ClusterMember: Sendable {
     /// Gossip with one such value still fits in `Packet.lineLimit`, unless a protocol adds fields
     /// of its own.
     ///
-    /// That line limit applies only between nodes, because our nodes refuse longer lines. A reply
-    /// to a client may be longer: the reply to a read holds all values, and cannot be split.
+    /// Only our nodes refuse longer lines; Maelstrom reads lines of any length. So a reply to a
+    /// client may be longer: the reply to a read holds all values, and cannot be split.
     let messageSizeLimit: Int
 
     init(name: String, names: NodeNames) {

@@ -173,8 +173,8 @@ struct ServiceHost: Sendable {
 /// The services that the protocol's node asks of its host, apart from `send` above.
 extension ServiceHost: NodeHost {
     /// The margin by which a time-critical message is sent early, because real processes run late.
-    /// The value is tuned: without a margin, messages missed their deadline by up to 20 ms when 25
-    /// nodes ran on two busy cores.
+    /// With 25 processes on two busy cores, nearly all messages came less than 40 ms late. Without
+    /// a margin, values missed the hub's batch by up to 20 ms.
     var headStart: TimeSpan { .milliseconds(30) }
 
     // MARK: Values

@@ -23,7 +23,7 @@ import Engine
 /// Some protocols also send control messages of their own, such as Plumtree's `graft`. A control
 /// message adds the key `says`, and may add `about`, `numbers` and `data` (see `ControlMessage`):
 ///
-///     {"type":"gossip","messages":[],"says":"graft","about":[7],"numbers":[2]}
+///     {"type":"gossip","messages":[],"repair":true,"says":"graft","about":[7]}
 public struct Gossip: Hashable, Sendable {
     /// The purpose of a message: `dissemination` for new values, or one of the keys in the table.
     public enum Purpose: Hashable, Sendable {
@@ -51,8 +51,8 @@ public struct Gossip: Hashable, Sendable {
         let named: [JSONValue]
         /// Numbers whose meaning is up to the protocol.
         let numbers: [Int]
-        /// The extra data of a protocol file (a protocol written in Python); empty if there is
-        /// none.
+        /// The extra data of a protocol file (a protocol written in Python), such as `{'ttl': 3}`;
+        /// empty if there is none.
         var data = ""
     }
 
@@ -77,7 +77,7 @@ extension Gossip {
     /// Returns the gossip as a message for the engine's node. Adds new values to `interner`.
     func message(_ interner: inout MessageInterner) -> Message.Content {
         let values = messages.map { interner.number(of: $0) }
-        // The engine calls any message that asks for a reply a request.
+        // The engine calls an anti-entropy message that asks for a reply a request.
         let kind: Message.Kind =
             switch purpose {
             case .dissemination: .dissemination

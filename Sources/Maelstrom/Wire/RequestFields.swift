@@ -141,7 +141,7 @@ struct RequestFields {
     /// The control message, which is a message of the protocol's own; nil if the body has no
     /// `says`. The keys `about`, `numbers` and `data` are optional:
     ///
-    ///     {"type":"gossip","messages":[],"says":"graft","about":[7],"numbers":[2]}
+    ///     {"type":"gossip","messages":[],"repair":true,"says":"graft","about":[7]}
     private var controlMessage: Gossip.ControlMessage? {
         get throws(RequestError) {
             if body["says"] == nil { return nil }
