@@ -2,8 +2,8 @@ import Drawing
 import Engine
 
 /// The outcome of a judged run, below the header in every view: in one line, or for a projector in
-/// large letters. Each `Outcome` has a word, such as `3d NOT PASSED`, and a reason. A run is judged
-/// if its nodes are real programs, or if it takes a challenge, an exercise with a name such as 3d.
+/// large letters. Each `Outcome` has a word, such as `3d NOT PASSED`, and a reason.
+/// `DashboardState.hasOutcome` decides which runs are judged.
 ///
 /// ```
 ///  challenge  3d NOT PASSED  77.6 msgs/op, limit 30

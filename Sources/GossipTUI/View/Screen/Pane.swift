@@ -3,7 +3,7 @@ import Engine
 import Text
 
 /// A part of the screen with a title, such as the log. `Screen` draws the frame and the title, and
-/// lets the pane fill the inside. If `ScreenLayout` has no room for a frame, it shows the summary.
+/// lets the pane fill the inside. A pane without room for a frame may get a line for its summary.
 protocol Pane {
     /// The name and, after ` ── `, an optional description: `path to n5 ── value 3`.
     var title: String { get }

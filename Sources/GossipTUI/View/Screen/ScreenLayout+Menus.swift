@@ -8,8 +8,8 @@ extension ScreenLayout {
     /// The width of a menu in a lesson.
     private static let lessonMenuColumns = 80
 
-    /// The area for menus. On the main screen, it covers the panes beside the map rather than the
-    /// map, if they are wide enough.
+    /// The area for menus. To hide little of the cluster, the main screen offers the panes to the
+    /// right of the map, if they are wide enough.
     var popupArea: Rect {
         let showsSeveralClusters = content.filling == .clusters
         if showsSeveralClusters { return lowerPart }

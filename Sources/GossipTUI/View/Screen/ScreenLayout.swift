@@ -149,7 +149,8 @@ struct ScreenLayout: Hashable {
     /// Returns true if the pane has a frame.
     func hasFrame(for pane: PaneKind) -> Bool { frame(of: pane) != nil }
 
-    /// Returns true if the pane is on the screen at all, with a frame or as a summary line.
+    /// Returns true if the pane is on the screen at all, with a frame or as a summary line. Some
+    /// details, such as the log, are fetched only while their pane is visible.
     func isVisible(_ pane: PaneKind) -> Bool {
         hasFrame(for: pane) || lines.contains { $0.pane == pane }
     }

@@ -154,10 +154,8 @@ extension LatencyPane {
         let groups = snapshot.missingValues
         guard let largest = groups.first else { return nil }
 
-        // Real nodes have a verdict with its own count of lost values, so give no second number.
-        // Say instead why the two measures may differ. A value that some node lacks has no true
-        // latency. It can still have a stable one, since that depends only on what clients have
-        // read, and the last reads may have gone to nodes that hold the value.
+        // The verdict on real nodes has its own count of lost values, which goes by the clients'
+        // reads. A second count would confuse.
         if isJudged { return StyledText("lost values are only in stable", .fail) }
 
         let count = groups.reduce(0) { $0 + $1.count }

@@ -15,6 +15,7 @@ extension TradeOffPane {
     /// The columns that the caption leaves free for the vertical axis, its labels, and blanks.
     private static let columnsBesideCaption = 8
     /// The fixed axis ranges of a chart with limits, in milliseconds and messages per operation.
+    /// They include every combination that the search for the challenges tries.
     private static let challengeRanges = (latencies: 70.0...12_000.0, messages: 0.25...800.0)
 
     /// The series of points, in drawing order.
