@@ -295,9 +295,13 @@ struct LatencyMapParser {
 
         var gaps: [Direction] = []
         let means = try groups.indices.map { from in
-            lazy var paths = RouteCache.times(from: NodeID(from), nodeCount: groups.count) {
-                group, relax in
-                for (target, mean) in arcs[group.index] { relax(target, mean) }
+            // Only a row with a gap needs the search for the fastest paths.
+            var paths: [Int64] = []
+            if given[from].contains(nil) {
+                paths = RouteCache.times(from: NodeID(from), nodeCount: groups.count) {
+                    group, relax in
+                    for (target, mean) in arcs[group.index] { relax(target, mean) }
+                }
             }
             return try groups.indices.map { to in
                 if let mean = given[from][to] { return mean }
