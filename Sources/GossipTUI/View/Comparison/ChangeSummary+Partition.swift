@@ -65,8 +65,8 @@ extension ChangeSummary {
     private static func effectOfCut(between sides: PartitionSides, in snapshot: ClusterSnapshot)
         -> [String]
     {
-        // A one-way cut has exactly two sides, with the numbers 0 and 1. `openDirection` has the
-        // numbers of the sides from and to which messages still pass. The opposite way is blocked.
+        // Only a one-way cut between two sides has an `openDirection`: the numbers (0 and 1) of the
+        // sides from and to which messages still pass. The opposite way is blocked.
         if let open = snapshot.openDirection {
             let sidesByNumber = sides.both
             let blockedSender = sidesByNumber[open.to]

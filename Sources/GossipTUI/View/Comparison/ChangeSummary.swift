@@ -93,7 +93,7 @@ extension Comparison {
 }
 
 extension ClusterCommands {
-    /// True if links are cut, and the key that switches a cut on and off would heal them.
+    /// True if links are cut, and the key that switches a cut on and off would try to heal them.
     fileprivate var hasCutToHeal: Bool { toggleHeals }
 
     /// The user's next step towards a comparison, which needs a new value that meets no fault: end

@@ -140,8 +140,8 @@ struct MapHeadline {
         }
 
         // If the histogram counts single deliveries to nodes, its maximum can exceed `toLastNode`,
-        // which counts only values that have reached all nodes. The headline then shows the
-        // histogram's maximum.
+        // which counts only values that have reached all nodes. An example is a delivery to a node
+        // that was down. The headline then shows the histogram's maximum.
         if measure == .delivery, let toAnyNode = maximum(.delivery), toAnyNode != toLastNode {
             let deliveries = statistics.deliveries.count.grouped("delivery", plural: "deliveries")
             return ProtocolState.Headline(

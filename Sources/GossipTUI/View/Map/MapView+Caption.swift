@@ -8,7 +8,7 @@ import Engine
 ///
 /// Two traits of the dashboard's mode matter here. A lesson `isNarrated`: it has its own text below
 /// the picture. While its question is open, it `withholdsAnswer`, and the caption must not say
-/// whether or when the value will arrive.
+/// whether the value will reach all nodes.
 extension MapView {
     /// Returns the caption of `pane`, by the first rule that applies:
     ///

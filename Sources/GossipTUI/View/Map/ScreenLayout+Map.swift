@@ -163,8 +163,7 @@ extension ScreenLayout {
     /// The panes that may get a frame in a single column, with their heights, most important first.
     /// The order and the heights are a matter of taste.
     private var panesBelowMap: [PaneHeight] {
-        // A run has a path pane if its senders are slow, and the time of each hop is then the main
-        // interest. So the explaining pane comes first, and the traffic stays a line. That place is
+        // With a path, the explaining pane comes first, and the traffic stays a line. That place is
         // sized for the path, and keeps its size if advice or a change's summary takes it over.
         if content.hasPath {
             return [

@@ -89,7 +89,7 @@ extension ScreenLayout {
     }
 
     /// Returns the statistics, the values and the latency. The latency takes the rows that the
-    /// other two leave.
+    /// other two leave. `StatisticsView.panes` creates that pane, which the two views share.
     private func usualPanes(height: Int) -> [PaneHeight] {
         // Two edges separate the three panes.
         let rows = height - 2

@@ -11,7 +11,7 @@ import Text
 /// {"src":"n1","dest":"n4","body":{"type":"gossip","messages":[1,2,3]}}
 /// ```
 extension MessageDetails {
-    /// The most numbers that a list in the JSON shows.
+    /// The most numbers that a list in the JSON shows; more fit on no screen.
     private static let maxListed = 500
 
     /// The message as one line; empty for a reply that never came, and for a real node's message
