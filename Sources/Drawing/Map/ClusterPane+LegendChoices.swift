@@ -33,9 +33,8 @@ extension ClusterPane {
         //     -8 lacks 8 values  [3] batch of 3  ◆ gossip
         //     -8 lacks 8  [3] batch of 3  ◆ gossip
         //
-        // The sign is not worth shortening both numbers to their tersest wording. That wording can
-        // occur several times in `choices`, so it is recognized by its width. (The width includes
-        // the gap even if there are no counts.)
+        // The sign is not worth shortening both numbers to their tersest wording, or to one as
+        // narrow. (`tersestColumns` includes the gap even if there are no counts.)
         let tersestColumns = shortCount.columns + LegendRow.gapColumns + shortBatch.columns
         let allButTersest = choices.filter { $0.columns > tersestColumns }
         let withAntiEntropy = allButTersest.each(followedBy: antiEntropyEntries)

@@ -119,7 +119,8 @@ extension ClusterSnapshot {
     /// jitter of delivery. Six hops of 100 ms may take 603 ms, which the screen shows as 600.
     fileprivate func withoutJitter(_ measured: TimeSpan, atHop hop: Int) -> TimeSpan {
         // The other panes round a time to the nearest multiple of a hop's time. If they leave it as
-        // it is, so does the tree: it is an exact multiple already, or it must not be rounded.
+        // it is, so does the tree: it is an exact multiple already, or it must not be rounded, as
+        // in a test with limits on the latency.
         let nearestMultiple = self.nominalTime(measured)
         guard nearestMultiple != measured else { return measured }
 

@@ -117,8 +117,8 @@ extension ClusterLayout.Region {
         let fitsTidily = Double(lastColumn) >= tree.width * Double(separation)
 
         // If they do not, squeezing helps, provided that the widest layer fits side by side. If not
-        // even that fits, no placement keeps the nodes apart. The caller checks every layout for
-        // that, and then tries smaller nodes.
+        // even that fits, no placement keeps the nodes apart. `withFixedOutline` then rejects this
+        // node size, unless the nodes are single cells that merely touch.
         let widestLayerFits = lastColumn >= (widestCount - 1) * separation
         let squeezingHelps = !fitsTidily && widestCount > 1 && widestLayerFits
         return squeezingHelps ? squeezed(tree, layers, arity: arity) : tree.columns(over: columns)

@@ -63,8 +63,8 @@ extension ClusterPicture {
     private static func batchStyle(for rank: Rank, hasFocus: Bool) -> Style {
         switch rank {
         case .selected: .selected
-        // It has the value in focus, and brings its receiver something new. In a quiet picture
-        // without a focus, any message that brings something new has this rank.
+        // It has the value in focus, and brings its receiver something new. Without a focus,
+        // useful messages have this rank too, unless the picture is busy.
         case .featured: hasFocus ? .batch : greyBatchStyle
         // It has the value in focus, but nothing that its receiver lacks.
         case .carryingFocus: .batch

@@ -48,8 +48,8 @@ extension ClusterPicture {
             let isQuiet = self.isQuiet(message, rank)
 
             // If the link is shown as a label, such as `→n6`, the message lights up that label.
-            // Its head also appears on whichever side of the receiver has room, so it is offered
-            // in all directions.
+            // Unless it is quiet, its head also appears on a side of the receiver that has room, so
+            // it is offered in all directions.
             if plan.isShownAtEnds(from: message.source, to: message.destination) {
                 let heads = Direction.all.map { headCell(of: message, rank, heading: $0) }
                 lightLabel(for: index, heads: heads, isQuiet: isQuiet)

@@ -68,7 +68,7 @@ extension ClusterPicture {
             let name = crossing.isByAntiEntropy ? pane.repairName : nil
             arcs.append(HeavyArc(arc: LinkPlan.Arc(from: source, to: crossing.node), name: name))
         }
-        // If the nodes are drawn in the frames of groups, such as data centres, no line finds room.
+        // If the nodes are drawn in the frames of groups, such as data centres, no line is heavy.
         // The crossing stays in the list to get the words "from" and "to"; the trails are left out.
         guard !layout.isGrouped else { return arcs }
 

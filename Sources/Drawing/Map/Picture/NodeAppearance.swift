@@ -27,8 +27,8 @@ struct NodeAppearance {
     var digit: Unicode.Scalar?
     /// The style of a filled tile. A dot uses it if the dot is filled and has a `colorIndex`.
     var fillStyle = Style.holder
-    /// The style of a glyph that stands on the plain background of the map: any dot that does not
-    /// use `fillStyle`, or a `sign` beside its tile.
+    /// The style of a glyph that stands on the plain background of the map, such as a dot that does
+    /// not use `fillStyle`, or a `sign` beside its tile.
     var lineStyle: Style
     /// The style of the name in a tile that is not filled.
     var textStyle = Style.label
