@@ -101,7 +101,7 @@ extension MessagesView {
     }
 }
 
-/// Fetches the messages that the screen shows. `DashboardModel` calls these methods.
+/// Fetches the messages that the screen shows.
 extension WatchedRun {
     /// Returns the rows of the diagram, if it is open, and the selected message.
     func messageWindow(for state: DashboardState) -> MessageWindow {

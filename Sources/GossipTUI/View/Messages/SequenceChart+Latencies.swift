@@ -5,7 +5,7 @@ import Text
 
 /// The two ways in which a sequence diagram shows latencies.
 ///
-/// If there is room, each message has a bar at the right. A message is *slow* if the user has
+/// If there is room, each known latency is a bar at the right. A message is *slow* if a command has
 /// delayed it, or if it takes much longer than the median. It then also has a *descent*: its arrow
 /// runs down its receiver's lifeline, past the messages that were sent before it arrived.
 ///

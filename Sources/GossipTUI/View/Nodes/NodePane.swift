@@ -99,7 +99,7 @@ struct NodePane: Pane {
         guard !lacked.isEmpty, room >= Self.minSetColumns else { return start }
 
         // It is normal to lack values that are still on their way. The set is highlighted only if
-        // one of them has stopped spreading, is blocked, or waits for a repair.
+        // one of them has stopped spreading, is blocked or waits for a repair, or the run is over.
         let lacksStrandedValue = snapshot.outdatedNodes.contains(node)
         let style: Style = lacksStrandedValue ? .missing : .label
         return start + lacks + StyledText(lacked.setNotation(within: room), style)

@@ -54,6 +54,7 @@ enum NodesView: DashboardView {
         // clients. The layout reserves `answerRows`, which other views use, only in the second
         // case.
         let broadcastsValues = content.answerRows == nil
+        // Without values or keys, the pane of values would repeat the selected node.
         let hasValuesOrKeys = broadcastsValues || content.hasKeys
 
         // Each pane claims its least number of rows, and gets spare rows by its weight. A pane that

@@ -30,7 +30,8 @@ struct UplinkPane: Pane {
     var hint: StyledText?
 
     /// The heights that layouts aim at: `most` if the user has made this the main pane beside the
-    /// map, and otherwise `usual`.
+    /// map, and otherwise `usual`. `usual` holds the copies to a usual mesh, and `most` those to a
+    /// large mesh, with the `hint`.
     static let rows = (usual: 11, most: 15)
     /// The least height at which the `hint` gets a row.
     private static let minRowsForHint = 7

@@ -12,7 +12,7 @@ import Text
 /// ╰ 0      200      400      600      800            ms ╯
 /// ```
 ///
-/// Each cluster has an index, its *side*, and a frame, its *lane*. A very low lane has no divider,
+/// Each cluster has an index, its *side*, and a frame, its *lane*. A low lane has no divider,
 /// and only the word `all` to the left of the bars.
 ///
 /// A *heat* is one value's spread through all clusters, and has a *run* for each. It is *scored*,

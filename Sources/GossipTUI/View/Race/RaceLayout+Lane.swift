@@ -41,8 +41,8 @@ extension RaceLayout {
                 } else if rows >= 10 {
                     self = .low
                 } else {
-                    // A line for the progress would leave the map too few rows to draw its links.
-                    // So the progress moves into the upper edge, if that is wide enough.
+                    // A picture of fewer than six rows would lose its links. So the progress moves
+                    // into the upper edge, if that is wide enough.
                     self = columns >= 40 ? .veryLow : .low
                 }
             }

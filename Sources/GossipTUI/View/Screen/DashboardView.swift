@@ -6,6 +6,8 @@ import Drawing
 /// A view is a type without instances, and is listed in `ViewKind.views` below. The dashboard's
 /// state does not hold views or panes, but only their names: a `ViewKind` or a `PaneKind`. The
 /// extensions at the end of this file look up the view or the pane for a name.
+///
+/// A view has a folder of its own. `ViewState` keeps the user's place in it.
 protocol DashboardView: Sendable {
     /// The name of the view.
     static var kind: ViewKind { get }

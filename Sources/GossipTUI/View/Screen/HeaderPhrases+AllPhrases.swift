@@ -35,7 +35,8 @@ extension HeaderPhrases {
         let observedOverlay = snapshot.observedOverlay
         scenario.overlay = observedOverlay ?? scenario.overlay
 
-        // Leave out "no anti-entropy", a topology that has no effect, and the default seed.
+        // Leave out "no anti-entropy", a topology that has no effect, and the default seed. They
+        // would only raise questions.
         var omitted: [ScenarioPhrase.Topic] = [.noRepair]
         let usesNoTopology = snapshot.isTopologyUnused && observedOverlay == nil
         if usesNoTopology { omitted.append(.topology) }

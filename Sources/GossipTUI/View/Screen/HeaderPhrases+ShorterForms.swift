@@ -24,13 +24,10 @@ import Text
 ///     grid · flood · 50 Mbit/s per node
 ///     flood · 50 Mbit/s per node
 ///     50 Mbit/s per node
-///
-/// These priorities are a matter of taste: they decide what a user with little room still sees.
 extension HeaderPhrases {
     /// Returns the abridged forms of `phrases`, in order of preference.
     func shorterForms(of phrases: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
-        // The first phrase to go is that for a repair which comes with the protocol, and so adds
-        // little to the protocol's name.
+        // The first phrase to go is that for a repair which belongs to the protocol.
         let kept = phrases.filter { $0.topic != .ownRepair }
         let bandwidth = kept.first { $0.topic == .bandwidth }
         // If nodes forward nothing, anti-entropy does all the work. Its settings are then not cut
