@@ -15,6 +15,8 @@
 /// * A message is lost at random. Its receiver is known, but no path is blocked, so the search does
 ///   not find the nodes beyond the receiver.
 /// * The paths are not exactly known, as with random peers.
+///
+/// `accept` also sets a deadline for a value that begins while the cluster recovers from a fault.
 extension DeliveryLog {
     /// Records that `message` will never arrive. Each of its values that the receiver lacks becomes
     /// due there at the time by which the message would have arrived.

@@ -144,7 +144,7 @@ public struct RunHistory: Sendable {
     ///
     /// This is for extending the run, as when a history is rebuilt command by command. It does not
     /// repeat recorded commands of the moment's own instant. To revisit a moment of the recorded
-    /// run, use `go(to:)`, which does.
+    /// run, use `go(to:)`, which repeats all commands from before the moment.
     public mutating func advance(to moment: WatchedRun.Moment) {
         // Advancing to the instant itself would run all its events, and so could pass the moment.
         // Advance to just before the instant, and run the rest by the count of events.

@@ -12,8 +12,10 @@
 ///
 /// * Usually these are all nodes.
 /// * A *run until convergence* spreads one value, and ends when the gossip does. It judges only the
-///   live nodes (`Scenario.judgesLiveNodes`), unless it follows *legacy rules*, under which all
-///   nodes restart for the verdict.
+///   live nodes (`Scenario.judgesLiveNodes`), unless it follows the *legacy rules* of version
+///   0.7.0, under which all nodes restart for the verdict.
+///
+/// A value is *missing* if a live node lacks it, and *incomplete* if a judged node lacks it.
 public struct RunReport: Sendable {
     /// The scenario that was run.
     public let scenario: Scenario

@@ -157,7 +157,7 @@ final class ValueEvidence {
     }
 
     /// Adds the evidence of one plan of `node`. For each value, every receiver that lacks it gives
-    /// one of three signs, of which `raise` keeps the strongest:
+    /// one of three signs. A value that is both blocked and waiting counts as waiting.
     ///
     /// - A fault is in the way: the value is blocked.
     /// - The plan skips that receiver for now: the value joins `valuesForSkippedPeers`.

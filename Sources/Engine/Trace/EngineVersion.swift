@@ -1,9 +1,9 @@
 /// The version of the simulation engine. A stored run records it, so that a later engine knows how
 /// to replay that run, and whether to compare its *digest*, the hash of its events.
 ///
-/// The number increases when the digest is computed in a new way, or when options get a new
-/// meaning. A correction of a single protocol keeps the number, because all other runs stay the
-/// same.
+/// The number increases only when the same scenario and commands give different events or a
+/// different digest. A correction of a single protocol keeps the number, because all other runs
+/// stay the same.
 ///
 ///     engine   first release   change from the engine before
 ///     1        0.4.0

@@ -2,7 +2,7 @@
 ///
 /// One node, the hub, receives reports of new entries (values with their origin and sequence
 /// number). The other nodes, the spokes, receive its batches. A spoke's entry is `pending` until it
-/// is reported, and then `unacknowledged` until it comes back in a batch.
+/// is reported, and then `unacknowledged`, normally until it comes back in a batch.
 ///
 /// A batch also has a *receipt* for each report that has reached the hub since the previous batch.
 /// A receipt names no entries. It says how long the report waited at the hub for the batch, so that

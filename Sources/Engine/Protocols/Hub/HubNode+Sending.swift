@@ -82,8 +82,8 @@ extension HubNode {
 
         if !gaps.areClosed { return true }
 
-        // The remaining reason is a report that has timed out. The time-out puts its entries back
-        // into `pending`, and the retry compares as well.
+        // The remaining reason is a report that has timed out. The time-out normally puts its
+        // entries back into `pending`, and the retry compares as well.
         guard failedReportCount > 0 else { return false }
 
         // If no entries are pending, the retry would do nothing but compare. That is needless while
@@ -146,8 +146,8 @@ extension HubNode {
     /// The node that gets the next report: the hub or, after two failed reports, a detour.
     ///
     /// The hub's batches may arrive although reports do not reach the hub. Another spoke can then
-    /// pass the entries on. The node adds its number of failures to its own ID, so that each retry
-    /// takes another route. Among five nodes, n1 sends to:
+    /// pass the entries on. The node adds its number of failures to its own ID, so that the
+    /// retries go round the nodes. Among five nodes, n1 sends to:
     ///
     ///     failures   0     1     2    3    4    5                  6
     ///     receiver   hub   hub   n3   n4   n0   hub (not itself)   n2

@@ -25,6 +25,9 @@
 /// a steady count, so it takes the first few hundred values, whether the live run has reached them
 /// or not, or fewer if they take too much work to simulate (see `CostForecast`).
 ///
+/// A loss rate and nodes that stay down do not count as faults here. Omitting the values that they
+/// delay would hide the failures of the more fragile setting.
+///
 /// The result depends only on the commands up to the moment shown, so the experiment remains usable
 /// after any seek or command.
 package struct ControlledExperiment: Sendable {
