@@ -154,11 +154,11 @@ extension DashboardModel {
     /// only keeps the comparison clean, because a value that met both intervals would be
     /// typical of neither.
     private var isDrainWorthwhileForBatches: Bool {
-        // In a dense stream of values, the few that met both intervals are soon outnumbered.
+        // In a dense stream of values, the few that met both intervals are soon outnumbered, and
+        // stopping the clients would empty the map.
         if clusters.first.scenario.workload.isStream { return false }
 
-        // A user who has rewound has picked the moment for the change, and a drain would move
-        // it.
+        // Otherwise drain only at the latest moment, and if a value will demonstrate the change.
         if state.run.cluster.isPast { return false }
 
         return demonstratesCommands(in: state.run.cluster.snapshot)

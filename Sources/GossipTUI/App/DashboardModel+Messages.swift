@@ -231,10 +231,7 @@ extension DashboardModel {
     /// Returns true if an export that begins with `top` should say that earlier messages are
     /// missing, because the run has forgotten its oldest ones.
     ///
-    /// The run cannot tell whether a forgotten message would have passed the filter, so this is
-    /// a rule of thumb. It reports the loss if the export begins with a message between nodes.
-    /// An export that begins with a client's message may lack forgotten messages without saying
-    /// so.
+    /// An export that begins with a client's message does not say so.
     private func mayLackForgottenMessages(before top: MessageRecord) -> Bool {
         // A list of the messages in flight is about the present, and lacks no old messages.
         guard messageSource.hasForgottenMessages, state.run.messageFilter != .inFlight else {

@@ -10,8 +10,8 @@ import Engine
 /// * A new topology starts a new run in the cases that `chooseRunForTopology` lists.
 ///
 /// Both exceptions are for a single simulated cluster. Real nodes, which are programs under test,
-/// get a new topology at once. But `restart(as:after:)` also serves other actions, such as a new
-/// seed, and those may restart real nodes.
+/// get a new topology at once, to show how they cope. But `restart(as:after:)` also serves other
+/// actions, such as a new seed, and those may restart real nodes.
 ///
 /// `perform` first asks `chooseRun`. For a new run, it then calls `prepareNewRun`, which resets the
 /// screen's state, and `restart(as:after:)`, which replaces the clusters.
@@ -36,8 +36,8 @@ extension DashboardModel {
 
         if difference.changesTopology { return needsOwnVerdict ? .newRun : chooseRunForTopology() }
 
-        // A user who has rewound has picked the moment for a new batch interval. So the change is
-        // made there, in the present run, even though the verdict will then cover two settings.
+        // A new batch interval loses no value. So if the user has rewound, it simply replaces the
+        // rest of the run, like any other command in the past.
         let changesBatchesNow = difference.changesBatches && !state.run.cluster.isPast
         return changesBatchesNow && needsOwnVerdict ? .newRun : .presentRun()
     }

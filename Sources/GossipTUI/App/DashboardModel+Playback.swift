@@ -14,7 +14,8 @@ import Lessons
 /// * A simulated cluster: playback simulates it.
 /// * Real nodes that are *paced*, which means that they run, pause and step with the screen. While
 ///   the screen shows their latest moment (`isFollowingNodes`), they advance the run themselves.
-/// * Other real nodes, or any after a rewind: playback moves through the recording.
+/// * Other real nodes, which run in real time, or any after a rewind: playback moves through the
+///   recording.
 extension DashboardModel {
     /// The most wall time that one frame plays. After a slower frame, the clusters fall behind.
     private static let maxFrameTime = Duration.milliseconds(150)

@@ -30,9 +30,8 @@ extension GossipTUI {
         let run = session.isRecorded ? ClusterRun(session) : ClusterRun(session.scenario)
 
         // If the run ends with another digest than the session's, `substitute` throws, because the
-        // file must have been edited. The exception is a file from another version of the program,
-        // whose protocol may have behaved differently. Its substitute has the same commands at the
-        // same times, but no digest.
+        // file seems to be edited, unless another version of the program may be the cause. In that
+        // case there may be a substitute, with the same commands at the same times, but no digest.
         let digest = run.session.digest
         if let substitute = try sessionOptions.substitute(for: session, endingWith: digest) {
             return try openSession(substitute, configuration)

@@ -9,12 +9,13 @@ import Engine
 ///
 ///     timely    it has happened, and no fault has delayed it
 ///     late      it has happened, but a fault has delayed it
-///     pending   it is under way                       (`backlog.pending`)
-///     stalled   it has to wait, and so will be late   (`backlog.heldUp`)
-///     missing   it will never happen                  (`backlog.missing`)
+///     pending   it is under way, perhaps on a detour      (`backlog.pending`)
+///     stalled   a fault holds it up, so it will be late   (`backlog.heldUp`)
+///     missing   it will never happen                      (`backlog.missing`)
 ///
-/// `isHeldUp` and `heldUpCount` cover three of these groups: late, stalled and missing. Despite
-/// their names, `backlog.heldUp` and `heldUpWord` are about the stalled deliveries alone.
+/// `isHeldUp` and `heldUpCount` cover three of these groups: late, stalled and missing. `isHeldUp`
+/// also counts detours around a fault. Despite their names, `backlog.heldUp` and `heldUpWord` are
+/// about the stalled deliveries alone.
 ///
 /// A `LatencyMeasure` chooses the samples of a histogram. `.delivery` has one for each delivery.
 /// `.lastNode` (the period's `propagation`) has one for each value, the time until every live node

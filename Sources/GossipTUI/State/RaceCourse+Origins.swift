@@ -33,7 +33,7 @@ extension RaceCourse {
     /// Returns the first running node with the fewest turns.
     ///
     /// The order begins with the `worstCase`: the origin from which a value has the longest way in
-    /// the slowest topology. If that is not known, it begins with n1, though any node would do.
+    /// the slowest topology. If that is not known, it begins with n1.
     /// It then advances by a fixed stride, and wraps around. With 25 nodes the stride is 11, which
     /// gives n1, n12, n23, n9 and so on.
     func nextOrigin(in cluster: ClusterSnapshot) -> NodeID {

@@ -57,7 +57,7 @@ extension ShownValue {
             guard hasRivals else { return time }
 
             // A doubling would recolour all maps at once. `gossipTime` makes it less likely: it is
-            // a generous estimate for gossip in rounds, and zero for other protocols.
+            // the estimate for gossip in rounds, and zero for other protocols.
             return max(time, snapshot.scenario.gossipTime)
         }
 

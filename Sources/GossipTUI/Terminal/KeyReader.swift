@@ -25,7 +25,7 @@ struct KeyReader {
     /// The longest pause after Esc and an opener within which the next input is taken for part of
     /// the sequence, whatever it is. After a longer pause, a person may have typed that input.
     private static let maxBurstGap = Duration.milliseconds(50)
-    /// The time for which Esc is held back.
+    /// The time for which Esc is held back, after the 25 ms that curses waits.
     private static let holdTime = Duration.milliseconds(125)
 
     /// The states between two reads, which `waiting` derives from `unfinished` and `isHolding`.

@@ -7,7 +7,7 @@ import Formats
 /// A new topology or a partition is visible only when a value spreads through it. So the dashboard
 /// may add a broadcast to the user's command, at the same instant. The map follows the latest
 /// broadcast since the change, whether it was added in that way or made by the user. If there is
-/// none, it follows the first value that a simulated client has sent since.
+/// none, it follows the first value since the change or, after a healing, a value from before it.
 ///
 /// If the demonstration has a `readingTime`, playback pauses for that long once the value has
 /// spread, so that the user can read the map. While it `isBeingRepaired`, after a partition has
@@ -53,8 +53,8 @@ extension ChangeDetector {
         case .partition:
             guard var shown = latestBroadcast else { return firstValue(since: start, from: nil) }
 
-            // Playback pauses for the broadcast that the dashboard has added to the partition. That
-            // value has filled its side of the partition once it stops spreading.
+            // Playback pauses for a broadcast at the instant of the partition. That value has
+            // filled its side of the partition once it stops spreading.
             let beganWithChange = shown.start == start
             if beganWithChange {
                 shown.readingTime = Demonstration.partitionReadingTime
@@ -86,8 +86,9 @@ extension ChangeDetector {
     /// The demonstration of the run's first value; nil unless that value starts in the corner of a
     /// grid, plays in slow motion, and no other command has followed.
     ///
-    /// This is the opening of the dashboard. Playback pauses on the finished flood, so that the
-    /// user can read it before trying another topology, which will be compared with the grid.
+    /// This is the opening of the dashboard. Playback pauses on the finished flood, because the
+    /// next topology will be compared with it. The value starts in the corner, so the control run
+    /// of that comparison is the flood that the user has just watched.
     private var openingDemonstration: Demonstration? {
         let scenario = run.scenario
         let isSlowMotion = !state.clock.speed.isAtLeastRealTime

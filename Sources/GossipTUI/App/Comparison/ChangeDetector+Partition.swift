@@ -67,7 +67,7 @@ extension ChangeDetector {
 
     /// Returns the value with which the map shows the repair. The candidates are the `pending`
     /// values, and the slowest value that is already repaired. The oldest candidate that began
-    /// since the cut is preferred, as a choice of presentation. Otherwise it is the oldest of all.
+    /// since the cut is chosen, or else the oldest of all.
     private func exampleOfRepair(pending: [ValueID], in record: PartitionRecovery) -> ValueID? {
         var candidates = pending
         if let slowest = record.slowest { candidates.append(slowest.value) }

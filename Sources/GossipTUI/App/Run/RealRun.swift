@@ -61,7 +61,8 @@ package protocol RealRun: Sendable {
     /// run, with a notice that says why; nil if the result stands.
     ///
     /// The tester controls the programs' clocks through the system call `ptrace`, which can itself
-    /// make a correct program fail. The second attempt therefore runs without it, in real time.
+    /// make a correct program fail. The second attempt therefore runs without it, in real time. An
+    /// unattended run is also repeated if the machine was too busy for its limits to be judged.
     func repeated() -> (run: any RealRun, notice: String)?
     /// Searches for a minimal run that fails in the same way, while `shouldContinue` returns true.
     /// That closure gets the number of runs tried so far, or nil before the first.

@@ -9,8 +9,8 @@ import Formats
 /// partition menu, the digits 1 to 5 choose a partition, and 0 heals.
 ///
 /// There are also two ways to heal. `.healLinks` ends the user's fault on certain links, whereas
-/// `.heal` ends all the user's faults of links, such as cuts and losses. Neither ends a fault that
-/// the scenario has scheduled, which ends by itself.
+/// `.heal` ends all the user's faults of links, such as cuts and losses, and a partition by the
+/// nemesis. Neither ends a fault that the scenario has scheduled with `--fault`.
 extension ClusterCommands {
     func partition(_ kind: PartitionKind) -> ActionResult {
         guard snapshot.scenario.nodeCount <= kind.largestNodeCount else {
@@ -85,7 +85,7 @@ extension ClusterCommands {
     /// Partitions the cluster in halves, or heals it, according to `toggleMeaning`.
     ///
     /// The notice offers the digits of the partition menu, which work for as long as it is shown.
-    /// So the user can pick another partition without opening the menu.
+    /// Released manuals promise that.
     func toggleCut() -> ActionResult {
         switch toggleMeaning {
         case .cutInHalves:

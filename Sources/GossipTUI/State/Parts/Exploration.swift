@@ -17,9 +17,8 @@ import Formats
 struct Exploration: Hashable {
     /// The topologies that the user has tried.
     @Indirect var topologies = TopologyTable()
-    /// True if anti-entropy is deferred. The code that opens a cluster to explore sets this, at the
-    /// start of the program or on `:reset`. It becomes false once the user has made a choice about
-    /// anti-entropy.
+    /// True if anti-entropy is deferred. The code that opens a cluster to explore sets this, as on
+    /// `:reset`. It becomes false once the user has made a choice about anti-entropy.
     var defersAntiEntropy = false
     /// True if nodes should send a batch even when it is empty. The scenario has no such option
     /// while batches are off, so it is kept here for when they are switched on again.
