@@ -35,11 +35,13 @@ extension ComparisonFacts {
     /// Reads the facts from the JSON of a session, whose scenario was `stored` there and has become
     /// `loaded`, with the code of its protocol file.
     init(in json: JSONValue, stored: Scenario, loaded: Scenario) throws {
-        self.init()
+        // Swift 6.2 crashes if this initializer assigns to its own wrapped property.
+        var facts = ComparisonFacts()
         if let member = json.value(at: "predecessor") {
-            predecessor = try Self.predecessor(in: member, stored: stored, loaded: loaded)
+            facts.predecessor = try Self.predecessor(in: member, stored: stored, loaded: loaded)
         }
-        closedChange = try json.value(at: "closed-comparison").map(Self.change)
+        facts.closedChange = try json.value(at: "closed-comparison").map(Self.change)
+        self = facts
     }
 
     /// Returns the JSON of a `session` with these facts added.
