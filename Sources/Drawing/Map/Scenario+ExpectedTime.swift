@@ -10,7 +10,7 @@ extension Scenario {
 
     /// Returns the time within which a value should reach every node.
     ///
-    /// - Parameter knownHops: The number of hops to the farthest node; 0 if it is not known.
+    /// - Parameter knownHops: The hops, or steps, to the farthest node; 0 if they are not known.
     package func expectedTime(stepCount knownHops: Int = 0) -> TimeSpan {
         let hopCount = Int64(expectedHops(knownHops: knownHops))
         let latencies = network.meanLatencies
@@ -34,6 +34,8 @@ extension Scenario {
         // A sender checks the value, and uploads its copies one after another. Allow for the upload
         // of this copy, and of two copies before it.
         let sending = broadcastProtocol.validationTime + uploadTime * 3
+        // A protocol with rounds takes its pace from them: the latency counts only if it is longer
+        // than the wait for the rounds. Without rounds, `roundWait` is zero.
         return max(roundWait, batchWait + latency) + sending
     }
 
@@ -51,20 +53,21 @@ extension Scenario {
             return max(Self.leastHopCount, doublings + roundsForLastNodes)
         }
 
-        // With a bandwidth limit or a validation time, each hop is long, so a guess of too many
-        // hops would make the estimate far too high. Do without the guess then for a graph that
-        // has no regular shape, such as a random one.
+        // `guessedHops` can exceed the hops that a value needs: it rests on the longest distance in
+        // the graph, and the value may start in the middle. *Slow senders* have a bandwidth limit
+        // or a validation time, which makes each surplus hop costly. The rule is to drop the guess
+        // then if the graph is drawn without a regular shape (`.free`), as a random one is.
         let isGuessRisky = hasSlowSenders && overlay.outline == .free
         if isGuessRisky { return max(Self.leastHopCount, knownHops) }
 
         return max(Self.leastHopCount, knownHops, guessedHops)
     }
 
-    /// A guess of the hops from the topology: about its diameter, but no more than a grid of the
-    /// same size needs from its middle.
+    /// A guess of the hops from the topology: about its diameter, but at most the side of a square
+    /// grid with as many nodes.
     ///
-    /// That limit is a choice of scale, not a prediction. A line of 100 nodes gets the grid's 10
-    /// hops instead of 99, so the two are drawn on the same scale unless `knownHops` is larger.
+    /// The cap lets long topologies share the grid's scale of colours. For 100 nodes, both a grid
+    /// and a line get 10 hops, although the line has a diameter of 99.
     private var guessedHops: Int {
         // A protocol may bring a topology of its own.
         var topology = overlay
@@ -72,7 +75,8 @@ extension Scenario {
 
         // The way from the middle of a grid to a corner is about as long as one side.
         let gridHops = Overlay.gridSide(nodeCount: nodeCount)
-        // Any number up to `leastHopCount` has the same effect, so the diameter is not needed.
+        // The result is at most `gridHops`, and the caller raises it to `leastHopCount`. So for a
+        // small cluster, measuring the diameter would change nothing.
         if gridHops <= Self.leastHopCount || topology == .grid { return gridHops }
         if topology.isImplicitCompleteGraph(nodeCount: nodeCount) { return 1 }
 

@@ -38,7 +38,8 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         self.hop = hop
         let hasConstantHop = hop > .zero
 
-        // 1. Start with about one hop per bar, and go up the round numbers until the bars fit.
+        // 1. Find `roundSpan`, the least round span at which the bars fit. Start at `hopSpan`: the
+        // hop rounded down to a round number, or 1 ms without a constant hop.
         let hopSpan = Self.roundedDown(hop)
         let maxBarCount = max(1, columns / narrowestBar)
         var roundSpan = hopSpan
@@ -46,8 +47,9 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
             roundSpan = Self.roundNumber(after: roundSpan)
         }
 
-        // 2. If the span had to grow, a bar may now mix deliveries of different hops. Narrower bars
-        // or a span that is not round may allow more detail, or a better use of the columns.
+        // 2. Choose the final span. With a constant hop, the latencies are multiples of the hop, so
+        // other multiples of `hopSpan` suit them too. If `roundSpan` puts several hops into one
+        // bar, look among those multiples for a span that fills the columns well.
         var span = roundSpan
         if hasConstantHop, roundSpan > hopSpan {
             span = Self.spanForHops(of: hopSpan, near: roundSpan, upTo: maximum, columns: columns)
@@ -64,6 +66,7 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         barCount = max(1, count)
 
         // 4. Choose the ticks: the closest that leave room for any label and two blank columns.
+        // They build on `roundSpan`, because their labels must be round even if `span` is not.
         let longestLabel = (span * (barCount - 1)).grouped
         let labelColumns = longestLabel.columns + 2
         // The time that so many columns stand for, rounded up.
@@ -113,8 +116,8 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         return span
     }
 
-    /// Returns the finest multiple of `hopSpan` whose bars fill the axis well, even if they are
-    /// only one column wide; `roundSpan` if it finds none.
+    /// Tries some multiples of `hopSpan`, from fine to coarse, and returns the first whose bars
+    /// fill the axis well; `roundSpan` if none does. The bars may be only one column wide.
     ///
     /// For example, 50 bars of one 100 ms hop each fill 60 columns well, and keep the hops apart.
     ///

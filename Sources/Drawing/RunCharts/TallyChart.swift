@@ -1,9 +1,9 @@
 package import Engine
 import Text
 
-/// Histograms of a few samples each, on the same axes. Every sample adds one block to its bar, and
-/// the newest block stands out. A race, which runs several clusters side by side, draws one
-/// histogram for each cluster, with a sample for each run that was scored.
+/// Histograms of a few samples each, on the same axes. A bar is a stack of *blocks*, one for each
+/// sample, and the newest block stands out. A race, which runs several clusters side by side, draws
+/// one histogram for each cluster, with a sample for each run that was scored.
 ///
 /// ```
 ///               3
@@ -36,11 +36,11 @@ package struct TallyChart {
     private static let marginColumns = 2
     /// The least height of a plot that gives up its lowest row for the line of the axis.
     private static let minRowsForAxisLine = 5
-    /// The least height of a bar's area in which a block is a whole row high.
+    /// If a bar has at least this many rows to grow in, a block is normally a whole row high.
     private static let minRowsForFullBlocks = 4
-    /// The number of blocks that fill a bar's area of fewer rows than that.
+    /// If a bar has fewer than `minRowsForFullBlocks` rows, this many blocks normally share them.
     private static let blocksPerLowArea = 8
-    /// The number of heights that block characters, `▁` to `█`, can show in one row.
+    /// The characters `▁` to `█` draw heights in eighths of a row.
     private static let eighthsPerRow = 8
 
     private let axis: LinearLatencyAxis
@@ -100,8 +100,9 @@ package struct TallyChart {
             bar.columns = 1
         }
 
-        // 2. Draw the blocks. `capacity` blocks fill the bar's area, so blocks become lower once
-        // the highest bar outgrows the usual capacity.
+        // 2. Draw the blocks. `capacity` is the number of blocks that fill the bar's area. It grows
+        // with the highest count, so that each bar fits. With 4 rows (32 eighths) and a capacity of
+        // 8, a block is 4 eighths high.
         let hasFullBlocks = bar.rows >= Self.minRowsForFullBlocks
         let usualCapacity = hasFullBlocks ? bar.rows : Self.blocksPerLowArea
         let capacity = max(highestCount, usualCapacity)
@@ -114,8 +115,9 @@ package struct TallyChart {
             return
         }
 
-        // 3. Highlight the newest block, which is on top. A cell has only one colour, so this is
-        // done only if all older blocks fit into the rows below the top row.
+        // 3. Highlight the top row for the newest block. A cell has only one colour, so skip this
+        // if an older block reaches into that row. With two blocks per row, the third block has the
+        // second row to itself and is highlighted. The fourth shares that row, and is not.
         let olderBlockCount = count - 1
         let rowsBelowTop = bar.endRow - 1 - topRow
         let capacityBelowTop = capacity * rowsBelowTop / bar.rows

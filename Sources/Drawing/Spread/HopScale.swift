@@ -53,8 +53,9 @@ package struct HopScale {
         let linesBelowOrigin = lines - 1
         longestTime = trees.flatMap(\.hops).map(\.latency).max() ?? .zero
 
-        // 1. Choose the pitch. The *reserved* depth is the depth for which there should be room,
-        // even if the trees do not reach it.
+        // 1. Choose the pitch. `depth` is what the trees need. `reservedDepth` adds room that is
+        // only nice to have: for `otherDepth`, and for `usualDepth` if the cluster has enough
+        // nodes. `spacing` plans for one of the two, and returns that one as `plannedDepth`.
         let deepestPossible = nodeCount - 1
         let reservedDepth = max(1, depth, otherDepth, min(Self.usualDepth, deepestPossible))
         let hasBars = trees.contains(where: Self.isDrawnAsBars)
@@ -71,10 +72,11 @@ package struct HopScale {
 
         // 3. Decide whether the heading gets a line.
         if sharesRows {
+            // Shared rows can absorb the loss of a line, and step 2 has set one aside.
             hasHeadingLine = true
         } else if pitch == 1 {
-            // Lines are scarce, and any spare ones have become `extraLines`, in which the branches
-            // of the first hops are drawn. The heading only hides the labels of the lone origin.
+            // Each hop needs its own line, and step 2 has given any spare lines to the branches of
+            // the first hops, as `extraLines`. So the heading overwrites the origin's labels.
             hasHeadingLine = false
         } else {
             // The heading gets a line if the rows leave one over.
@@ -100,8 +102,9 @@ package struct HopScale {
     private static func hopsPerSharedRow(depth: Int, lines: Int) -> Int {
         // The heading and the origin take a line each.
         let rowCount = max(1, lines - 2)
-        // `SpreadPicture` takes `hopsPerRow == 1` to mean that there is room for a row per hop.
-        // Here there is not, so return at least 2, even for a tree of one hop in a single line.
+        // A result of 1 would tell `SpreadPicture` that each hop has a row, and it might draw
+        // branches to rows that do not fit. So return at least 2. In a picture of under three
+        // lines, the rows that still do not fit are cut off.
         return max(2, roundHopsPerRow(toFit: depth, into: rowCount))
     }
 

@@ -1,9 +1,11 @@
 import Engine
 import Text
 
-/// The strip at the right edge of the picture, for the *waiting* nodes: those that are not in the
-/// tree of the value's spread yet. `WaitingArea` lays it out. It lists the nodes if it has places
-/// for them (left), and otherwise counts them above a gauge (right).
+/// The strip at the right edge of the picture, for the nodes that wait for the value. The rest of
+/// the picture is the `tree`, which has each node below the node that sent it the value.
+///
+/// A *place* is the spot at which one node is drawn, with its name or as a nameless *dot*. If the
+/// strip has room for places, it is a list (left). Otherwise it is a count above a gauge (right).
 ///
 /// ```
 /// ┊not yet      not yet
@@ -11,9 +13,15 @@ import Text
 /// ┊n6           ░░░░░░
 /// ```
 ///
-/// The list has every node that is not in the tree. The count leaves out two kinds of them, which
-/// wait for nothing: nodes that are down, and nodes that got the value by an unknown path. The tree
-/// `hasReached` the latter, but has no parent to put them under, and so does not contain them.
+/// The list and the count cover different nodes:
+///
+///     a node outside the tree that      listed   counted
+///     lacks the value, and is not down  yes      yes
+///     is down                           yes      no
+///     has the value, sender unknown     yes      no
+///
+/// The last case occurs with real programs: a client's read can show the value at a node although
+/// no message was seen. `tree.hasReached` is true for such a node, but `tree.contains` is false.
 extension SpreadPicture {
     /// Returns the places of the nodes that are not in the tree; empty if they are only counted.
     func waitingPlaces(in geometry: Geometry) -> [Place] {
@@ -31,7 +39,7 @@ extension SpreadPicture {
         let strip = geometry.waiting.area.droppingColumns(1)
         guard strip.columns > 0 else { return }
 
-        // 1. The nodes that have places, each with its sign before it.
+        // 1. The list. A named node has its sign, such as that of a crash, before it.
         let places = waitingPlaces(in: geometry)
         let listsNodes = !places.isEmpty
         let divider = geometry.waiting.area.leftmost(1).highest(places.count + 1)
@@ -43,7 +51,8 @@ extension SpreadPicture {
             }
         }
 
-        // 2. The heading, as long as some node that is not down still waits for the value.
+        // 2. The heading, as long as the count is above zero. After that, `all 25` may close the
+        // tree, beside its last row. It is left out if the list still occupies the strip.
         let states = map.snapshot.nodeStates
         let waitingCount = states.indices.count {
             states[$0] != .down && !tree.hasReached(NodeID($0))

@@ -34,8 +34,9 @@ package struct SpreadTree: Equatable, Sendable {
     /// The number of nodes that got the value, but not along a known path, and so are not in the
     /// tree. For example, a read may show the value at a real node although no message was seen.
     private(set) var untracedCount = 0
-    /// True if hops take unequal times, because of a bandwidth limit or a validation time. A
-    /// picture without room for the nodes then shows histograms of arrival times instead of bars.
+    /// True if hops take unequal times, because nodes have a bandwidth limit, or take time to check
+    /// a value before they forward it. A picture without room for the nodes then shows histograms
+    /// of arrival times instead of bars.
     let showsTimes: Bool
     private let arrivals: [ValueArrivals.Arrival]
     /// Entry i is for node i.
@@ -118,21 +119,23 @@ extension ClusterSnapshot {
     /// Returns the *nominal* time of an arrival after `hop` hops: the `measured` time without the
     /// jitter of delivery. Six hops of 100 ms may take 603 ms, which the screen shows as 600.
     fileprivate func withoutJitter(_ measured: TimeSpan, atHop hop: Int) -> TimeSpan {
-        // The other panes round a time to the nearest multiple of a hop's time. If they leave it as
-        // it is, so does the tree: it is an exact multiple already, or it must not be rounded, as
-        // in a test with limits on the latency.
+        // First ask whether to round at all. `nominalTime` rounds to the nearest multiple of a
+        // hop's time, as all panes do. It returns `measured` if that is a multiple already, or must
+        // not be rounded, as in a test with limits on the latency.
         let nearestMultiple = self.nominalTime(measured)
         guard nearestMultiple != measured else { return measured }
 
-        // On a long path, the jitter can add up to a whole hop, so that the nearest multiple is one
-        // too many. The tree knows the real number of hops, and prefers that.
+        // Then choose the multiple. On a long path, the jitter can add up to a whole hop, so that
+        // the nearest multiple is one too many. So prefer the time of exactly `hop` hops. If that
+        // is too far off to be jitter, keep the nearest multiple, which the other panes show.
         return rounded(measured, toHops: hop) ?? nearestMultiple
     }
 
     /// Returns the time of exactly `hops` hops; nil if `measured` is too far from that time for the
-    /// difference to be jitter. `measured` must not be an exact multiple of a hop's time.
+    /// difference to be jitter.
     private func rounded(_ measured: TimeSpan, toHops hops: Int) -> TimeSpan? {
-        // The scenario returns the time unchanged if it declines to round it.
+        // The scenario returns `measured` unchanged if it is too far off. It would do the same for
+        // a time that is exact already, but the caller has ruled that out.
         let rounded = scenario.nominalTime(measured, hops: hops)
         return rounded == measured ? nil : rounded
     }

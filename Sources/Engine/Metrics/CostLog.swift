@@ -16,9 +16,11 @@ struct CostLog: Sendable {
         var isAccepted = false
         /// The messages that are charged to the value.
         var chargedCount: Int32 = 0
-        /// The useful messages in which this was the first value that was new to the receiver.
+        /// The useful messages that count for this value. A useful message may bring several new
+        /// values, and counts for the first of them.
         var usefulCount: Int32 = 0
-        /// The new values in those useful messages, including this one.
+        /// All new values that those messages brought. Divided by `usefulCount`, this gives the new
+        /// values per useful message.
         var newValueCount: Int32 = 0
         /// The messages that listed the value, whichever value they are charged to.
         var copyCount: Int32 = 0
@@ -147,7 +149,8 @@ struct CostLog: Sendable {
         let earlierValueCount = isSinceChange ? acceptedCountBeforeChange : 0
         let totalValueCount = isOver ? traffic.broadcastCount : acceptedCount - earlierValueCount
 
-        // Take the values that are still spreading out of the totals.
+        // Take the values that are still spreading out of the totals. The three results are the
+        // totals of the finished values.
         let valueCount = totalValueCount - spreading.valueCount
         let messageCount = traffic.serverSendCount - spreading.chargedCount
         let usefulCount = traffic.outcomes[.useful] - spreading.usefulCount
@@ -156,12 +159,12 @@ struct CostLog: Sendable {
         // The cost is all that the nodes have sent in this time, whichever value it served.
         let messagesPerValue = Double(max(0, messageCount)) / Double(valueCount)
 
-        // The useful messages are different, since a value needs at most one for each other node:
-        // 24 among 25 nodes. But after a change, the total includes deliveries of earlier values.
-        // With 12 of those and 2 new values, it would give an impossible (48 + 12) / 2 = 30.
+        // The same division can go wrong for the useful messages. Among 25 nodes, a value needs at
+        // most 24, so 2 values need 48. But just after a change, the total may also include 12
+        // useful messages for earlier values. That would give an impossible (48 + 12) / 2 = 30.
         let usefulPerValue: Double
         if sample.valueCount < Self.sampleSize {
-            // So while the values are few, use their own counts.
+            // So while the values are few, divide the sample's own count, which has no such error.
             usefulPerValue = Double(sample.usefulCount) / Double(sample.valueCount)
         } else {
             // Among many values the error is small, and the total covers more than the sample.
@@ -177,7 +180,8 @@ struct CostLog: Sendable {
     }
 
     /// Goes back from the newest value until the sample is full. A value that has spread joins the
-    /// `sample`, and one that has not counts as `spreading`. The parameters are those of `mean`.
+    /// `sample`, and one that has not counts as `spreading`. Older values are not examined, so
+    /// `mean` treats them all as finished. The parameters are those of `mean`.
     private func sumNewestValues(isOver: Bool, hasSpread: (ValueID) -> Bool?)
         -> (sample: Sums, spreading: Sums)
     {

@@ -8,27 +8,33 @@
 ///     expectedLate   It has healed, but the value has had to wait at n2.
 ///     arrivedLate    n3 has got the value late, and so will any node that gets it from n3.
 ///
-/// The `routes` are *exact* if they are the very paths that values take; with random peers, for
-/// example, they are not. A `ValueSpread` has a value's origin and its *holders*, the nodes that
-/// have it. A *repair* is an exchange that makes up for missed values, such as anti-entropy.
+/// A `ValueSpread` has a value's *origin*, the node where it began, and its *holders*, the nodes
+/// that have it. The `routes` are the paths that values take without faults. They are *exact* if
+/// values take the shortest paths over known links; with random peers, for example, they are not.
+/// Shortest paths depend on the origin, so each origin has its own `routeMap`.
+///
+/// A *repair* is an exchange that makes up for missed values, such as anti-entropy.
 extension DeliveryLog {
     /// Marks the nodes that the active faults keep from a value as `blocked`.
     ///
     /// It is called when the value begins, and again whenever a fault starts or ends while the
-    /// value is spreading. `instant` is the time of that event.
+    /// value is spreading. `instant` is the time of that event. No node is `blocked` on entry:
+    /// either the value is new, or `releaseBlockedNodes` has just emptied the set.
     mutating func markBlockedNodes(of spread: ValueSpread, at instant: Instant) {
         guard !obstacles.isEmpty else { return }
 
-        // Leave out the holders, and the nodes that will be late anyway: because of an earlier
-        // fault, or because they have restarted from a crash since the value began. A node that is
-        // still down stays a candidate: it can be spared if it is back before the value gets there.
+        // The candidates are the nodes whose verdict is still open. That leaves out the holders,
+        // the `expectedLate` nodes, and `restarted`. A crashed node is judged at its restart:
+        // either it is spared, or it has missed the value and will be late. `crashedNodes` omits
+        // the spared nodes, so `restarted` has just those that have missed the value.
         let entry = self[spread.value] ?? Entry()
         let restarted = crashedNodes(for: spread).subtracting(downNodes)
         let candidates = spread.holders.union(entry.expectedLate).union(restarted)
             .complement(nodeCount: nodeCount)
         guard !candidates.isEmpty else { return }
 
-        // Only routes from holders that got the value on time can bring it on time.
+        // Take the routes for this origin, and follow them onwards from the holders that got the
+        // value on time. Only those holders can pass it on in time.
         let onTimeHolders = spread.holders.subtracting(entry.arrivedLate)
         let blocked = routeMap(from: spread.origin)
             .nodesCutOff(from: onTimeHolders, by: obstacles)
@@ -90,13 +96,17 @@ extension DeliveryLog {
         // Follow the routes onwards from the holders that got the value on time.
         let onTimeHolders = spread.holders.subtracting(entry.arrivedLate)
         let map = routeMap(from: spread.origin)
+        // `reach` starts with those holders as reached. It calls the closure for each link to a
+        // node that is not reached yet, and takes the link if the closure returns true.
         let reachedOnTime = map.reach(from: onTimeHolders) { source, destination in
+            // The value is at the start of a link that the fault has hindered. The log does not
+            // check when the node tried to send, and counts this as a wait.
             let hasWaitedAtLink =
                 onTimeHolders.contains(source) && previous.hinder(from: source, to: destination)
             if hasWaitedAtLink { return false }
 
-            // A late node would pass its delay on. The search does not return to the on-time
-            // holders, from which it starts, so any holder that it meets got the value late.
+            // A late node would pass its delay on. `destination` is not reached yet, so it is no
+            // on-time holder. If it holds the value, it got it late.
             let isLateHolder = spread.holders.contains(destination)
             return !isLateHolder && !entry.expectedLate.contains(destination)
         }

@@ -25,15 +25,17 @@ extension DeliveryLog {
         var blocked = NodeSet()
         /// The nodes that were blocked, and have lost time by it.
         var expectedLate = NodeSet()
-        /// The nodes that were blocked, but have lost no time by it. The log needs them to excuse
-        /// a node that crashed, but was back before the value would have reached it.
+        /// The nodes that were blocked, but have lost no time by it. A crash blocks a node too, and
+        /// `DeliveryLog.deliver` counts a delivery to a restarted node as late unless it is here.
         var spared = NodeSet()
         /// The nodes that have got the value, and got it late.
         var arrivedLate = NodeSet()
         /// The log's `routeVersion`, which counts changes of the routes, when `blocked` was set.
         var routeVersion = 0
 
-        /// The nodes that a present or an earlier fault keeps waiting.
+        /// The nodes for which a present or an earlier fault delays the value. A delivery does not
+        /// remove a node, so a caller that wants those still without the value subtracts the
+        /// holders.
         var waiting: NodeSet { blocked.union(expectedLate) }
 
         // MARK: Progress
@@ -42,8 +44,9 @@ extension DeliveryLog {
         var blockedSince = Instant.distantFuture
         /// The time of the value's latest delivery, or `blockedSince` if that is later.
         var progressAt = Instant.zero
-        /// The longest time from `progressAt` to a delivery that was not late, measured only while
-        /// some node is blocked. A much longer gap means that the value has halted at the fault.
+        /// The longest pause so far between two deliveries while some node was blocked. A pause
+        /// that ends in a late delivery does not count. `hasHalted` takes this as the value's
+        /// normal pace: a much longer pause means that the value stands at the fault.
         var longestGap = TimeSpan.zero
 
         // MARK: Time limits
@@ -97,8 +100,7 @@ extension DeliveryLog {
             blocked = NodeSet()
         }
 
-        /// Records that the value has arrived at `node`. The node stays in `waiting`, so a caller
-        /// that wants the nodes that still wait must subtract those that hold the value.
+        /// Records that the value has arrived at `node`.
         mutating func recordDelivery(to node: NodeID, isLate: Bool, at instant: Instant) {
             if isLate {
                 arrivedLate.insert(node)

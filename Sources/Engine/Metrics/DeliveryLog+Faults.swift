@@ -2,14 +2,21 @@
 ///
 /// A fault *blocks* a node if it leaves a value no route to that node. The blocked nodes are worked
 /// out when a value begins, and again whenever the faults change. The `SpreadLedger` has a
-/// `ValueSpread` for each value, with its origin and the nodes that hold it.
+/// `ValueSpread` for each value, with its origin and the nodes that hold it. Values are numbered
+/// from 0, in order.
+///
+/// If the nodes have a failure detector, the effects of a fault outlast it: they keep avoiding the
+/// peers that they have declared dead. Such a cluster is *recovering* until the values that existed
+/// at the fault's end have reached all live nodes. `valueCountToRecover` is the number of those
+/// values. Without a failure detector it stays 0, and the cluster is never recovering.
 extension DeliveryLog {
     /// Records that a node has accepted a new value from a client.
     mutating func accept(_ spread: ValueSpread, _ ledger: SpreadLedger) {
         markBlockedNodes(of: spread, at: spread.acceptedAt)
 
-        // While the cluster recovers from a fault, a new value can be slow although no node is
-        // blocked. A deadline catches that. `firstOpen` is the oldest value that a node may lack.
+        // `firstOpen` is the number of the oldest value that a node may lack. If that is among the
+        // values to recover, the new value can be slow although no node is blocked. So it gets a
+        // deadline: its deliveries count as late if they take longer than values usually do.
         let isRecovering = ledger.firstOpen < valueCountToRecover
         if isRecovering { setDeadline(of: spread) }
     }
@@ -25,9 +32,7 @@ extension DeliveryLog {
         default: return
         }
 
-        // With a failure detector, the effects of a fault outlast it: nodes keep avoiding the peers
-        // that they have declared dead. The cluster counts as recovering until the values that
-        // exist now have reached all live nodes.
+        // A fault may have just ended. With a failure detector, the recovery starts from here.
         let hadFaults = !previous.isEmpty
         if routes.outlastFaults, hadFaults { valueCountToRecover = ledger.valueCount }
 
@@ -54,7 +59,8 @@ extension DeliveryLog {
         downNodes = change == .killed ? downNodes.union(nodes) : downNodes.subtracting(nodes)
         guard change == .restarted else { return }
 
-        // Keep only the latest restart of each node.
+        // A restart after a value began shows that the node may have lost or missed that value. The
+        // latest restart of each node is enough to tell, so drop its earlier ones.
         restarts = restarts.map { Restart(nodes: $0.nodes.subtracting(nodes), at: $0.at) }
             .filter { !$0.nodes.isEmpty }
         restarts.append(Restart(nodes: nodes, at: instant))

@@ -2,11 +2,16 @@
 ///
 /// Such a node is *held up* for any of these reasons, which the value's `Entry` helps to tell:
 ///
-/// * It has lost or missed the value in a crash.
-/// * It is *waiting*: a fault leaves no route to it, or has cost it time before it ended.
-/// * A copy for it was dropped, and would have arrived by now.
-/// * A time limit for all nodes has passed: the `deadline`, by which values usually have reached
-///   every node, or `repairsAreLateAfter`, from which a *repair* such as anti-entropy is late.
+/// * The node has lost or missed the value in a crash.
+/// * The node is *waiting*: an active fault leaves no route to it, or the value had to stop on the
+///   way to it at a fault that has since ended.
+/// * A copy for the node was dropped, and would have arrived by now.
+/// * A time limit for the whole value has passed.
+///
+/// The time limits are for faults whose victims the log cannot list, such as a random loss. Once a
+/// limit has passed, the fault is blamed for every node that still lacks the value. There are two
+/// independent limits. `deadline` is the time by which values usually have reached every node.
+/// `repairsAreLateAfter` applies only to deliveries by a *repair*, such as anti-entropy.
 ///
 /// A `ValueSpread` has a value's *holders*, the nodes that have it. A value is *stranded* if it has
 /// stopped, is blocked, or waits for a repair.
@@ -15,8 +20,10 @@ extension DeliveryLog {
     func heldUpNodes(of spread: ValueSpread, in state: ValueState, at now: Instant) -> NodeSet {
         var nodes = crashedNodes(for: spread)
         if let entry = self[spread.value] {
-            // For one hop after a fault begins, a message that was under way may still take the
-            // value past the fault. The waiting nodes do not count as held up until then.
+            // `blockedSince` is the time at which a fault first left no route to some node. For one
+            // hop after that, a message that was under way may still take the value past the fault,
+            // so the waiting nodes do not count yet. If no node was ever blocked, the time is
+            // `distantFuture`, and no node is waiting.
             let wasSpreadingBeforeFault = entry.blockedSince > spread.acceptedAt
             let isFaultRecent = entry.blockedSince > now - routes.hopTime
             let mayPassFault = wasSpreadingBeforeFault && isFaultRecent && !state.isStranded
@@ -24,8 +31,8 @@ extension DeliveryLog {
 
             for (node, due) in entry.droppedCopyDueTimes where due < now { nodes.insert(node) }
 
-            // The limit for repairs counts only if the value is stranded, because it may otherwise
-            // still arrive in the ordinary way.
+            // A stranded value depends on a repair, so the limit for repairs applies to it. Any
+            // other value may still arrive in the ordinary way.
             let needsLateRepair = state.isStranded && entry.repairsAreLateAfter < now
             if entry.deadline < now || needsLateRepair {
                 let allNodes = NodeSet().complement(nodeCount: nodeCount)

@@ -1,22 +1,22 @@
 /// Setting the time limits after which the arrival of a value at a node counts as late.
 ///
-/// A value's `Entry` has three limits. They are independent, and missing any of them is enough:
+/// The log normally finds the nodes that a fault delays by searching the `routes`, which describe
+/// how the protocol spreads values without faults. A fault is *untraced* if that search can miss
+/// some of the delayed nodes. There are two cases:
 ///
-///     limit                 applies to                        is the time at which
-///     droppedCopyDueTimes   the receiver of a dropped copy    that copy would have arrived
-///     deadline              all nodes                         values usually have reached all
-///     repairsAreLateAfter   all nodes, if a repair (such as   a dropped copy would have arrived,
-///                           anti-entropy) brings the value    or the faults changed, if earlier
-///
-/// The last two are for *untraced* faults, of which the log cannot tell all the nodes that they
-/// delay. It finds the nodes behind a cut by searching the usual paths of values, the `routes`, for
-/// those that the cut blocks. That search is of no help in two cases:
-///
-/// * A message is lost at random. Its receiver is known, but no path is blocked, so the search does
-///   not find the nodes beyond the receiver.
+/// * A message is lost at random. No path is blocked, so the search does not find the nodes beyond
+///   the receiver.
 /// * The paths are not exactly known, as with random peers.
 ///
-/// `accept` also sets a deadline for a value that begins while the cluster recovers from a fault.
+/// A value's `Entry` has three limits. An arrival after any one of them is late:
+///
+/// * `droppedCopyDueTimes` is for the receiver of a dropped copy. It is the time by which that copy
+///   would have arrived.
+/// * `deadline` is for all nodes, after an untraced fault. It is the time by which values usually
+///   have reached every node.
+/// * `repairsAreLateAfter` is for all nodes too, after an untraced fault, but only if a *repair*
+///   such as anti-entropy brings the value. It is the earliest time passed to `countRepairsAsLate`.
+///   `recordDrop` passes a copy's due time; `markBlockedNodes` the time at which the faults change.
 extension DeliveryLog {
     /// Records that `message` will never arrive. Each of its values that the receiver lacks becomes
     /// due there at the time by which the message would have arrived.
@@ -39,6 +39,7 @@ extension DeliveryLog {
         let latency = network.latency(
             from: message.source, to: receiver, routes: &latencyCache
         ).mean
+        // The tolerance allows for a message that is somewhat slower than the link's mean latency.
         let due = message.sentAt + latency + network.tolerance(onLinkOf: latency)
         let isUntraced = reason == .lost || !routes.areExact
 
@@ -62,8 +63,8 @@ extension DeliveryLog {
 
     /// Makes deliveries of `value` late if a repair brings them after `instant`.
     mutating func countRepairsAsLate(of value: ValueID, after instant: Instant) {
-        // `routes` also records how the protocol normally spreads values. If it does so by periodic
-        // exchanges alone, those are no repairs, and no sign of a delay.
+        // Some protocols spread values by anti-entropy alone. An arrival by anti-entropy is then
+        // the normal route, and no sign of a delay, so `hasRepairs` is false.
         guard routes.hasRepairs else { return }
         update(value) { $0.repairsAreLateAfter = min($0.repairsAreLateAfter, instant) }
     }

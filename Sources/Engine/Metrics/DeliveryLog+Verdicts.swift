@@ -1,17 +1,19 @@
 /// Deciding whether a fault has made a *delivery*, the arrival of a value at a node, late.
 ///
-/// The evidence is in the value's `Entry`. A delivery is late for any of these reasons:
+/// A value has *met a fault* once the log has noted a blocked node, a dropped copy or a time limit
+/// for it. Those notes are the value's `Entry`. A delivery is late for any of these reasons:
 ///
 /// 1. The node has lost or missed the value in a crash.
-/// 2. The node was *waiting*: a fault leaves no route to it (`blocked`), or has cost it time before
-///    it ended (`expectedLate`).
+/// 2. The node was *waiting*. Either an active fault leaves no route to it (`blocked`), or it was
+///    blocked earlier, and the value had to stop at that fault (`expectedLate`).
 /// 3. The value is overdue. A copy for the node was dropped and would have arrived by now, or the
 ///    `deadline` has passed, by which values usually have reached every node.
-/// 4. A *repair*, such as anti-entropy, brings the value after a fault has struck it.
+/// 4. A *repair*, such as anti-entropy, brings the value after the time `repairsAreLateAfter`.
 /// 5. The sender was late itself.
 ///
-/// The deadline and rule 4 are a fallback. Their times stay `distantFuture` as long as the log can
-/// tell which nodes the faults delay.
+/// `deadline` and `repairsAreLateAfter` are a fallback for when the log cannot list the nodes that
+/// a fault delays, as with random losses or random peers. Until they are set, they are
+/// `distantFuture`.
 ///
 /// A `ValueSpread` has a value's origin and its *holders*, the nodes that have it.
 extension DeliveryLog {
@@ -34,8 +36,9 @@ extension DeliveryLog {
         var wasWaiting = false
         var isLate = false
         update(spread.value) { [carrier] entry in
-            // Rule 2. A waiting node of either kind is excused if the message was sent before the
-            // first fault that blocked this value, and the node has been running since.
+            // Rule 2. `blockedSince` is one time for the whole value: when a fault first blocked
+            // any node. A message sent before then was already under way, so that fault has not
+            // held it back, unless the receiver has been crashed or paused since the sending.
             wasWaiting = entry.isWaiting(node)
             let hasEscapedFault = carrier.sentAt < entry.blockedSince && !wasStoppedSinceSending
             let wasHeldUp = wasWaiting && !hasEscapedFault
@@ -58,11 +61,12 @@ extension DeliveryLog {
         return isLate
     }
 
-    /// Ends the wait of the nodes that `node` can reach. `node` was waiting, yet is on time, so an
-    /// earlier message has taken the value past the fault.
+    /// Ends the wait of the nodes that `node` can reach. `node` was waiting, yet is on time, so a
+    /// message that was already under way has taken the value past the fault. The nodes behind it
+    /// were thus wrongly expected to be late, whether that fault is still active or has ended.
     private mutating func freeNodes(behind node: NodeID, waitingFor spread: ValueSpread) {
         // The routes that a value takes depend on its origin. Follow them onwards from `node`, over
-        // the links that no active fault hinders.
+        // the links that are not cut or otherwise hindered by the active faults, the `obstacles`.
         let routesOfValue = routeMap(from: spread.origin)
         let freed = routesOfValue.reach(from: NodeSet([node]), despite: obstacles)
         update(spread.value) {

@@ -2,6 +2,7 @@
 ///
 /// A *period* is the part of a run between two changes of settings; see `PeriodLog`. A value is
 /// *accepted* when its first node learns it, and is *complete* while every live node holds it.
+/// Values are numbered in order. A `firstOpen…` number says where incomplete values may begin.
 ///
 /// The `ledger` records the *holders* of each value: the nodes that have it. For speed, a
 /// simulation that nobody observes has a ledger that records only how many they are.
@@ -34,8 +35,9 @@ extension Measurements {
     /// form, because the correction needs a ledger that knows the holders.
     ///
     /// A value's *stable latency* lasts until the last client read that lacked it. A period records
-    /// it only for complete values, whereas Maelstrom also reports it for some incomplete values.
-    /// So if the run is finished and had a single period, Maelstrom's latencies are used instead.
+    /// it when the value becomes complete. Maelstrom goes by the reads alone, so it also reports it
+    /// for an incomplete value that the last reads all showed. If the run is finished and had a
+    /// single period, Maelstrom's latencies are therefore used instead.
     func statistics(at now: Instant, in phase: RunPhase) -> RunFigures {
         var statistics = statistics(at: now)
         let coversWholeRun = statistics.since == .zero
@@ -67,8 +69,9 @@ extension Measurements {
         statistics.nodeCount = participantCount
         statistics.slowestValue = period.slowest?.value
 
-        // One metric counts the values that any node lacks, even a node that is down. If there is
-        // such a node, it lacks them all, so the metric needs the number of the period's values.
+        // This is for the metric `incompleteAtAnyNodeCount`. A node that is down lacks every value,
+        // so the metric is then the number of the period's accepted values. If no node is down, nil
+        // is stored, and the metric equals `incompleteCount`.
         statistics.countIfAnyNodeIsDown = ledger.countIfAnyNodeIsDown(among: period.values)
 
         // Add the incomplete values.
@@ -106,10 +109,9 @@ extension Measurements {
             }
         }
 
-        // A node that was down at the acceptance may catch up after its restart. Such a delivery
-        // was not due, so it does not count as delivered either.
-        // `periods.deliveries` is the histogram of all deliveries. `self.deliveries` computes the
-        // latencies for it, and counts the catch-ups on the way.
+        // A node that was down at the acceptance may *catch up* after its restart. Such a delivery
+        // was not due. So take the count of all deliveries, from the periods' histogram, and
+        // subtract the count of catch-ups.
         let deliveredCount = periods.deliveries.count - self.deliveries.catchUpCount
         return dueCount > 0 ? min(1, Double(deliveredCount) / Double(dueCount)) : nil
     }

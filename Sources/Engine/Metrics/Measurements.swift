@@ -8,16 +8,17 @@
 ///     periods       the latencies and the traffic of each *period*, the part of a run between two
 ///                   changes of settings; all periods but the current one are *ended*
 ///     faults        the cuts, outages and dropped messages
-///     deliveries    the latency of each *delivery*, the arrival of a value at one node
+///     deliveries    when each value began and which values crashes erased; from these it computes
+///                   the latency of each *delivery*, the first arrival of a value at a node
 ///     deliveryLog   which deliveries a fault has made *late*
 ///
 /// A value is *complete* if every live node holds it. It is *timely* if no fault has affected its
 /// latency: none of its deliveries was late, and it did not become complete through a crash. Its
 /// *stable latency* is Maelstrom's measure: it lasts until the last client read that lacked it.
 ///
-/// The *outcome* of a message says what it has achieved, such as being useful or redundant. The
-/// event `delivered` and `countDelivered` are about the arrival of a message. That leads to a
-/// delivery of a value only if the receiver then learns the value.
+/// The *outcome* of a message says what it has achieved, such as being useful or redundant. Names
+/// with *delivered* are about the arrival of a message, and names with *delivery* about that of a
+/// value. Names with *server* are about messages between nodes, as opposed to those of clients.
 ///
 /// For speed, the simulation also calls methods such as `countSent` and `learn` directly, without
 /// an event. They run for every message. The queries are in `Measurements+Statistics.swift`.
@@ -86,7 +87,8 @@ public struct Measurements: Sendable {
                 message.content, from: message.source, to: message.destination, at: instant)
         case .delivered(let message):
             countDelivered(message.content, number: message.number)
-            // The delivery log judges the values learned next by the message that carried them.
+            // The delivery log judges the values learned next by the message that carried them. A
+            // watched simulation that calls `countDelivered` directly sets `carrier` itself.
             deliveryLog?.carrier = (message.sentAt, message.content.kind)
         case .learned(let node, let value, let source):
             learn(value, at: node, from: source, instant: instant)
@@ -101,10 +103,9 @@ public struct Measurements: Sendable {
     // value, and then `record` once for all those messages. Neither tells the `deliveryLog`,
     // because nodes of a watched run do not learn by this path.
     //
-    // Until the first crash, each useful message is a delivery, so `record` adds them all at once.
-    // After it, a restarted node may learn a value for the second time, which is no delivery, so
-    // `noteLearning` has `deliveries` check each node. That check needs no earlier learnings, only
-    // the values that the node lost, and `crash` supplies those.
+    // Until the first crash, each learning is a delivery, so `record` adds them all at once. After
+    // a crash, a node may learn a lost value again, which is no delivery. So from then on,
+    // `noteLearning` checks and adds the deliveries one by one.
 
     /// Records many messages at once, each of which carries only `value`.
     @inline(__always)
@@ -166,6 +167,7 @@ public struct Measurements: Sendable {
         at instant: Instant
     ) {
         sendRate.record(at: instant)
+        // A message that spreads a list of values is *charged* to the first, as part of its cost.
         ledger.countSent(1, towards: content.chargedValue, at: instant)
         let bytes = content.byteCount(from: source, to: destination, valueSize: valueSize)
         // A message's number is the number of messages that were sent before it.
@@ -370,8 +372,8 @@ public struct Measurements: Sendable {
         let hasCrashedSince = crashCount != previous.crashCount
         if hasCrashedSince { return ledger.valueCount }
 
-        // Otherwise, count the newest records: a `ValueTable` keeps up to about this many in one
-        // array, which any change copies whole.
+        // Otherwise, only the newest records are copied. The tables of records keep up to 1,024 of
+        // them in one array, which any change copies whole. Older records stay shared.
         let newestRecordCount = 1_000
         return min(ledger.valueCount, newestRecordCount)
     }

@@ -5,7 +5,7 @@
 ///          ├─────────────────────┼──────────────┼──────────▶ values, in order
 ///          ├─ periods.baseline ──┼─ periods.changed ───────▶
 ///                   ├─ caught ───┤
-///       the values from before the healing ─────┤
+///     ◀──── the first `countAtHealing` values ───┤
 ///
 /// A value is *caught* if it may still have been spreading when the partition began, and *complete*
 /// once every live node holds it. A *delivery* is the arrival of a value at one node; `DeliveryLog`
@@ -48,7 +48,7 @@ package struct PartitionRecovery: Hashable, Sendable {
         caughtValues = openValues
     }
 
-    /// The number of values from before the healing; nil until the partition heals.
+    /// `countAtHealing`, for readers outside this type. It leaves out the values since the healing.
     package var valueCount: Int? { countAtHealing }
 
     /// True until the partition heals.
@@ -70,8 +70,8 @@ package struct PartitionRecovery: Hashable, Sendable {
     mutating func recordLateDelivery(of value: ValueID, after latency: TimeSpan) {
         guard caughtValues.contains(value.index) else { return }
 
-        // The first call adds to the histogram of latencies, and the second to the count of late
-        // deliveries.
+        // A period takes a delivery in two calls: one for its latency, and one for the verdict of
+        // the `DeliveryLog`, which *judges* it to be late or not.
         periods.changed.recordDeliveries(1, after: latency)
         periods.changed.recordJudgedDelivery(after: latency, isLate: true)
         hasLateCaughtValue = true
@@ -85,8 +85,8 @@ package struct PartitionRecovery: Hashable, Sendable {
         _ completion: RunPeriod.Completion, stableLatency: TimeSpan, isTimely: Bool,
         at instant: Instant
     ) {
-        // A caught value that a fault has affected also counts as a cost of the partition. A period
-        // keeps a second set of histograms for timely values alone; nil keeps it out of those.
+        // A caught value that a fault has affected also counts as a cost of the partition.
+        // `timelyLatencies` is for the delivery latencies of a timely value, so here it is nil.
         if !isTimely, caughtValues.contains(completion.value.index) {
             periods.changed.record(completion, stableLatency: stableLatency, timelyLatencies: nil)
         }

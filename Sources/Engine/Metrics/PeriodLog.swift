@@ -12,8 +12,9 @@
 /// `joinedPeriod` joins such periods again.
 ///
 /// These periods do not overlap, and a partition begins none. `recovery` is a separate view of the
-/// same run, which divides the values at the latest partition instead. A latency is therefore
-/// recorded once in the periods above, and again in that view; `updatePeriods` does both.
+/// same run, with two periods of its own. Its *baseline* ends when the latest partition begins. Its
+/// period *since the partition* never ends, even at a change of settings. `updatePeriods` records a
+/// latency once in the periods above, and once in that view.
 struct PeriodLog: Sendable {
     /// A period that a change has ended.
     struct Ended: Sendable {
@@ -24,7 +25,8 @@ struct PeriodLog: Sendable {
         let nextMessageNumber: Int
         /// The change that ended it.
         let change: LiveChange
-        /// The messages of the period, and later messages that only disseminate its values.
+        /// The messages that belong to the period by `indexOfEndedPeriod(ofMessage:with:)`. They
+        /// include later messages that carry its values.
         var traffic: TrafficCounts
         /// The number of messages sent in each quarter of a second, oldest first, for up to 30 s
         /// before `end`.
@@ -146,8 +148,9 @@ struct PeriodLog: Sendable {
     ) {
         recordInPeriodsOfBroadcast(completion, stableLatency, timelyLatencies)
 
-        // A value from before the partition may be a cost of the partition as well, or mark the end
-        // of the repair. `recovery` decides that by faults alone, whatever the settings were.
+        // The call above has put a value from before the partition into the baseline of `recovery`.
+        // If a fault has delayed that value, this call adds it to the period since the partition
+        // too, as a cost. So no period gets it twice. This call also tracks the end of the repair.
         let isTimely = timelyLatencies != nil
         updateRecovery {
             $0?.record(completion, stableLatency: stableLatency, isTimely: isTimely, at: instant)
@@ -157,9 +160,9 @@ struct PeriodLog: Sendable {
     /// Adds a complete value to the histograms of the periods in which it was broadcast.
     ///
     /// Suppose that it was broadcast on a grid, and completed after a change to a tree. It is then
-    /// no fair sample of the grid, so the grid's period, which has ended, does not get its timely
-    /// latencies. The period since a partition does get them: it runs on through changes of
-    /// settings, and so covers both the grid and the tree.
+    /// no fair sample of the grid. So a period that has ended, here or in `recovery`, does not get
+    /// its timely latencies. The period since the partition has not ended, and does get them: it
+    /// covers both the grid and the tree.
     @inline(__always)
     private mutating func recordInPeriodsOfBroadcast(
         _ completion: RunPeriod.Completion, _ stableLatency: TimeSpan,
@@ -177,8 +180,9 @@ struct PeriodLog: Sendable {
     /// Returns the index of the ended period to which a message belongs; nil for the current
     /// period.
     ///
-    /// A message with one value or a batch of values belongs to the period of its newest value. Any
-    /// other message, including an empty batch, belongs to the period in which it was sent.
+    /// A message with one value or a batch of values belongs to the period of its newest value,
+    /// even if it is sent as a repair. Any other message, including an empty batch, belongs to the
+    /// period in which it was sent.
     @inline(__always)
     mutating func indexOfEndedPeriod(ofMessage number: Int, with content: Message.Content) -> Int? {
         guard let lastIndex = ended.indices.last else { return nil }
@@ -249,7 +253,8 @@ extension LiveChange {
             apply(to: &changed)
             let difference = ScenarioDifference(from: scenario, to: changed)
 
-            // `difference` notes added anti-entropy in a flag, apart from its list of changes.
+            // `isEmpty` ignores added anti-entropy, which only `addsRepair` reports. So a change
+            // that adds anti-entropy and nothing else gives an empty difference.
             let changesOtherSettings = !difference.isEmpty
             let isOnlyRepair = difference.addsRepair && !changesOtherSettings
             return !isOnlyRepair

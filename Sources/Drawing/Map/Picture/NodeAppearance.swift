@@ -25,10 +25,11 @@ struct NodeAppearance {
     var colorIndex: Int?
     /// The arrival time as a digit, in a terminal that has too few colours for it; otherwise nil.
     var digit: Unicode.Scalar?
-    /// The style of a filled tile. A dot uses it if the dot is filled and has a `colorIndex`.
+    /// The style of a filled node that shows an arrival time, and of a filled tile in general. A
+    /// dot without a `colorIndex` is drawn in `lineStyle` instead.
     var fillStyle = Style.holder
-    /// The style of a glyph that stands on the plain background of the map, such as a dot that does
-    /// not use `fillStyle`, or a `sign` beside its tile.
+    /// The style of marks that are drawn like lines, on the plain background of the map: a `sign`
+    /// beside its tile, and a dot that is not filled or has no `colorIndex`.
     var lineStyle: Style
     /// The style of the name in a tile that is not filled.
     var textStyle = Style.label
@@ -65,7 +66,9 @@ struct NodeAppearance {
         // 1. The arrival time.
         if isHolder { showArrival(at: node, in: picture) }
 
-        // 2. A mistake, whose colour replaces that of the arrival time.
+        // 2. A mistake, whose colour replaces that of the arrival time. A filled tile gets that
+        // colour from `fillStyle`, and a dot from the `lineStyle` that `markFault` sets. `digit`
+        // can stay, since a dot shows its sign in preference to its digit.
         if picture.pane.misbehaving.contains(node) {
             fillStyle = Self.mistakeFill
             colorIndex = nil
@@ -88,7 +91,8 @@ struct NodeAppearance {
         if let outage { markFault(with: outage.glyph, style: outage.style) }
     }
 
-    /// Shows when the value arrived at the node, if that is known, and whether a repair brought it.
+    /// Shows when the value arrived at the node, and whether a repair brought it. Both facts come
+    /// from the `arrivalMap`, so a node without an arrival there shows neither.
     private mutating func showArrival(at node: NodeID, in picture: ClusterPicture) {
         guard let colorIndex = picture.pane.arrivalMap?.colorIndex(at: node.index) else { return }
         self.colorIndex = colorIndex
@@ -102,9 +106,10 @@ struct NodeAppearance {
     /// Shows the node's part in a repair, where `ClusterPicture.drawRepairs` cannot.
     ///
     /// That method puts a symbol beside each repaired tile. It also draws a heavy line for a few
-    /// notable repairs, such as the message that crossed a healed partition.
+    /// notable repairs, such as the *crossing*: the first message across a healed partition.
     private mutating func showRepair(at node: NodeID, in picture: ClusterPicture) {
-        // If a heavy line found no room, the colour of its two ends stands in for it.
+        // If the heavy line of a repair found no room, its sender and receiver are stored as
+        // `crossingEnds`. They get a colour of their own, which stands in for the line.
         let isEndOfMissingLine = picture.crossingEnds.contains(node)
         if isEndOfMissingLine { fillStyle = .crossingEnd }
 
