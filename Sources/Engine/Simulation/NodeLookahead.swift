@@ -3,20 +3,22 @@
 /// next request to Python, and keeps the results until the events happen. That saves round trips. A
 /// wrong prediction only costs time, because its result is not used.
 ///
-/// It works on the imitation of Maelstrom's network, where the messages to a node queue in its
-/// `Inbox`. A *busy* inbox has taken one message, which it will deliver at its `wakeTime`, and
-/// which no other can overtake. So that node's next message is known, whatever other nodes do.
+/// It works on the imitation of Maelstrom's network. There, a message enters the `Inbox` of its
+/// receiver as soon as it is sent. An inbox without messages is *idle*. A *busy* inbox has taken
+/// one message, which it will deliver at its `wakeTime`, and which no other can overtake. So that
+/// node's next message is known, whatever other nodes do.
 ///
 /// The methods take the simulation as `inout` only to avoid copying it.
 struct NodeLookahead: Sendable {
-    /// The time of the latest event that the runner has been told about.
+    /// The latest of the `predictedTimes`. Python may have computed events up to this time, so
+    /// `CombinedLookahead` starts no other kind of lookahead until the clock has passed it.
     private(set) var latestAnnouncedTime = Instant.zero
     /// Entry i is the time of the latest event that was predicted for node i, whether or not
     /// `announceEvent` could pass it on to the runner.
     private var predictedTimes: [Instant] = []
     /// The time of the next command or other event that may change any node, such as a fault. Only
     /// earlier events are announced. It starts at zero, and is renewed when the clock has passed
-    /// it.
+    /// it. A fault that is queued in the meantime can at worst make a prediction wrong.
     private var horizon = Instant.zero
     /// The simulation's `eventCount` at which all nodes are looked at again.
     private var nextSweep = 0
@@ -37,10 +39,15 @@ struct NodeLookahead: Sendable {
             predictedTimes = Array(repeating: .zero, count: nodes.all.count)
         }
 
-        // Nothing can reach a node with an idle inbox before the next request of a client, or the
-        // arrival of a message that is sent now. This network may deliver a millisecond early, as
-        // Maelstrom does. With random latencies, `earliestNewInput` is in the past, so that nothing
-        // is announced for idle nodes.
+        // No message is on its way to a node with an idle inbox. Its next input is therefore a
+        // client's next request, or a message that has yet to be sent. Such a message takes at
+        // least `shortestTrip`, since this network may deliver a millisecond early, as Maelstrom's
+        // does:
+        //
+        //     constant latency of 100 ms   no such message arrives before now + 99 ms
+        //     no constant latency          assume 0 ms, which gives now - 1 ms
+        //
+        // No timer precedes now - 1 ms, so in the second case nothing is announced for idle nodes.
         let shortestTrip = (simulation.network.constantLatency ?? .zero) - .milliseconds(1)
         let earliestNewInput = min(
             simulation.now + shortestTrip, simulation.nextOperation ?? .distantFuture)
@@ -97,6 +104,8 @@ extension Simulation {
 
         // A durable node gets a broadcast in a `.storing` event, which is not predicted here.
         let areNodesDurable = !stores.isEmpty
+
+        // Predictions need inboxes. An *ideal* network, the alternative to Maelstrom's, has none.
         return !isIdeal && !areNodesDurable && !needsOrder
     }
 
@@ -113,8 +122,8 @@ extension Simulation {
         return earliest
     }
 
-    /// Tells the protocol of `node` about its next event: its timer if `isTimer`, and otherwise the
-    /// message that its inbox has taken.
+    /// Announces the next event of `node`: its timer if `isTimer`, and otherwise the message that
+    /// its inbox has taken. Does nothing if a `NodeForecast` cannot describe the event.
     fileprivate mutating func announceEvent(
         of node: NodeID, at instant: Instant, isTimer: Bool, _ nodes: inout SimulatedNodes
     ) {
@@ -142,6 +151,8 @@ extension Simulation {
         let forecast = NodeForecast(
             instant: instant, message: message, held: holdings.values(at: node),
             connectionVersion: connectionVersion)
+
+        // `strategy?.base` is the node's protocol object, which passes the event to the runner.
         nodes.all[node.index].strategy?.base.expect(forecast)
     }
 }

@@ -1,8 +1,9 @@
-/// The search for the coming events of a protocol file (a protocol written in Python), which
-/// `Lookahead` then has computed in a single round trip to Python.
+/// The search for the coming events of a protocol file (a protocol written in Python). `Lookahead`
+/// sends the events that are found to Python together, in a single round trip.
 ///
-/// A message takes at least `lookaheadSpan` to arrive. The events within that time are therefore
-/// *certain*: no message that their handlers send can change them.
+/// The search is a *dry run*: a copy of the cluster lists its events, but calls no handlers, and so
+/// sends none of their messages. A message takes at least `lookaheadSpan` to arrive. The events
+/// within that time are therefore *certain*: the omitted messages cannot change them.
 extension SimulatedCluster {
     /// The coming calls of the file's handlers, in order.
     struct CertainEvents {
@@ -17,16 +18,16 @@ extension SimulatedCluster {
     /// On Maelstrom's network, the caller must make sure that every node's `Inbox` is *busy*, that
     /// is, waiting to deliver a message. `Lookahead.requestAttempt` tests this.
     ///
-    /// The reason is that inboxes imitate the timing of Maelstrom's threads with small delays,
-    /// which they all draw from one random stream. A busy inbox merely queues a new message. An
-    /// idle one draws a delay at once, which changes all later draws, and so the times of other
-    /// events.
+    /// The reason is that all inboxes draw small delays from one random stream. A busy inbox merely
+    /// queues a new message, but an idle inbox draws a delay at once. The dry run omits the
+    /// message, so it would miss that draw. Its later draws, and so its event times, would then be
+    /// wrong.
     func certainEvents(atMost count: Int, until limit: Instant) -> CertainEvents {
         guard let span = simulation.lookaheadSpan, let start = nextInstant else {
             return CertainEvents()
         }
 
-        // Run a copy whose nodes only list their events in `expectedEvents`, without handling them.
+        // The dry run lists its events in `expectedEvents`.
         var future = self
         future.beginDryRun()
 
@@ -44,8 +45,9 @@ extension SimulatedCluster {
                 eventCountAfter.append(future.simulation.eventCount)
             }
 
-            // All inboxes were busy at the start. Stop once one has delivered its last message,
-            // which is the inbox of the node that has just acted. An ideal network has no inboxes.
+            // The dry run is right only while all inboxes are busy. A delivery may have emptied the
+            // inbox of the node that has just acted, so test that inbox. The other kind of network,
+            // the ideal one, has no inboxes.
             let node = future.simulation.actingNode
             if !simulation.isIdeal, !future.simulation.inboxes[node.index].isBusy { break }
         }

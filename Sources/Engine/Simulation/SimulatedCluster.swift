@@ -38,9 +38,9 @@ struct SimulatedCluster: Sendable {
         let nodeCount = simulation.scenario.nodeCount
         simulation.measurements.deliveryLog = DeliveryLog(nodeCount: nodeCount)
 
-        // From now on, the measurements begin a list of latencies for each value that a node
-        // accepts, to report on the values that no fault delays. The initializer may already have
-        // broadcast a value, so begin its list here.
+        // The log judges whether a delivery is late. The measurements collect the latencies of the
+        // other deliveries in one list for each value, which begins when a node accepts the value.
+        // `init` may already have broadcast a value, so begin its list here.
         for spread in simulation.measurements.ledger.incompleteSpreads() {
             simulation.measurements.undisturbedLatencies.begin(spread.value, nodeCount: nodeCount)
         }
@@ -127,21 +127,25 @@ struct SimulatedCluster: Sendable {
     }
 
     /// Handles all events that are due at `instant` or before, and moves the clock there.
+    ///
+    /// There are three ways to handle events. Each takes the events that the previous way has left.
     mutating func run(until instant: Instant) {
-        // 1. A protocol file looks ahead, except on the dashboard, where a command may come at any
-        //    time.
+        // 1. A protocol file looks ahead. This handles all due events, and leaves none for 2 and 3.
+        //    It is not done on the dashboard, where a command may come at any time.
         if !simulation.isObserved,
             let runner = simulation.current.broadcastProtocol.traits.file?.runner
         {
             runWithLookahead(by: runner, until: instant)
         }
 
-        // 2. As long as a sample or a command lies ahead, go step by step, so that none is passed.
+        // 2. The cluster's own `step` takes samples and gives commands, which way 3 does not. Use
+        //    it while a sample is due, or while the script has anything left, however far ahead.
         while simulation.convergence.nextSample < instant || nextCommandTime < .distantFuture {
             guard step(until: instant) else { break }
         }
 
-        // 3. Nothing interrupts the remaining events, so floods may take their fast path.
+        // 3. Only the simulation's events remain. `allowsFastFlood` lets it deliver many messages
+        //    of a flood in a single step, which is faster.
         while simulation.phase != .finished {
             guard simulation.step(until: instant, allowsFastFlood: true, &nodes) else { break }
         }
@@ -190,9 +194,8 @@ struct SimulatedCluster: Sendable {
     /// Sets `nextCommandTime` to the time of the next command or, after the last, to the script's
     /// end.
     ///
-    /// The end normally comes after all events of its instant. But a stored session of the
-    /// dashboard may have ended after, say, two of the five events at 3 s. Its `lastWholeInstant`
-    /// is then 2.999999 s. There, `stopAtEnd(of:)` takes over, and runs just those two events.
+    /// The script's `lastWholeInstant` is the last instant whose events all belong to the run. That
+    /// is normally its `end`. For the exception, see `stopAtEnd(of:)` below.
     private mutating func scheduleNextCommand() {
         let givenCount = scriptProgress.eventCounts.count
         let next = scriptedCommands.dropFirst(givenCount).first?.instant
@@ -215,9 +218,13 @@ struct SimulatedCluster: Sendable {
     }
 
     /// Finishes the run at the end of `script`, whose commands have all been given.
+    ///
+    /// A stored session of the dashboard may have ended within an instant, say after two of the
+    /// five events at 3 s. This method is then called at 2.999999 s, the `lastWholeInstant`, and
+    /// runs just those two events.
     private mutating func stopAtEnd(of script: Script) {
-        // For a stored session, run exactly as many events as it had. `run` calls `step`, which
-        // would come back here unless `nextCommandTime` is cleared.
+        // Only a stored session has a `lastEventCount`. Clear `nextCommandTime` first, or the steps
+        // of `run` would find the script's end due again, and call this method once more.
         if let end = script.end, let lastEventCount = script.lastEventCount {
             nextCommandTime = .distantFuture
             run(to: end, eventCount: lastEventCount)

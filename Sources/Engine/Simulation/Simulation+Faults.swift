@@ -23,8 +23,9 @@ extension Simulation {
     /// Begins or ends a fault of the schedule or the nemesis, unless the time for operations is
     /// over.
     mutating func handle(_ event: FaultEvent, _ nodes: inout some ClusterNodes) {
-        // Faults come and go only until the time limit. The phase can last a little longer, while
-        // clients wait for their last replies; `isEndOfOperationsOverdue` is true during that wait.
+        // With real nodes, the phase `.operating` can outlast the time limit (see `endOperations`).
+        // `isEndOfOperationsOverdue` is true during that extra time, in which faults stay as they
+        // are.
         guard phase == .operating, !isEndOfOperationsOverdue else { return }
         switch event {
         case .beginning(let number):
@@ -100,10 +101,11 @@ extension Simulation {
         // `connectionVersion` numbers the changes of links and of the nodes' states.
         connectionVersion += 1
 
-        // In a protocol with a mesh of standing connections, such as GossipSub, a node asks only
-        // now and then what has happened since the version that it saw last. It must also learn of
-        // a cut that is over by then. So put the set of blocked links that is being replaced into
-        // the history, which ignores an empty set.
+        // A cut closes the standing connections of a protocol with a mesh, such as GossipSub. A
+        // node checks its connections only now and then, so a cut may come and go unseen. The
+        // history therefore keeps past cuts, each with the version at which it ended. If a cut ends
+        // at version 6, a node that last checked at version 4 knows that it has missed the cut.
+        // `recordEnd` does nothing if no links were blocked.
         if current.broadcastProtocol.traits.sending.hasMesh {
             let previousLinks = network.blockedLinks
             connectionHistory.recordEnd(of: previousLinks, at: connectionVersion)
@@ -121,9 +123,11 @@ extension Simulation {
 
     // MARK: The end of the operations
 
-    /// Stops the clients, and begins the recovery, the quiet time before the final reads. All
-    /// faults end, unless there are no final reads, or the report is to show the cluster with its
-    /// faults (`keepsFaults`).
+    /// Stops the clients at the time limit. The rest depends on the run:
+    ///
+    /// - Without final reads, the faults stay, and the run finishes with the last reply.
+    /// - With final reads, the *recovery* begins, the quiet time before those reads. All faults
+    ///   end, unless the report is to show the cluster with its faults (`keepsFaults`).
     mutating func endOperations(_ nodes: inout some ClusterNodes) {
         guard scenario.workload.hasFinalReads else { return awaitLastReplies() }
 
@@ -131,15 +135,16 @@ extension Simulation {
         // processes, for which we do as Maelstrom does: the recovery begins only when every client
         // has its reply or has timed out.
         if hasRealNodes {
-            // If a client still waits, this method is called again when the last one is done.
+            // If a client still waits, stay in the phase `.operating`. This method is called again
+            // when the last client is done.
             isEndOfOperationsOverdue = clients.openCount > 0
             if isEndOfOperationsOverdue { return }
             queue.insert(.finalReads, at: now + scenario.recovery)
         }
 
-        // Without a recovery period, a node that restarts below has no time to catch up before the
-        // final reads. Note the nodes that are down, so that `NodeCensus` leaves them out of its
-        // statistics. If they stay down, it leaves them out anyway.
+        // Without a recovery period, a node that is down now cannot catch up before the final
+        // reads, even if it restarts below. Note these nodes, so that `NodeCensus` leaves them out
+        // of its statistics. With `keepsFaults` they stay down, and the note does no harm.
         if scenario.recovery == .zero {
             convergence.lateRestarts = nodeSet(of: faults.compactMap(\.killed))
         }

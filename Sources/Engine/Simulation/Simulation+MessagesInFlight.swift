@@ -1,8 +1,11 @@
 /// The messages in flight, for snapshots, tests for convergence and commands on single messages.
 ///
 /// The simulation keeps no list of them. They are collected on demand from the places where they
-/// wait: the event queue, the relay batches (floods that share one event), the inboxes of
-/// Maelstrom's network, and the items that wait for paused nodes.
+/// wait:
+///
+/// - The event queue. An event has one message, or a *relay batch*: many messages of a flood.
+/// - The inboxes, if the network imitates Maelstrom's. Each node then has one.
+/// - The items that wait for paused nodes.
 extension Simulation {
     /// A message that has been sent, and neither delivered nor dropped.
     struct UndeliveredMessage {
@@ -56,6 +59,9 @@ extension Simulation {
                 }
             }
         }
+
+        // A batch leaves the queue when it is due, and is then delivered one message per step.
+        // `arriving` has the undelivered rest of that batch.
         found += relayBatches.arriving.map {
             UndeliveredMessage(message: $0, due: relayBatches.arriving.due, canBeCut: true)
         }
@@ -66,15 +72,19 @@ extension Simulation {
             found += inbox.queued.map {
                 UndeliveredMessage(message: $0.message, due: $0.due, canBeCut: true)
             }
-            // A cut applies when the delivering thread takes a message, and no later.
+            // An inbox delivers in two stages: it *takes* its next message, and hands it to the
+            // node when the message is due. It checks for a cut only at the first stage.
             if let taken = inbox.taken {
                 found.append(
                     UndeliveredMessage(message: taken.message, due: taken.due, canBeCut: false))
             }
         }
+
+        // So far, `found` may include placeholders for the requests of clients.
         found.removeAll(where: \.message.isRequest)
 
-        // Messages that have reached a paused node.
+        // Messages that have reached a paused node. Here a client's request is a separate case of
+        // `item`, which the guard skips.
         for delivery in outages.waiting {
             guard case .message(let message) = delivery.item else { continue }
             found.append(

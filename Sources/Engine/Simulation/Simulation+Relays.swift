@@ -1,12 +1,19 @@
 /// The fast path of flooding. A `Relay` stands for all messages by which one node forwards one
-/// value to its neighbours. On an ideal network with equal latencies, no loss and no faulty links,
-/// relays travel in batches (`RelayBatch`), each of which is a single event in the queue.
+/// value to its neighbours.
 ///
-/// There are then fewer events, but the messages arrive in exactly the same order.
+/// The network has a `uniformLatency` while all messages fare alike: they take the same time, and
+/// there is no loss, faulty link or bandwidth limit. The network is also of one of two kinds. On an
+/// *ideal* network, messages travel independently. On the imitation of Maelstrom's, the messages to
+/// a node queue in its `Inbox`, which delivers them with small random delays. That gives three ways
+/// to send a relay:
 ///
-/// The other kind of network imitates Maelstrom's. There, the messages to a node queue in its
-/// `Inbox`, which delivers them one by one, with small random delays. The messages of a relay then
-/// arrive at different times, so they cannot share an event.
+///     uniform latency   network       the messages
+///     no                either        are sent separately
+///     yes               Maelstrom's   go straight into the inboxes
+///     yes               ideal         join a `RelayBatch`
+///
+/// A batch holds many relays, and is a single event in the queue. There are then fewer events, but
+/// the messages arrive in exactly the same order.
 ///
 /// Nearly every event of a flood is a node receiving and relaying a single value. That path is
 /// therefore written to avoid allocations and reference counting.
@@ -98,6 +105,9 @@ extension Simulation {
     /// Adds the messages to a relay batch, on an ideal network.
     @inline(__always)
     private mutating func addToBatch(_ relay: Relay, _ count: Int, due: Instant) {
+        // `append` tries the newest batch. It refuses if no batch is open, or if that batch is due
+        // at another time. It also refuses if another event has been queued since the batch began,
+        // because the relay could overtake that event. The queue's `insertionCount` reveals this.
         let isAdded = relayBatches.append(
             relay, messageCount: count, due: due, insertionCount: queue.insertionCount)
         if !isAdded { beginRelayBatch(relay, count, due: due) }
@@ -107,10 +117,8 @@ extension Simulation {
     /// Begins a new batch with `relay`, and queues the event for its arrival.
     @inline(never)
     private mutating func beginRelayBatch(_ relay: Relay, _ count: Int, due: Instant) {
-        // A later relay may join the batch only if no other event has been queued since, or it
-        // could overtake that event. To detect this, the batch remembers the queue's
-        // `insertionCount`. The one that we add stands for the batch's own event, which is queued
-        // below.
+        // The batch remembers the queue's `insertionCount`, for the test in `append`. Add one for
+        // the batch's own event, which is queued below.
         let insertionCount = queue.insertionCount + 1
         let slot = relayBatches.begin(
             sentAt: now, due: due, number: messageCount, links: links,

@@ -4,13 +4,14 @@
 /// The value is *complete* if all live nodes, those that are not down, hold it. Once the gossip is
 /// over, a complete value has *converged*, and an incomplete value has *died out*.
 ///
-/// An empty network does not prove that the gossip is over, since a node may send again later. How
-/// to find that out depends on the protocol:
+/// An empty network does not prove that the gossip is over, since a node may send again later. Each
+/// step of `testSpread` deals with one reason for that:
 ///
-///     anti-entropy, or batches            step 1: it is not asked; only completeness counts
-///     GossipSub, or a protocol in Python  step 2: on timers of its own (`maySendLater`)
-///     acked-flood                         step 3: a retry, while the value is `unsent`
-///     gossip in rounds of a fixed length  step 4: in the next round, while the value is `unsent`
+///     step  protocol                  why a silence may not be the end
+///     1     anti-entropy, or batches  a later exchange or batch may bring the value
+///     2     GossipSub, or Python      a node may send on a timer of its own (`maySendLater`)
+///     3     acked-flood               a node may repeat an unacknowledged message
+///     4     gossip in rounds          a node may send in the next round
 extension Simulation {
     /// Returns whether the run's only value has converged or died out; nil if the run should go on.
     /// The first step that applies decides.
@@ -20,8 +21,9 @@ extension Simulation {
         let states = outages.states
         let live = (0..<scenario.nodeCount).lazy.filter { states[$0] != .down }
 
-        // With all nodes down, the value would count as complete, so give no verdict. Runs stored
-        // by older versions, for which `judgesLiveNodes` is false, are replayed without this rule.
+        // With all nodes down, the value would count as complete, so give no verdict. Older
+        // versions lacked this rule. Their runs are replayed with `judgesLiveNodes` false, which
+        // turns it off.
         if scenario.judgesLiveNodes && live.isEmpty { return nil }
         let isComplete = live.allSatisfy { holdings.contains(value, at: NodeID($0)) }
 
@@ -69,8 +71,9 @@ extension Simulation {
 
         // Only rounds of the dissemination rule itself count here, not those of anti-entropy.
         let hasRounds = current.broadcastProtocol.rule.roundInterval != nil
-        // A node that gossips in rounds may stop only when replies tell it to. If all its peers
-        // have failed for good, no reply comes, and the run must not wait for that node.
+        // A node that gossips in rounds may stop only when replies tell it to. An *isolated* node,
+        // one that can reach no running peer, gets no replies. If the faults will never end
+        // (`areFaultsFinal`), that node would send for ever, so the run must not wait for it.
         let ignoresFailedPeers = hasRounds && areFaultsFinal
 
         // Between two rounds nothing is in flight, although nodes may have more to send.
@@ -83,8 +86,9 @@ extension Simulation {
 
         let inFlight = messagesInFlight().messages
         guard ignoresFailedPeers else { return inFlight.isEmpty }
-        // An isolated node goes on sending to peers that are down or paused, so those messages do
-        // not count. A message in flight to a running node does count, even if a cut will drop it.
+        // An isolated node goes on sending, so ignore the messages to nodes that are down or
+        // paused. Only the receiver is tested here, not the link. A message over a cut link to a
+        // running node therefore delays the verdict for as long as it is in flight.
         return inFlight.allSatisfy { outages.isStopped($0.message.destination) }
     }
 }

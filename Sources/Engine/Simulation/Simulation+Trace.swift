@@ -1,8 +1,12 @@
 /// The trace of a run: the sequence of its `RunEvent`s.
 ///
-/// Every event goes into `digest`, the fingerprint of the run. If the run `isMeasured`, the event
-/// then goes into `measurements` and, if the dashboard observes the run, into `watchLog`. Otherwise
-/// it is buffered in `events` until a consumer takes it.
+/// Every event goes into `digest`, the fingerprint of the run. The rest depends on the kind of run,
+/// of which there are three:
+///
+///     `isMeasured`   `isObserved`   the event also goes into
+///     true           false          `measurements`
+///     true           true           `measurements`, and the dashboard's `watchLog`
+///     false          false          the buffer `events`, until a consumer takes it
 extension Simulation {
     /// Adds `event` to the trace.
     mutating func record(_ event: RunEvent) {
@@ -78,8 +82,10 @@ extension Simulation {
     }
 
     /// Records the sending of one message of a `Relay` (a value forwarded to all neighbours) in
-    /// `watchLog` or the buffer. The digest and the measurements get the relay as a whole, in
-    /// `relay`.
+    /// `watchLog` or the buffer. A run that is measured but not observed needs neither.
+    ///
+    /// The method `Simulation.relay(_:excluding:)` has already added all messages of the relay to
+    /// the digest and the measurements.
     @inline(never)
     mutating func recordSendingInRelay(of message: QueuedMessage, _ value: ValueID) {
         if isObserved {

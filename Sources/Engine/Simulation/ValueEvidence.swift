@@ -94,10 +94,12 @@ final class ValueEvidence {
             runsProtocolFile && named.isEmpty && content.valueCount == 0
         let mayBringAnyValue = content.kind == .request || isFileMessageWithoutValues
 
-        // Such a reply must keep the survey from declaring a value stopped. If the protocol repairs
-        // losses, that needs no flag, since the survey lets the value wait for the repair. But
-        // suppose that the user switches anti-entropy off while a request is in flight. Nothing
-        // else then shows that its reply may still bring values.
+        // The survey declares a value stopped if no message, plan or repair can spread it. This
+        // reply might spread it, but is not in flight yet, so the flag stands in for the reply. The
+        // flag only withholds that verdict, and is set even if the message is blocked. A protocol
+        // that repairs losses needs no flag, because the survey considers its repair anyway. (A
+        // request can be in flight without a repair, if the user has just switched anti-entropy
+        // off.)
         let isCoveredByRepair = protocolInUse.repairsLosses
         if mayBringAnyValue && !isCoveredByRepair { hasUnforeseeableSends = true }
     }
@@ -165,13 +167,14 @@ final class ValueEvidence {
     private func addPlan(_ plan: PlannedSend, of node: NodeID, isPaused: Bool) {
         let destination = destination(of: plan, at: node)
         let waiting = ValueState.waiting(for: plan.event)
+
+        // A mesh runs over connections, which a cut in either direction closes. The link back from
+        // the receiver must then be open too.
         let needsConnections = protocolInUse.traits.sending.hasMesh
 
         func obstacle(towards receiver: NodeID) -> ValueState.Obstacle? {
             if isPaused { return .pause }
             if let obstacle = linkObstacle(from: node, to: receiver) { return obstacle }
-            // GossipSub's mesh of peers runs over connections, which a cut in either direction
-            // closes.
             return needsConnections ? linkObstacle(from: receiver, to: node) : nil
         }
 
@@ -214,6 +217,9 @@ final class ValueEvidence {
         if simulation.current.overlay.isImplicitCompleteGraph(nodeCount: nodes.count) {
             return .unlisted
         }
+
+        // The protocol keeps its own list of peers, so add the skipped ones explicitly. A node that
+        // appears twice merely gives the same sign twice.
         return .nodes(simulation.links.neighbors(of: node) + plan.skippedPeers)
     }
 

@@ -2,11 +2,14 @@
 /// while the faults stay as they are. A `ValueSurvey` creates it for one moment of a run. It caches
 /// its answers, since many values have the same holders.
 ///
-/// If links work in both directions, the live nodes (those that are not down) fall into `parts`,
-/// and a value can spread if some part has both holders and other nodes. That test is not enough if
-/// a link works in one direction only, as under a one-way *cut* (a fault that blocks links). The
-/// pairs of nodes are then examined one by one. In a large cluster that is skipped, and the answer
-/// is unknown.
+/// There are two tests:
+///
+/// - The *test of parts* is quick. The live nodes (those that are not down) fall into `parts`, and
+///   a value can spread if some part has both holders and other nodes. Its no is certain, but its
+///   yes can be wrong if there is both a *cut* (a fault that blocks links) and a stopped node. It
+///   is of no use if a link works in one direction only.
+/// - The *test of pairs* examines the pairs of nodes one by one, and has neither weakness. In a
+///   large cluster it is skipped, and answers unknown.
 ///
 /// Some rules concern memberlist, a protocol in which each node has a failure detector, its
 /// `member`. After a long partition, groups of such nodes may have declared each other dead. That
@@ -74,9 +77,9 @@ final class ValueReach {
         }
     }
 
-    /// Answers whether a message of one of the `holders` can reach another node. Only a no is
-    /// certain, since a yes may rest on the optimistic `parts`. That is enough for the survey,
-    /// which calls this to rule out a planned send, and acts only on a no.
+    /// Answers whether a message of one of the `holders` can reach another node. This uses the test
+    /// of parts, or the test of pairs under a one-way cut. A wrong yes of the parts is left
+    /// unchecked, because the survey acts only on a no.
     func canPush(from holders: NodeSet) -> Answer {
         guard hasOneWayCut else { return Answer(hasMixedGroup(in: parts, holders: holders)) }
         return examinePairs(across: holders, cache: &pushAnswers) { senderIsHolder, _ in
@@ -89,7 +92,8 @@ final class ValueReach {
     func isEnclosedByTopology(_ holders: NodeSet) -> Bool {
         guard isBoundToTopology, !holders.isEmpty else { return false }
 
-        // The stored links cannot answer for a complete graph whose links are only implied.
+        // A large complete graph stores no links, so the test below would find the holders
+        // enclosed. In truth, they have links to all other nodes.
         if cluster.simulation.current.overlay.isImplicitCompleteGraph(nodeCount: nodeCount) {
             return false
         }
@@ -115,8 +119,8 @@ final class ValueReach {
     /// node. The protocol must have such a repair (`repairsLosses`). The usual one is anti-entropy,
     /// a periodic exchange with random peers.
     ///
-    /// A no is certain. On a yes, the survey tells the user that the value waits for its repair, so
-    /// a doubtful yes of the `parts` is checked against the pairs of nodes where possible.
+    /// On a yes, the survey tells the user that the value waits for its repair. So unlike
+    /// `canPush`, this method checks a doubtful yes of the parts with the test of pairs.
     func canExchange(from holders: NodeSet) -> Answer {
         // 1. The `parts` ignore the direction of links, which decides who can begin an exchange. If
         //    direction matters, only the pairs can answer.
@@ -134,7 +138,8 @@ final class ValueReach {
             && !cluster.simulation.network.blockedLinks.isEmpty
         guard mayRouteBeBroken else { return .yes }
 
-        // 4. Check the doubtful yes. It stands if the pairs give no answer, as in a large cluster.
+        // 4. Check the doubtful yes. If the test of pairs has no answer, the yes of the parts
+        //    stands.
         switch canAnyPairExchange(across: holders) {
         case .no: return .no
         case .yes, .unknown: return .yes
@@ -147,7 +152,8 @@ final class ValueReach {
             return canRepairWithoutAntiEntropy(from: holders)
         }
 
-        // Memberlist's own exchange runs over a TCP connection, which needs both directions. All
+        // Memberlist has an exchange of its own, over TCP. `exchangesValues` is true if
+        // anti-entropy uses that exchange. A TCP connection needs both directions of the link. All
         // nodes have the same settings, so the first node stands for them.
         let needsConnection = cluster.nodes.all.first?.member?.gossip.exchangesValues == true
         // Some protocols push their values to a peer that does not answer their summary (a

@@ -43,9 +43,9 @@ final class ValueSurvey {
             ? survey.conclude(on: incomplete, faultLog: faults) : survey.evidence.entries
         var states = ValueStates(entries, acceptedCount: acceptedCount)
 
-        // Record the groups of nodes that no message can enter (`closedParts`), and the kind of
-        // fault that is to blame. A value may be blocked for such a group while it spreads
-        // elsewhere.
+        // The entries describe each value as a whole. But a value that is in flight on one side of
+        // a partition is still blocked for the other side. So also record the groups of nodes that
+        // no message can enter (`parts`), and for each group the kind of fault that is to blame.
         if !cluster.simulation.faults.isEmpty, let activeObstacle = survey.activeObstacle {
             states.parts = survey.reach.closedParts
             states.obstacles = states.parts.map {
@@ -76,7 +76,8 @@ final class ValueSurvey {
         return entries
     }
 
-    /// Returns the state of a value, given the `apparentState` that the evidence suggests.
+    /// Returns the state of a value, given the `apparentState` that the evidence suggests. That is
+    /// `.inFlight`, `.waiting`, `.blocked` or, without any evidence, `.unknown`.
     ///
     /// The first rule that applies decides. The rules go from the surest sign of progress to the
     /// weakest, so that a value counts as stopped only when nothing else can move it.
@@ -99,10 +100,9 @@ final class ValueSurvey {
         // 3. The protocol's repair may spread the value without any plan.
         if let state = stateUnderRepair(holders: spread.holders, others: others) { return state }
 
-        // 4. A node has a plan for the value, but unlike in rule 2, the plan leaves out the peer
-        //    that lacks it. GossipSub, for example, offers values on a timer only to peers outside
-        //    a changing set, its mesh. The peer may or may not leave that set before the timer
-        //    fires.
+        // 4. A plan skips a reachable peer that lacks the value, but may include it by the time the
+        //    timer fires. (GossipSub chooses its receivers from a changing set.) The value may thus
+        //    spread, even if rule 5 would find another of its paths blocked.
         if evidence.valuesForSkippedPeers.contains(spread.value) { return .unknown }
 
         // 5. A fault holds up a message or a plan.
@@ -142,12 +142,8 @@ final class ValueSurvey {
         guard let repair = repairKind, !holders.isEmpty else { return nil }
 
         // In a *split brain*, the holders and the others have declared each other dead.
-        // `splitBrainState` is one of:
-        //
-        // - nil: no split brain is in the way.
-        // - `.waiting(for: .rejoin)`: a timer will make the sides contact each other again.
-        // - `.unknown`: the sides may reunite by chance.
-        // - `.splitBrain`: they will not, so the state of the links no longer matters.
+        // `splitBrainState` is nil without one. Otherwise it is `.waiting` if a timer will reunite
+        // the sides, `.unknown` if chance may, and `.splitBrain` if neither will.
         let splitBrainState = reach.stateInSplitBrain(of: holders)
         let isSplitForGood = splitBrainState == .splitBrain && !evidence.hasUnforeseeableSends
         if isSplitForGood { return .splitBrain }
@@ -160,13 +156,15 @@ final class ValueSurvey {
         case .no:
             if let obstacle = obstacle(before: others) { return .blocked(by: obstacle) }
 
-            // No fault is to blame, so the repair will not get any further later on.
+            // No fault is in the way, so the end of a fault cannot help the repair. Only something
+            // that the survey cannot predict could still move the value.
             return isUnpredictable(repair, holders: holders) ? .unknown : nil
 
         case .yes:
             if isUnpredictable(repair, holders: holders) { return .unknown }
 
-            // The links are open, but a split brain has to end first.
+            // The links are open, but a split brain has to end first. Its state is `.waiting` or
+            // `.unknown` here: `.splitBrain` has led to one of the returns above.
             if let splitBrainState { return splitBrainState }
             return .waiting(for: spreadsByExchanges ? .round : .antiEntropy)
         }

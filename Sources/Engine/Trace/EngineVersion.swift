@@ -1,9 +1,9 @@
 /// The version of the simulation engine. A stored run records it, so that a later engine knows how
 /// to replay that run, and whether to compare its *digest*, the hash of its events.
 ///
-/// The number increases only when the same scenario and commands give different events or a
-/// different digest. A correction of a single protocol keeps the number, because all other runs
-/// stay the same.
+/// The number increases when a scenario and its commands, entered anew, give other events or
+/// another digest than before. A mere correction of a bug in one protocol keeps the number. A new
+/// meaning of a protocol's options does not, because a replay must know which meaning applies.
 ///
 ///     engine   first release   change from the engine before
 ///     1        0.4.0
@@ -11,9 +11,10 @@
 ///     3        0.6.0           the options of the memberlist protocol have a new meaning
 ///     4        0.7.0           those options have a new meaning again
 ///
-/// The present engine still knows the earlier meanings of the options, and picks one by the number
-/// in the file. So it replays a file of any of these four engines with its original events. It
-/// promises the original digest too for files of engines 3 and 4.
+/// A new number need not make stored runs unusable. Two engines *have the same events* if the later
+/// one can replay the files of the earlier one with their original events. Engines 1 to 4 all do:
+/// the present engine still knows the earlier meanings of the options, and picks one by the number
+/// in the file.
 ///
 /// A file may also come from a future engine, which counts as having other events. It is replayed
 /// with a notice, and its digest is not compared. A sweep (a series of runs) from such an engine
@@ -31,8 +32,8 @@ public struct EngineVersion: Hashable, Sendable {
     /// The version of this engine.
     public static let current = EngineVersion(4)
 
-    /// True if a run that was stored by one version replays with its original events on the other.
-    /// The digests may still differ.
+    /// True if the later of the two versions replays the files of the earlier one with their
+    /// original events. The digests may still differ.
     public func hasSameEvents(as other: EngineVersion) -> Bool {
         firstWithSameEvents == other.firstWithSameEvents
     }
@@ -44,8 +45,8 @@ public struct EngineVersion: Hashable, Sendable {
             && min(number, other.number) >= Self.firstWithComparableDigests
     }
 
-    /// The earliest engine whose digests later engines promise to reproduce. No such promise covers
-    /// engine 2, although the way of computing a digest dates from it.
+    /// The earliest engine whose digests later engines promise to reproduce. A file of engine 1 or
+    /// 2 is replayed without comparing its digest.
     private static let firstWithComparableDigests = 3
 
     /// The latest engine that counts as having the same events as engine 1.

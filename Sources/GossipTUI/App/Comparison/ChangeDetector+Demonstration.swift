@@ -37,10 +37,13 @@ extension ChangeDetector {
     /// Returns the demonstration for each kind of change; nil if a healing has no value to repair,
     /// and the user has broadcast none.
     private func demonstrationByKind(of change: LatestChange) -> Demonstration? {
+        // A change is identified by its place in the run, which includes its time.
         let start = change.id.start
 
         switch change.kind {
         case .topology(let topologies):
+            // `topologies` has the old and the new topology. Its `origin` is the node from which
+            // the worse of the two is slowest, so a value from there shows the difference best.
             var shown = latestBroadcast ?? firstValue(since: start, from: topologies.origin)
 
             // Playback pauses for a wholly new topology, but not for an edit such as an added link.
@@ -87,15 +90,16 @@ extension ChangeDetector {
     /// grid, plays in slow motion, and no other command has followed.
     ///
     /// This is the opening of the dashboard. Playback pauses on the finished flood, because the
-    /// next topology will be compared with it. The value starts in the corner, so the control run
-    /// of that comparison is the flood that the user has just watched.
+    /// user's next topology will be compared with this grid. Such a comparison floods both
+    /// topologies from the worse one's slowest origin, which in a grid is a corner.
     private var openingDemonstration: Demonstration? {
         let scenario = run.scenario
         let isSlowMotion = !state.clock.speed.isAtLeastRealTime
         guard commands.count == 1, isSlowMotion else { return nil }
 
-        // A run usually opens with the scenario's `firstBroadcast`. A grid opens with a different
-        // broadcast, from its corner.
+        // `firstBroadcast` is the default, from the usual origin. `openingBroadcast` is the one
+        // that the dashboard really sends. The two differ only if the dashboard has moved the
+        // origin to the corner of a grid.
         let opensInCorner = scenario.openingBroadcast != scenario.firstBroadcast
         guard opensInCorner, commands.first?.liveCommand == scenario.openingBroadcast else {
             return nil

@@ -4,13 +4,18 @@ import Formats
 
 /// Describing the latest partition, or its healing, for its comparison.
 ///
-/// A partition is made by a *cut*, which blocks links for a period. The description has two
-/// sources: the `run` keeps records of the past, and the `snapshot` is the state at the moment
-/// shown.
+/// A *cut* is a set of blocked links. It is a *partition* if it divides the nodes into sides. The
+/// `run` has two records of cuts, and the `snapshot` is the state at the moment shown.
+///
+/// - `run.faultLog.cuts` has the period of each cut. The period's end is `.distantFuture` until the
+///   blocked links change, by a command or by the scenario's own faults. It is then set to the time
+///   of that change. So a `heal` shortens the period.
+/// - `run.latestPartition` follows the values. It begins when links become blocked, and counts as
+///   healed once none is. It may span several cuts in a row, and need not divide the nodes.
 extension ChangeDetector {
-    /// Returns the partition or the healing that `intervention` has made; nil if the cluster is
-    /// neither partitioned nor healed since then. The intervention must be a command that cuts or
-    /// heals links.
+    /// Returns the partition or the healing that `intervention` has made. The intervention must be
+    /// a command that cuts or heals links. Returns nil if the links are cut without a partition, or
+    /// if the command has found nothing to heal.
     func partitionOrHealing(madeBy intervention: CommandSurvey.Intervention) -> LatestChange? {
         guard let record = run.latestPartition, let cut = run.faultLog.cuts.last else { return nil }
 
@@ -20,7 +25,8 @@ extension ChangeDetector {
 
         // Without a partition, all nodes are on side 0.
         let isPartitioned = snapshot.sides.contains(1)
-        // A `heal` that comes after the cut has ended is not its healing.
+        // A `heal` that ends the cut has the same time as the cut's end. If the cut had ended
+        // earlier, the command has healed nothing.
         let hasCutLastedUntilCommand = cut.period.end >= commandTime
 
         let kind: LatestChange.Kind
@@ -45,7 +51,8 @@ extension ChangeDetector {
     private func healing(_ record: PartitionRecovery, valueCountAtHealing: Int)
         -> LatestChange.Healing
     {
-        // The pending values began before the healing, and some node still lacks them.
+        // The pending values began before the healing, and some node still lacks them. Values are
+        // numbered as they begin, and `incomplete` is sorted by number, so these come first.
         let pending = snapshot.valueStates.incomplete.prefix {
             $0.value.index < valueCountAtHealing
         }
@@ -65,9 +72,12 @@ extension ChangeDetector {
             crossing: crossing)
     }
 
-    /// Returns the value with which the map shows the repair. The candidates are the `pending`
-    /// values, and the slowest value that is already repaired. The oldest candidate that began
-    /// since the cut is chosen, or else the oldest of all.
+    /// Returns the value with which the map shows the repair.
+    ///
+    /// The candidates are the `pending` values, and the slowest value that is already repaired. The
+    /// latter keeps an example on the map when nothing is pending any more. As a choice of
+    /// presentation, values that began during the partition are preferred. The oldest of those is
+    /// chosen, or else the oldest candidate of all.
     private func exampleOfRepair(pending: [ValueID], in record: PartitionRecovery) -> ValueID? {
         var candidates = pending
         if let slowest = record.slowest { candidates.append(slowest.value) }

@@ -9,9 +9,10 @@ import Formats
 /// result: it may fast-forward while the demonstration `isBeingRepaired`, and it pauses playback a
 /// `settlingTime` after the demonstration's `agreement`.
 ///
-/// The *old* values are those from before the healing, and the *later* values those since. The
-/// *agreement* is the moment when both have finished spreading. The `settlingTime` then lets their
-/// redundant copies arrive, so that the paused map is quiet:
+/// The *old* values are those from before the healing. They are all complete at `repairEnd`. The
+/// *later* values begin between the healing and a *cutoff*, which is `repairEnd + settlingTime`.
+/// The *agreement* is the moment when both kinds have finished spreading. The `settlingTime` then
+/// lets their redundant copies arrive, so that the paused map is quiet:
 ///
 ///     ────┬─────────────┬───────────────────┬─────────────────┬────▶ simulated time
 ///       start       repairEnd           agreement    agreement + settlingTime
@@ -32,16 +33,17 @@ extension ChangeDetector {
             return shown
         }
 
-        // A `settlingTime` exists only if the clients send one value at a time, and rest in
-        // between. Without it there is no pause to plan, and the repair is simply over.
+        // The pause must fall into the clients' rest between two values, so `settlingTime` is 4/5
+        // of that rest. If the clients take no rest, there is no pause to plan, and the repair is
+        // over.
         guard let repairEnd = healing.latestCompletion, let settlingTime = snapshot.settlingTime
         else {
             return shown
         }
 
-        // The clients keep sending, so waiting for every later value might never end. The wait
-        // therefore has a fixed cutoff, the earliest possible pause. If a value from after the
-        // cutoff is still spreading when the pause is due, the model skips the pause.
+        // The cutoff is the earliest time at which playback could pause. A value that begins by
+        // then would be on the paused map, so the pause waits for it. Values after the cutoff are
+        // ignored. Otherwise each new value would postpone the pause again.
         let earliestPause = repairEnd + settlingTime
         let laterValues = snapshot.recentValues.filter {
             $0.acceptedAt >= start && $0.acceptedAt <= earliestPause

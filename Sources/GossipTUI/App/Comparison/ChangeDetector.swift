@@ -9,9 +9,12 @@ import Formats
 /// the map follows. The detector only chooses the change and the value, and returns them as its
 /// `findings`. It is created anew for each update of the state, and keeps nothing.
 ///
-/// A comparison opens with its change, and stays until the next change or fault, or until the user
-/// closes it. The comparison of a setting also ends with a new load. If a setting is changed during
-/// a fault, its comparison comes back after the end of a fault. In the playground:
+/// A comparison opens with its change, and stays until the user closes it, or until the next
+/// *intervention*: a new setting, a fault, or the end of a fault. The comparison of a setting also
+/// ends with a new load.
+///
+/// There is one exception. A setting that was changed during a fault is compared again after the
+/// command that ends a fault. After a healing, it first waits for the repair. In the playground:
 ///
 ///     what happens                             what is compared
 ///     `partition`                              the partition
@@ -57,6 +60,16 @@ struct ChangeDetector {
     // MARK: Findings
 
     /// The change to compare, and the value for the map to follow.
+    ///
+    ///     last intervention        the change to compare
+    ///     a setting                that setting
+    ///     a partition              that partition
+    ///     a healing                that healing, and later a setting made during the partition
+    ///     another fault            none
+    ///     the end of such a fault  the latest setting, unless a fault has begun since
+    ///
+    /// A partition or a healing is compared only if `isPlainPlayground`. A comparison that the user
+    /// has closed is not shown again.
     var findings: (change: LatestChange?, demonstration: Demonstration?) {
         let change = latestChange
         let demonstration = demonstration(of: change)
@@ -66,10 +79,11 @@ struct ChangeDetector {
             return (isClosed(change) ? nil : change, demonstration)
 
         case .cutOrHealing, .otherFault:
-            // Here `change` is a partition or its healing, or nil for any other fault. A user who
-            // has closed its comparison gets no other in its place.
+            // Here `change` is a partition, a healing, or nil for any other fault. If the user has
+            // closed its comparison, no setting takes its place.
             if isClosed(change) { return (nil, demonstration) }
 
+            // `shown` may be an earlier setting, whose comparison the user may have closed too.
             let shown = comparedAfterFault(
                 partition: change, isBeingRepaired: demonstration?.isBeingRepaired ?? false)
             return (isClosed(shown) ? nil : shown, demonstration)
@@ -95,7 +109,10 @@ struct ChangeDetector {
     // MARK: After a fault
 
     /// Returns the change to compare when the last intervention has begun or ended a fault: a
-    /// setting that has outlasted the fault, or else the `partition`, nil for other faults.
+    /// setting that has outlasted the fault, or else `partition`.
+    ///
+    /// Here and below, `partition` is the change that the last intervention has made: a partition,
+    /// or the healing of one. It is nil for any other fault.
     private func comparedAfterFault(partition: LatestChange?, isBeingRepaired: Bool)
         -> LatestChange?
     {
@@ -107,16 +124,17 @@ struct ChangeDetector {
         return isPlainPlayground ? partition : nil
     }
 
-    /// Returns true if the latest setting was changed during a fault, and a fault has ended since.
-    /// `partition` is the partition or the healing that the last intervention has made, if any.
+    /// Returns true if the comparison of the latest setting should come back. Call this only if the
+    /// last intervention has begun or ended a fault.
     private func hasSettingOutlastedFault(partition: LatestChange?) -> Bool {
         guard let setting = survey.setting else { return false }
 
         // A partition has a comparison of its own, so the setting waits until the repair is over.
         if let partition { return wasMadeDuringCut(setting) && hasRecovered(from: partition) }
 
-        // Other faults, including a cut that leaves the cluster connected, have no comparison to
-        // wait for. So the order of the commands alone decides, and not which nodes are still down:
+        // Other faults have no comparison to wait for. The last intervention came after the
+        // setting, and has either begun or ended a fault. So if no fault has begun since the
+        // setting, it has ended one. Other faults may still be active; that does not matter.
         //
         //     crash, new topology, restart    true: no fault has begun since the setting
         //     new topology, crash, restart    false: the crash has ended the comparison
@@ -128,9 +146,10 @@ struct ChangeDetector {
         guard let cutStart = run.latestPartition?.periodSinceCut.start else { return false }
         if setting.start > cutStart { return true }
 
-        // The setting is earlier than the cut, or has the same time because the clock was paused.
-        // The order of the commands covers both cases: the cut came first if no fault follows the
-        // setting.
+        // While the clock is paused, a setting and a cut get the same time, so the order of the
+        // commands must decide. The cut came first if no fault has begun since the setting. This
+        // test could not replace the one above: it fails for `partition`, a setting, and then a
+        // crash.
         return !survey.hasFaultSinceSetting
     }
 

@@ -1,8 +1,7 @@
 import Engine
 
-/// One pass over the commands of a run, which finds two things: the user's `lastIntervention` of
-/// any kind, and the latest change of a `setting`. `ChangeDetector` uses them to decide what the
-/// screen compares.
+/// One pass over the commands of a run, which finds two things: the user's `lastIntervention`, and
+/// the latest change of a `setting`. `ChangeDetector` uses them to decide what the screen compares.
 ///
 /// The two differ when a fault, or the end of a fault, has followed the setting. After the commands
 /// `topology heap`, `partition` and `heal`, the last intervention is the healing, and `setting` is
@@ -84,9 +83,14 @@ struct CommandSurvey {
     ) {
         let previous = scenario
 
-        // A change counts as a setting if it makes the statistics start again, and is not about the
-        // clients' load. `beginsPeriod` decides the former. It is false for a change of the random
-        // faults, and for one that merely adds anti-entropy, the periodic repair of missed values.
+        // Three kinds of change do not count as a setting, and so are no intervention:
+        //
+        // - a new load from the clients (`changesLoad`);
+        // - new options for the *nemesis*, which injects faults at random times;
+        // - merely adding anti-entropy, the periodic repair of missed values.
+        //
+        // `beginsPeriod` is false for the last two, because the run's statistics continue across
+        // them.
         var changesSetting = false
         for change in group.compactMap(\.liveCommand.change) {
             if !change.changesLoad, change.beginsPeriod(in: scenario) { changesSetting = true }
@@ -117,13 +121,16 @@ struct CommandSurvey {
     /// anti-entropy.
     ///
     /// The comparison has two sides: `scenario`, and a *baseline* in which the setting is undone.
-    /// It is fair if both get the anti-entropy. `ScenarioDifference` gives it to the baseline too
-    /// if the two protocols have the same rule for spreading values, as after a new topology. After
-    /// a new rule it does not, and the effect of anti-entropy would be credited to that rule.
+    /// It is fair if both have the anti-entropy:
+    ///
+    ///     the setting was                  the baseline gets anti-entropy too
+    ///     a new topology, for example      yes
+    ///     a new rule for spreading values  no, so its effect would be credited to that rule
     private func staysFair(withAntiEntropyIn scenario: Scenario) -> Bool {
         guard let setting else { return false }
 
-        // "Repair" is another word for anti-entropy.
+        // `addsRepair` is true if anti-entropy was added and the rule was kept. In just that case,
+        // `ScenarioDifference` adds the anti-entropy to the baseline as well.
         let baselineGetsAntiEntropy = setting.difference(in: scenario).addsRepair
         return baselineGetsAntiEntropy
     }

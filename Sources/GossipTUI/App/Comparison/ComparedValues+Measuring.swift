@@ -3,18 +3,15 @@ import Engine
 
 /// Measuring one side of a comparison, which the screen shows as a histogram of latencies.
 ///
-/// A *period* is a part of a run, with the values that were broadcast in it. The *backlog* counts
-/// their deliveries that are still under way, that a fault has held up, or that are lost.
+/// A *period* is a part of a run, with the values that were broadcast in it. A *delivery* is the
+/// arrival of a value at one node. The *backlog* counts the deliveries that have not happened.
 ///
-/// A delivery, the arrival of a value at one node, is *late* if a fault has held it up, and
-/// *timely* otherwise. A value is *undisturbed* if no fault has held it up at any node. A side
-/// keeps the two kinds of delivery apart, so that the screen can show what a fault has cost: its
-/// `deliveries` are the timely ones, and its `period` counts the late ones.
+/// A delivery is *late* if a fault has held it up, and *timely* otherwise. A side's `deliveries`
+/// are timely ones. The late ones are counted apart, in its `period`.
 ///
-/// `period.timely` has figures about both deliveries and values:
-///
-/// * `deliveries`: each timely delivery, even if the same value was late at another node.
-/// * `slowest`: the slowest undisturbed value that has reached all nodes.
+/// A value is *undisturbed* if no fault has held it up at any node. Suppose that a value reaches
+/// three nodes in time, and a fourth node late. The selection `all` takes its three timely
+/// deliveries. The selection `undisturbed` leaves out the whole value.
 extension ComparedValues {
     /// Measures a `selection` of the values of a `period` of `run`, whose state is `snapshot`:
     /// either `all` of them, or the `undisturbed` ones.
@@ -29,6 +26,8 @@ extension ComparedValues {
         let backlog: Backlog
         if selection == .all {
             valueCount = values.count
+
+            // This includes the timely deliveries of values that were late at other nodes.
             deliveries = period.timely.deliveries
             backlog = run.backlog(of: values, in: snapshot)
         } else {
@@ -89,7 +88,8 @@ extension ComparedValues {
     /// values with and without a change. The experiment leaves out the values that meet a fault, so
     /// there are no late deliveries to set apart.
     init(_ side: ControlledResult.Figures, of result: ControlledResult) {
-        // The backlog may never arrive once a value is held up.
+        // Here, `heldUp.values` does not concern faults. It counts the *stalled* values, which have
+        // long made no progress. Their remaining deliveries may never happen.
         let hasStalledValue = side.backlog.heldUp.values != 0
         self.init(
             period: side.period, selection: .paired, valueCount: result.values.count,

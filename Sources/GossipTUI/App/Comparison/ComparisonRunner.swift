@@ -29,7 +29,7 @@ struct ComparisonRunner: Sendable {
         _ change: LatestChange?, in history: RunHistory, at snapshot: ClusterSnapshot,
         while shouldContinue: () -> Bool
     ) -> Comparison? {
-        // This clears `experiment`. It is put back below only if it is still needed.
+        // This clears `experiment`. It is put back below if `change` has a control run.
         let previous = experiment.take()
         guard let change else { return nil }
 
@@ -43,8 +43,9 @@ struct ComparisonRunner: Sendable {
             return Comparison(change: change, sides: sides)
         }
 
-        // Continue the previous experiment if it is about the same change. `consume` leaves no
-        // second reference to it, which would make Swift copy its clusters when they change.
+        // Use the previous experiment if it is about the same change, and otherwise start a new
+        // one. `consume` gives up the variable `previous`. A second reference would make Swift copy
+        // the experiment's clusters when they change.
         var running =
             (consume previous).flatMap { $0.change == settingChange ? $0 : nil }
             ?? ControlledExperiment(of: settingChange, in: history)
@@ -54,9 +55,10 @@ struct ComparisonRunner: Sendable {
             for: history, countsMessages: change.kind == .batching, while: shouldContinue)
         experiment = running
 
-        // The experiment gives up on a value that stops making progress, and counts its remaining
-        // deliveries as missing. The user may yet see that value move on, for example after
-        // switching anti-entropy on. The result would contradict the map, so the comparison ends.
+        // The experiment gives up on a value that stops making progress. The user may yet see that
+        // value move on, for example after switching anti-entropy on. The result would then
+        // contradict the map, so show no comparison. The experiment is kept even so: the next call
+        // repeats this test, and would otherwise have to simulate everything again.
         guard !result.isOutdated(by: snapshot) else { return nil }
         return Comparison(
             change: change, sides: Self.sides(of: result, at: snapshot), controlResult: result)
@@ -84,7 +86,9 @@ struct ComparisonRunner: Sendable {
     private static func expectsValue(for result: ControlledResult, at snapshot: ClusterSnapshot)
         -> Bool
     {
-        // The experiment takes a limited number of values, and omits those that meet a fault.
+        // A full result takes no more values. The experiment also omits each value that meets a
+        // fault. If it has omitted one, or a fault is blocking deliveries now, the next value may
+        // be omitted too, so do not count on it.
         if result.isFull || result.hasOmissions || snapshot.blocksDeliveries { return false }
 
         let isStillSimulating = result.isBehind
