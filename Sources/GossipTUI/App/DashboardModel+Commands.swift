@@ -16,8 +16,8 @@ import Text
 /// After the commands, the dashboard usually broadcasts a value of its own, so that the user sees
 /// it spread under the new conditions. That value is the *demonstration*.
 ///
-/// If the user has rewound, a command makes a *fork*: it replaces the rest of the run.
-/// `Clusters.apply` returns true in that case.
+/// If the user has rewound, the first command to be applied discards the rest of the run. That is a
+/// *fork*, and `Clusters.apply` returns true for that command alone.
 extension DashboardModel {
     /// Applies the `requested` commands, and starts their demonstration. Returns the `notice` of
     /// their action, extended by what else has happened.
@@ -29,9 +29,11 @@ extension DashboardModel {
     ) -> Notice {
         // The mode may react to a command. For example, a race ends its pause after a lap.
         state.run.mode.behavior.noteCommand(in: &state)
-        // Run on from 1.187 s to 1.2 s, say, so that the commands are recorded with a short time.
+        // Run on from 1.187 s to 1.2 s, say, so that the commands' recorded time has few digits.
         clusters.reachRoundTime(of: state)
 
+        // `prepare` applies the commands that must come first, and returns the rest, which are
+        // applied here. The very first command may be in either group, and so may the fork.
         let preparation = prepare(for: requested, drainedCopy: drainedCopy)
         let previous = clusters.first.snapshot(columns: state.columns)
         let isFork = applyToClusters(preparation.commands)
@@ -79,9 +81,10 @@ extension DashboardModel {
     {
         var preparation = Preparation(commands: requested)
 
-        // 1. The user may have rewound into an earlier drain, where the clients are stopped. The
-        //    fork will discard the commands that restart them, so apply those now. Usually there
-        //    are none.
+        // 1. A drain may stop the clients, and restart them with later commands. If the user has
+        //    rewound to a moment in between, a fork discards those later commands, and the clients
+        //    would stay silent. So begin the fork with copies of them. Usually the list is empty,
+        //    and this step does nothing.
         let clientRestarts = clusters.first.history.pendingResumption
         preparation.isFork = applyToClusters(clientRestarts)
 
@@ -111,7 +114,8 @@ extension DashboardModel {
         return preparation
     }
 
-    /// Switches `antiEntropy` on, either at once or along with the user's commands.
+    /// Switches `antiEntropy` on. Usually that happens at once, so that anti-entropy already
+    /// repairs losses during a drain.
     ///
     /// Anti-entropy is a part of the protocol, so `antiEntropy.command` sets the whole protocol
     /// that the user wants, with anti-entropy added.
@@ -121,9 +125,9 @@ extension DashboardModel {
         preparation.antiEntropy = antiEntropy
 
         if changesProtocol(preparation.commands) {
-            // The user's own command would set a protocol without anti-entropy, so replace it.
-            // The replacement contains the user's change, and thus has to wait for any drain
-            // too.
+            // The user changes the protocol too, and that change must wait for any drain.
+            // `antiEntropy.command` includes the change, so it cannot be applied now. It takes the
+            // place of the user's command, which would set a protocol without anti-entropy.
             preparation.commands = antiEntropy.merged(into: preparation.commands)
         } else if applyToClusters([antiEntropy.command]) {
             preparation.isFork = true

@@ -12,9 +12,9 @@ import Formats
 /// turns to it. The broadcast is recorded like a command of the user, so this also works in a
 /// replay.
 ///
-/// Such a broadcast is an *extra value*, on top of those that the clients send. A *judged* run,
-/// which gets a verdict (`state.hasOutcome`), accepts no extra values. One of its clients' values
-/// serves as the demonstration.
+/// Such a broadcast is an *extra value*, on top of those that the clients send. A *judged* run gets
+/// a verdict (`state.hasOutcome`): it runs real nodes, or simulates a challenge. It accepts no
+/// extra values, so one of its clients' values serves as the demonstration.
 ///
 /// Only races and lessons have several clusters. Here, the cluster is `clusters.first`.
 extension DashboardModel {
@@ -55,9 +55,9 @@ extension DashboardModel {
             return nil
         }
 
-        // Any other new setting gets a value too. That includes newly added anti-entropy, which
-        // `isEmpty` overlooks: `ScenarioDifference` adds anti-entropy to both of its sides, and
-        // records that in `addsRepair`.
+        // Any other new setting gets a value too. Newly added anti-entropy needs its own test,
+        // `addsRepair`. The dashboard adds anti-entropy by itself at the first fault, so
+        // `ScenarioDifference` does not count it as a difference to compare.
         let changesSettings = !difference.isEmpty || difference.addsRepair
         if changesSettings { demonstrateSetting(after: previous, in: present) }
         return nil
@@ -114,8 +114,11 @@ extension DashboardModel {
         return detector?.latestChange?.topologies
     }
 
-    /// Shows a value from `origin`. A judged simulation gets no extra value, so it runs on until a
-    /// client broadcasts at `origin`.
+    /// Shows a value that demonstrates a new topology, if possible from `origin`:
+    ///
+    ///     not judged           broadcast an extra value at `origin`, if the run accepts one
+    ///     judged, simulated    run on until a client broadcasts at `origin`, and release the map
+    ///     judged, real nodes   only release the map, since real nodes cannot skip ahead
     mutating func demonstrateTopology(from origin: NodeID, in snapshot: ClusterSnapshot) {
         let isJudged = state.hasOutcome(in: snapshot.scenario)
         let isSimulated = state.run.cluster.realNodes == nil
@@ -130,9 +133,8 @@ extension DashboardModel {
         }
     }
 
-    /// Returns true if the dashboard may broadcast values of its own. A judged run, which includes
-    /// a run of real nodes, must not get extra requests. A run that ends once its first value has
-    /// spread would leave a second value unfinished.
+    /// Returns true if the dashboard may broadcast extra values. A judged run must not get any. A
+    /// run that ends once its first value has spread would leave a second value unfinished.
     private func acceptsExtraValues(in snapshot: ClusterSnapshot) -> Bool {
         !state.hasOutcome(in: snapshot.scenario) && !snapshot.scenario.endsAtConvergence
     }

@@ -26,8 +26,9 @@ extension DashboardModel {
 
     /// Decides whether `commands` are applied to the present run, or start a new run.
     func chooseRun(for commands: [LiveCommand]) -> RunChoice {
-        // Only a single simulated cluster gets a new run, and only in a mode that demonstrates
-        // changes. Races and real nodes keep their present run.
+        // `demonstratesCommands` is true if the mode lets the dashboard show a command's effect by
+        // itself, with a broadcast of its own or with a new run. Even then, races and real nodes
+        // keep their present run.
         guard state.run.mode.traits.demonstratesCommands, state.run.cluster.isSingleSimulation
         else { return .presentRun() }
 
@@ -36,14 +37,15 @@ extension DashboardModel {
 
         if difference.changesTopology { return needsOwnVerdict ? .newRun : chooseRunForTopology() }
 
-        // A new batch interval loses no value. So if the user has rewound, it simply replaces the
-        // rest of the run, like any other command in the past.
+        // A new batch interval starts a new run only for the sake of a verdict, and only at the
+        // latest moment. If the user has rewound, the interval replaces the rest of the present
+        // run, like any other command in the past. That run then has had both intervals.
         let changesBatchesNow = difference.changesBatches && !state.run.cluster.isPast
         return changesBatchesNow && needsOwnVerdict ? .newRun : .presentRun()
     }
 
-    /// True if a change needs a new run because the run ends in a verdict, which is valid for only
-    /// one setting. False while the user's own faults are active, because a new run would end them.
+    /// True if the run ends in a verdict, so that each setting should get a run of its own. False
+    /// while the user's own faults are active, because a new run would end them.
     private var needsOwnVerdict: Bool {
         // Faults may also come from the scenario. The history's `entries` are the commands given.
         let isAnyFaultActive = !state.run.cluster.snapshot.faults.isEmpty
@@ -88,7 +90,9 @@ extension DashboardModel {
         let wanted = clusters.first.scenario.applying(commands)
         let difference = ScenarioDifference(from: clusters.first.scenario, to: wanted)
 
-        // The new run gets anti-entropy if the commands would have switched it on.
+        // Anti-entropy, the periodic repair of losses, may be *deferred*: it is off until a command
+        // or a setting needs it. The dashboard then adds it. `wanted` has only the user's own
+        // changes, so add it here if they need it.
         let antiEntropy = deferredAntiEntropy(for: commands, leadingTo: wanted)
         let scenario = antiEntropy?.scenario ?? wanted
 
@@ -123,7 +127,8 @@ extension DashboardModel {
         }
     }
 
-    /// Starts a value at the node that the comparison of the old and the new topology picks.
+    /// Starts a value at the node that the comparison of the old and the new topology picks, unless
+    /// the dashboard broadcasts no values of its own in this run.
     private mutating func startValueForComparison() {
         let present = freshSnapshot
         guard demonstratesCommands(in: present),
@@ -148,6 +153,9 @@ extension DashboardModel {
 
         let earlier = previous.cluster.snapshot
         let edited = clusters.first.scenario
+        // The broadcast is repeated only after an edit of a topology with a fixed size. Adding or
+        // removing a node fixes the size. A grid with only edited links has no fixed size, so its
+        // new run gets no broadcast from here.
         guard edited.extendsFixedTopology(of: earlier.scenario) else { return }
 
         let origin = earlier.spread(of: previous.selection.value)?.origin ?? previous.selection.node

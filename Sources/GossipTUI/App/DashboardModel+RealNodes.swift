@@ -4,6 +4,7 @@ import Engine
 /// Keeping the screen in step with *real nodes*: programs under test, which run in place of
 /// simulated nodes.
 ///
+/// The *tester* is the part of this program that starts those programs, and checks their behaviour.
 /// *Paced* nodes run at the speed of the screen, and other real nodes run in real time. The model
 /// calls `synchronizeRealNodes()` for each frame.
 extension DashboardModel {
@@ -17,13 +18,17 @@ extension DashboardModel {
                 atThousandths: speed, stopAtMistake: state.run.clock.stopsAtMistake)
         }
 
-        // The screen moves on with the new events only if it runs at the same speed as the nodes.
+        // If the screen shows the latest moment, it *follows* the nodes: it moves on to their new
+        // events. It can do so if the nodes are paced, or if it plays at least in real time. In
+        // slow motion or in a pause, it falls behind nodes that are not paced.
         let isRealTime =
             state.run.clock.playback == .playing && state.run.clock.speed.isAtLeastRealTime
         let mistakes = clusters.first.refresh(isFollowing: isPaced || isRealTime)
 
-        // The tester controls the nodes' clocks by tracing their processes. If that may have made
-        // them fail, `repeated` starts them again without it, and the screen switches to that run.
+        // A finished run may need a second attempt. For example, the tester controls the nodes'
+        // clocks by tracing their processes, and the tracing itself may have made them fail. In
+        // that case `repeated()` starts the programs again, and the screen switches to the new run.
+        // In all other frames, it does nothing and returns nil.
         if let (nodes, notice) = clusters.first.nodes?.repeated() {
             clusters = Clusters(ClusterRun(nodes))
             state.run = state.run.next(nodes.recording.scenario)

@@ -14,8 +14,9 @@ extension DashboardModel {
             return "to discard all changes, type \(context.typing("reset"))"
         }
 
-        // A pair of keys steps through a list of topologies, which includes the user's own. If
-        // one step back has the same effect as the command, suggest that key instead.
+        // Two keys step through a list of topologies. Besides the standard topologies, it has
+        // `own`: a graph that the user has loaded or edited, if any. If one step back has the same
+        // effect as the command, suggest that key instead.
         let previousInList = scenario.topology(
             offset: -1, own: state.run.exploration.topologies.own)
         if command == .change(.overlay(previousInList)) {
@@ -38,18 +39,21 @@ extension DashboardModel {
             case .change(let change):
                 let before = scenario
                 change.apply(to: &scenario)
-                // `liveChanges` lists the changes that lead from `scenario` back to `before`, one
-                // for each setting. `change` has set one setting, so the first is its inverse.
+                // `a.liveChanges(from: b)` lists the changes that turn `b` into `a`. Here they lead
+                // back to `before`. `change` has set one setting, so the first is its undo.
                 //
-                // The list is nil if the clients' *pace*, their schedule for values, differs. The
-                // dashboard sets a pace by itself after a new batch interval. Skipping that change
-                // keeps the undo of the interval, which is what the user has changed.
+                // The list is nil if `change` has set the *pace*, the clients' schedule for values.
+                // `undo` then stays as it is. That is wanted, because the dashboard sets a pace by
+                // itself after a new batch interval, and the user's last change is the interval. A
+                // pace that the user types starts a new run instead.
                 if let inverse = before.liveChanges(from: scenario)?.first {
                     undo = .change(inverse)
                 }
             // A fault of links is undone by healing them. Other faults have no undo.
             case .strike(let fault): undo = fault.links.map(LiveCommand.healLinks)
-            // No undo is offered for these, nor for an older change, which is no longer the latest.
+            // A `.partition` has random sides, and names no links for `.healLinks`. The others end
+            // a fault. None gets an undo. The older undo is dropped too, since its change is no
+            // longer the latest.
             case .partition, .heal, .healLinks, .restart, .resume: undo = nil
             // These change neither the settings nor the faults.
             case .broadcast, .message: break

@@ -7,9 +7,10 @@ import Formats
 /// The steps build on each other: the snapshot comes first, then the comparison of the latest
 /// change, then the value that the map shows, and last the details about that value.
 ///
-/// Normally the map shows the `focus`, a value that the dashboard chooses. If the user asks for the
-/// path of a value, the map shows that `followedValue` instead. `selection.value` is whichever of
-/// the two is shown.
+/// The `focus` is the value that the dashboard chooses for the map. While the user asks to see the
+/// *path* that a value has taken, `followedValue` is that value; otherwise it is nil. It moves
+/// along with the focus, unless the user has *pinned* it to one value. The map shows
+/// `selection.value`, which is `followedValue` if there is one, and otherwise the focus.
 ///
 /// * A *demonstration* is a value that shows the effect of the user's latest command.
 /// * A *control run* is a hidden run without the latest change, for the comparison.
@@ -29,9 +30,9 @@ extension DashboardState {
         let previousTime = run.cluster.snapshot.now
         let previousDemonstration = run.cluster.demonstration
 
-        // A snapshot lists only the newest values. The pane of values draws one in each column of
-        // the terminal, so their number is passed as `columns`. The first cluster may need more, to
-        // include its demonstration.
+        // A snapshot lists only the newest values, and its argument `columns` says how many. It has
+        // that name because the pane of values draws one value in each column of the terminal. The
+        // first cluster may need more values than that, to include its demonstration.
         let terminalWidth = columns
         let recentValueCount = max(terminalWidth, valueCountToIncludeDemonstration)
         run.cluster.snapshot = clusters.first.snapshot(
@@ -72,8 +73,8 @@ extension DashboardState {
         let rivals = clusters.rivals.map {
             $0.snapshot(columns: columns, including: run.selection.followedValue)
         }
-        // A chapter may be on the screen before its clusters have started. The state then has
-        // placeholders for its rivals, which must stay.
+        // A chapter may be on the screen before its clusters have started. Until then, the state
+        // must keep the placeholders for the rivals, which `RunState.next` has made.
         let modeHasRivals = !run.mode.behavior.clusterNames.isEmpty
         let awaitsRivals = modeHasRivals && rivals.isEmpty
         if !awaitsRivals { run.cluster.rivals = rivals }
@@ -86,6 +87,7 @@ extension DashboardState {
         switch run.mode {
         case .intro, .playground, .minimalRun: break
         case .race(var racing):
+            // The mode is set before the model starts the race's clusters. Wait for those.
             guard !clusters.rivals.isEmpty else { break }
             let runs = clusters.all
             let faults = runs.flatMap(\.faultPeriods)
@@ -131,8 +133,10 @@ extension DashboardState {
     /// Chooses the value on the map. The arguments are from the previous update.
     private mutating func updateFocus(previousTime: Instant, previousDemonstration: Demonstration?)
     {
-        // 1. Move the focus, by rules that depend on the speed. A paused picture keeps its focus
-        // and the speed for which it is drawn, so that a change of speed does not change it.
+        // 1. Move the focus. That depends on the speed: if playback is too fast for the eye, there
+        //    is usually no focus. Moving messages are drawn for a certain speed too,
+        //    `pictureSpeed`: it decides which of them leave trails. While paused, keep both as they
+        //    are, so that choosing another speed does not change the picture.
         let isStill = run.clock.playback == .paused && run.cluster.snapshot.now == previousTime
         if !isStill || run.selection.focus == nil {
             run.clock.pictureSpeed = run.clock.speed
@@ -147,8 +151,8 @@ extension DashboardState {
             return
         }
 
-        // 3. The user has asked for a path. It moves on to each new focus, unless the user has
-        //    *pinned* it to one value.
+        // 3. The user has asked for a path. Unless it is pinned, it moves to the focus. While there
+        //    is no focus, it stays on its value.
         if !run.selection.isPinned, let focus = run.selection.focus {
             run.selection.followedValue = focus
         }

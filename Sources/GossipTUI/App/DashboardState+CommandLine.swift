@@ -8,6 +8,11 @@ import Formats
 ///
 /// `TypedCommand` turns most lines into an `Action`, like a key. If a line is wrong,
 /// `CommandCorrection` tries similar lines on a copy of the state, to suggest one that works.
+///
+/// The dashboard changes two settings by itself, unless the user has chosen them. It switches on
+/// *anti-entropy*, the periodic repair of losses, at the first fault. It also adapts the *pace*,
+/// the rule by which clients send new values, to batching. `run.exploration` remembers whether the
+/// user has made those choices.
 extension DashboardState {
     mutating func takeInput(_ action: InputAction) -> ActionResult {
         switch action {
@@ -44,9 +49,10 @@ extension DashboardState {
         }
         let correction = CommandCorrection(of: line, in: context)
 
-        // A similar line is tested by running it, but a mere guess must not read a file or start a
-        // program. Guesses reuse the typed arguments, so none is tried if one of those names a
-        // file.
+        // `correction.refusal` builds the notice. It suggests a similar line for which `trying`
+        // returns true. `accepts` tests a line by running it, but a mere guess must not read a file
+        // or start a program. Guesses reuse the typed arguments. So if one of those names a file,
+        // reject all guesses unseen: the notice then has only the error.
         if namesFile { return correction.refusal(after: error, trying: { _ in false }) }
         return correction.refusal(after: error, trying: accepts)
     }
@@ -64,7 +70,8 @@ extension DashboardState {
         let words = Command.words(of: line)
         try Self.checkFiles(namedBy: words)
 
-        // Some lines only confirm a setting that the dashboard would otherwise change by itself.
+        // `gossip-mode none` changes no setting if anti-entropy is off already. But it is a choice,
+        // which stops the dashboard from switching it on. So is a line with the present pace.
         if let result = keepAntiEntropyOff(ifConfirmedBy: words) { return result }
         if let result = keepPace(ifConfirmedBy: words) { return result }
 
@@ -90,14 +97,10 @@ extension DashboardState {
         let hasRealNodes = run.cluster.realNodes != nil
         let nodes = hasRealNodes ? NodeResolver(scenario, realNodes: snapshot.names) : nil
 
-        // Anti-entropy, the periodic repair of losses, may still be off. A line such as
-        // `gossip-interval 200ms` would then do nothing, so it also switches anti-entropy on:
-        //
-        //     scenario               the cluster as it runs now, without anti-entropy
-        //     scenarioToEdit         the same with anti-entropy; nil for other lines
-        //     the line's result      `scenarioToEdit` with an interval of 200 ms
-        //
-        // The action takes the cluster from `scenario` to the line's result.
+        // While anti-entropy is off, a line such as `gossip-interval 200ms` would have no effect.
+        // So such a line edits a copy of `scenario` that has anti-entropy on, passed as `base`.
+        // Other lines have no `base`, and edit `scenario` itself. Either way, the action takes the
+        // cluster from its present settings, passed as `over`, to the edited settings.
         let antiEntropy = run.exploration.antiEntropy(tunedBy: words, in: context)
         let scenarioToEdit = antiEntropy?.scenario
         let action = try TypedCommand.action(
@@ -141,10 +144,9 @@ extension DashboardState {
     private mutating func requestNewRun(of scenario: Scenario, typed line: String) throws
         -> ActionResult
     {
-        // A topology that needs a new run may bring its own number of nodes. So it is allowed only
-        // where that number may change, which `refusal(of: .nodeCount)` decides: it is nil for a
-        // simulated playground, and a reason for real nodes. A new seed alone does not count as
-        // another topology.
+        // A topology that needs a new run may bring its own number of nodes. The sizes are not
+        // compared here: wherever the number of nodes cannot be changed, as with real nodes, every
+        // such topology is refused. `unseeded` keeps a new seed from counting as another topology.
         let present = run.cluster.snapshot.scenario
         let changesTopology = scenario.overlay.unseeded != present.overlay.unseeded
         if changesTopology, let reason = context.refusal(of: .nodeCount) { return .notice(reason) }
@@ -179,8 +181,8 @@ extension DashboardState {
         return .notice("anti-entropy stays off, also after a fault")
     }
 
-    /// Stops the dashboard from changing the *pace*, the rule by which clients send new values, if
-    /// the `words` set the pace that the clients already have. Returns nil for any other words.
+    /// Stops the dashboard from changing the pace, if the `words` set the pace that the clients
+    /// already have. Returns nil for any other words.
     ///
     /// Batching saves messages only if values keep coming. So when the user changes the batch
     /// interval, the dashboard may switch the clients to a steady stream, unless the user has

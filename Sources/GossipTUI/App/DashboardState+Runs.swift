@@ -24,8 +24,9 @@ extension DashboardState {
         switch action {
         case .again: return again(seed: run.cluster.snapshot.scenario.seed)
         case .newSeed: return again(seed: run.cluster.snapshot.scenario.seed &+ 1)
-        // Only here to complete the switch. This action comes from a typed line, and the command
-        // line sends it to `restart(as:typed:)` instead, which does the first half too.
+        // Typed lines produce this action, but it does not get here from them: the command line
+        // passes it to the mode's `restart`. So this case only completes the switch, and does not
+        // call `run.next`.
         case .restart(let scenario): return .perform(.restart(scenario))
         // Outside a race, this prompts for the contenders. In a race, the mode ends the race.
         case .toggleRace: return apply(.input(.type("race ")))
@@ -40,7 +41,8 @@ extension DashboardState {
             return .perform(open(preferences.opening), notice: notice)
         case .wave: return startWave()
         case .back: return .perform(.popRun())
-        // Only a mode can search for a minimal failing run, and this one has declined.
+        // A mode that can search for a minimal failing run, or explain why not, has handled this
+        // action already. In any other mode, the key does nothing.
         case .shrink: return .done
         }
     }
@@ -98,8 +100,12 @@ extension DashboardState {
         let isPreset = words.contains("preset")
         if preferences.hasAutomaticSpeed, isPreset { run.clock.speed = .real }
 
-        // Unless the user has chosen otherwise, the dashboard adds anti-entropy if the scenario
-        // needs it, and adapts the clients' load (`pace`) to batching. The notice says so.
+        // The dashboard may make two changes of its own, which the notice reports. Each is nil if
+        // it is not needed, or if the user has already chosen that setting.
+        //
+        // * `antiEntropy` is added if the scenario needs it, for example because it loses messages.
+        // * `pace` is how often the clients send values. Batching saves messages only if values
+        //   keep coming, so a new batch interval may get a steady stream.
         let antiEntropy =
             run.exploration.defersAntiEntropy ? DeferredAntiEntropy(for: requested) : nil
         var scenario = antiEntropy?.scenario ?? requested
@@ -235,8 +241,12 @@ extension DashboardState {
 
     /// Starts a race in slow motion: one cluster for each scenario, all with the same values.
     ///
-    /// The race's statistics come from a separate load test, `RaceTrial`, which needs clients and a
-    /// time limit. A scenario that lacks either gets `workload` for that test.
+    /// Each scenario runs twice, with different workloads:
+    ///
+    /// * On the screen, it runs as `forRace`. That silences the clients, whatever the scenario's
+    ///   workload, because the race starts all values itself.
+    /// * A hidden load test, `RaceTrial`, provides the statistics. It uses the scenario's own
+    ///   workload, or `workload` if the scenario lacks clients or a time limit.
     mutating func start(
         race scenarios: [Scenario], names: [String], workload: Workload = Workload()
     ) -> ActionResult {

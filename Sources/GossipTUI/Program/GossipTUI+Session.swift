@@ -29,9 +29,12 @@ extension GossipTUI {
         // at time 0, before any command, has no recording, so a new run is at its end already.
         let run = session.isRecorded ? ClusterRun(session) : ClusterRun(session.scenario)
 
-        // If the run ends with another digest than the session's, `substitute` throws, because the
-        // file seems to be edited, unless another version of the program may be the cause. In that
-        // case there may be a substitute, with the same commands at the same times, but no digest.
+        // Compare the run's digest with the session's. `substitute` takes the first row that fits:
+        //
+        //     the digests are equal                       nil: show this run
+        //     the session's version has other digests     nil: show this run, unchecked
+        //     another version may explain the mismatch    the same commands, without a digest
+        //     otherwise the file seems to be edited       throws an error
         let digest = run.session.digest
         if let substitute = try sessionOptions.substitute(for: session, endingWith: digest) {
             return try openSession(substitute, configuration)
@@ -51,8 +54,9 @@ extension GossipTUI {
     }
 
     private func playFromStart(_ session: Session, _ configuration: Configuration) throws {
-        // Without an end, the session is simulated only up to its last command. Playback does the
-        // rest.
+        // Playback repeats the commands in a run's history, and they get there by being simulated.
+        // So simulate the recording first, and rewind below. Leaving out its end stops that
+        // simulation at the last command, which saves time: playback simulates the rest.
         let withoutEnd = Session(scenario: session.scenario, entries: session.entries)
         var run = session.isRecorded ? ClusterRun(withoutEnd) : ClusterRun(session.scenario)
 
@@ -73,9 +77,10 @@ extension GossipTUI {
 
     /// Returns the speed at which `session` plays from its start.
     ///
-    /// The dashboard's default scenario plays in slow motion (`.opening`), and others in real time.
-    /// A recording without a digest usually comes from `--do`, whose commands apply to the default
-    /// scenario unless `--preset` names another. A file with such a recording is treated alike.
+    /// The dashboard's default scenario should play in slow motion (`.opening`), and others in real
+    /// time. The scenario is not examined here, but inferred from the options. A recording that
+    /// gets here has no digest, and so usually comes from `--do`. `--do` uses the default scenario,
+    /// unless `--preset` names another.
     private func playbackSpeed(for session: Session) -> Speed {
         let assumesDefaultScenario = session.isRecorded && !options.presetWasGiven
         return assumesDefaultScenario ? .opening : .real
@@ -103,9 +108,9 @@ extension GossipTUI {
     /// Remembers the opening settings for `:reset`, and shows the session's notes.
     private func finishOpening(_ session: Session, in model: inout DashboardModel) {
         // The dashboard may change how often clients broadcast, unless the user has chosen that
-        // *pace*. In a session, only `--value-interval` counts as such a choice. `--rest` does not,
-        // even if the user has typed it: the dashboard also writes its own default pace as `--rest`
-        // in the command line that repeats a session, and the two cases look the same.
+        // *pace*. Two options set a pace: `--value-interval` and `--rest`. The dashboard itself
+        // writes `--rest` into the command line that repeats a session, so that option does not
+        // prove a choice by the user. Only `--value-interval` counts.
         let hasValueInterval = session.scenario.workload.valueInterval != nil
         model.state.run.exploration.hasChosenPace = hasValueInterval
 

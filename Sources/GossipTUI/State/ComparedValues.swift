@@ -9,13 +9,12 @@ import Engine
 ///
 ///     timely    it has happened, and no fault has delayed it
 ///     late      it has happened, but a fault has delayed it
-///     pending   it is under way, perhaps on a detour      (`backlog.pending`)
-///     stalled   a fault holds it up, so it will be late   (`backlog.heldUp`)
-///     missing   it will never happen                      (`backlog.missing`)
+///     pending   it is under way, perhaps on a *detour* around a fault   (`backlog.pending`)
+///     stalled   it waits because of a fault                             (`backlog.heldUp`)
+///     missing   it will never happen                                    (`backlog.missing`)
 ///
-/// `isHeldUp` and `heldUpCount` cover three of these groups: late, stalled and missing. `isHeldUp`
-/// also counts detours around a fault. Despite their names, `backlog.heldUp` and `heldUpWord` are
-/// about the stalled deliveries alone.
+/// Several names in the code say "held up", for different groups. The comment of each lists its
+/// groups.
 ///
 /// A `LatencyMeasure` chooses the samples of a histogram. `.delivery` has one for each delivery.
 /// `.lastNode` (the period's `propagation`) has one for each value, the time until every live node
@@ -50,13 +49,14 @@ struct ComparedValues: Hashable {
     let isForeseeable: Bool
     /// True if a fault that stalls deliveries still lasts.
     let isBlocked: Bool
-    /// True if this side begins with a cut, and also counts the deliveries that the cut has delayed
-    /// of values from before the period.
+    /// True if this side begins with a cut that has delayed values from before the period. Their
+    /// late deliveries are then counted in `period`, and those still to come in `backlog`. The
+    /// values themselves are not in `valueCount`.
     var includesEarlierValues = false
 
     var scenario: Scenario { period.scenario }
 
-    /// True if any delivery is late, will be late, or is missing.
+    /// True if any delivery is late, stalled, missing, or pending on a detour.
     var isHeldUp: Bool { lateCount(.delivery) > 0 || backlog.isDisturbed }
 
     /// True if enough values have finished spreading for a maximum latency to be shown. While the
@@ -70,12 +70,13 @@ struct ComparedValues: Hashable {
             // The two sides of a pair must cover the same values, so none may still be spreading.
             return valueCount > 0 && backlog.spreadingCount == 0
         case .all where isHeldUp:
-            // A value whose remaining deliveries are all stalled does not count as spreading, yet
-            // it has not finished. So look for a value that has reached every node in time.
+            // Here a value may have stopped spreading only because its remaining deliveries are
+            // stalled. So require a value that has reached every node in time.
             return period.timely.propagation.count > 0
         case .all, .undisturbed:
-            // Nothing is stalled here: a value with a stalled delivery is not undisturbed. So one
-            // value that is no longer spreading is enough.
+            // Nothing is stalled here: `.all` with a stalled delivery is the case above, and
+            // `.undisturbed` leaves such values out. So a value that is no longer spreading has
+            // reached every node, or has died out. Both count as finished.
             return valueCount > backlog.spreadingCount
         }
     }

@@ -29,7 +29,8 @@ struct LatestChange: Hashable {
     struct Healing: Hashable {
         /// The values from before the healing that some node still lacks.
         let pending: ValueStates
-        /// The time at which the last of them reached its last node; nil if none has.
+        /// The latest time since the healing at which a value from before the healing reached its
+        /// last node, and so left `pending`; nil if none has yet.
         let latestCompletion: Instant?
         /// The start of the oldest pending value; nil if there is none.
         let waitingSince: Instant?
@@ -52,9 +53,9 @@ struct LatestChange: Hashable {
     /// The latest time at which a command switched on anti-entropy, the periodic repair of lost
     /// values; zero if none has.
     ///
-    /// The run's statistics start afresh when a setting changes, but not when anti-entropy is
-    /// switched on. A comparison of before and after could thus credit this change with the effect
-    /// of anti-entropy. So it is not shown if any of the compared time lies before this instant.
+    /// It matters only without a control run, when the values before the change are compared with
+    /// the values since. If anti-entropy was switched on during either of those two periods, its
+    /// effect would be mistaken for that of the change. The dashboard then shows no comparison.
     var antiEntropyStart = Instant.zero
 
     /// True if the change is a cut or a healing, which are the changes without a `setting`.

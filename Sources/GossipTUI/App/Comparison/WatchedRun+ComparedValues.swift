@@ -21,17 +21,22 @@ extension WatchedRun {
     /// Returns the values before and since a `change` of settings, which real nodes and very large
     /// clusters have in place of a control run.
     ///
-    /// A *period* is a part of the run with the same settings and load. The periods before and
-    /// since the change are comparable if both have the same steady load, or one value each from
-    /// the same origin. Otherwise the result is nil: the screen has one histogram, and no winner.
+    /// A *period* is a part of the run. A new period begins at most changes of the settings or the
+    /// load. The periods before and since the change are comparable in two cases:
+    ///
+    /// * Both have the steady load with which the run began.
+    /// * Each has a single value, and the two values have the same origin.
+    ///
+    /// Otherwise the result is nil: the screen has one histogram, and no winner.
     func valuesBeforeAndSince(_ change: LatestChange, at snapshot: ClusterSnapshot)
         -> Pair<ComparedValues>?
     {
         guard let earlier = latestSettingsChange?.before else { return nil }
 
-        // Switching anti-entropy on, a crash and a restart begin no new period. If one of them has
-        // happened since the earlier period began, the sides differ in more than their labels say.
-        // (`antiEntropyStart` is zero if no command has switched anti-entropy on.)
+        // Three events affect the latencies, but begin no new period: a crash, a restart, and the
+        // start of anti-entropy (the periodic repair of losses). If one has happened since the
+        // earlier period began, its effect would be mistaken for that of the change.
+        // `antiEntropyStart` is zero if no command has started anti-entropy.
         let hasAntiEntropyStartedSince = change.antiEntropyStart > earlier.start
         guard !hasAntiEntropyStartedSince, !faultLog.hasCrashOrRestart(after: earlier.start)
         else { return nil }
@@ -44,6 +49,10 @@ extension WatchedRun {
             ComparedValues(isAboutLoss ? .all : .undisturbed, of: $0, in: self, snapshot)
         }
 
+        // `scenario` has the settings with which the run began, and `side.scenario` has those of
+        // one period. If the sides share a load that the user has set later, they do not count as
+        // steady.
+        //
         // A steady load is *concurrent*: clients send at a fixed rate, without waiting for earlier
         // values to spread. They send to the nodes in turn, so each side must have finished as many
         // values as there are nodes. With fewer, some origins would be missing.

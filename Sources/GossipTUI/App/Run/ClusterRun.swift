@@ -10,7 +10,8 @@ import Lessons
 ///
 /// Each of the other parts has one job, and is given the history when it needs it. `Clusters` holds
 /// one `ClusterRun`, or several in a *race*, where clusters spread the same values side by side. A
-/// *protocol file* is a protocol written in Python, whose mistakes can stop the run.
+/// *protocol file* is a protocol written in Python, whose mistakes can stop the run. When the user
+/// saves a new version of that file, the run is replayed with it.
 struct ClusterRun: Sendable {
     /// The number of recent values that a snapshot lists, however narrow the screen is.
     private static let minRecentValueCount = 64
@@ -22,7 +23,8 @@ struct ClusterRun: Sendable {
     private var script = ScriptedCommands()
     /// Playing and stepping.
     private var stepper = Stepper()
-    /// The run that a change in the past has replaced.
+    /// The parts that are not in `history`: the run that a change in the past has replaced, and the
+    /// commands of a run that a protocol file has stopped early (`unfinished`).
     private(set) var branches = Branches()
     /// The effect of the latest change.
     var comparisons = ComparisonRunner()
@@ -35,7 +37,8 @@ struct ClusterRun: Sendable {
     /// The settings with which the run began. Commands may have changed them since.
     private var initialScenario: Scenario { history.run.scenario }
 
-    /// True if the scenario calls for a broadcast at its start.
+    /// True if the scenario calls for a broadcast at its start. `firstBroadcast` and
+    /// `openingBroadcast` both stand for that one broadcast, and differ at most in its node.
     private var opensWithBroadcast: Bool { initialScenario.firstBroadcast != nil }
 
     // MARK: Starting
@@ -57,7 +60,8 @@ struct ClusterRun: Sendable {
         history = session.history
         comparisons.facts = session.comparisonFacts
 
-        // If the protocol file fails on the way, keep all commands for its next version.
+        // A mistake in the protocol file may stop the run before the session's last command. Keep
+        // all commands, so that they can be replayed once the user has corrected the file.
         if failure != nil { branches.unfinished = PortableCommands(session, failedIn: history) }
     }
 
@@ -198,7 +202,8 @@ struct ClusterRun: Sendable {
     /// Continues a step beyond the end of the recording, by making paced real nodes run. It must
     /// not be called for a simulated cluster, whose step would never arrive.
     mutating func runNodes(to waypoint: Waypoint) -> Bool? {
-        // After the milestone, the nodes run on for the time in which one wave of messages arrives.
+        // A *wave* is the messages of one hop, which arrive at nearly the same time. The milestone
+        // may be only the first of them. So the nodes run on for `rest`, to let the others arrive.
         let rest = history.waveSpan
         guard let progress = realCluster?.run(to: waypoint, rest: rest) else { return nil }
 
@@ -288,6 +293,8 @@ struct ClusterRun: Sendable {
     private mutating func alterInPast(_ record: MessageRecord, with command: MessageCommand) -> Bool
     {
         let sentAt = record.sentAt
+        // `endedAt` is nil if the run finished with the message in flight. That counts as latency
+        // too: the message is in flight at `sentAt`, where the command can reach it.
         let hadLatency = record.endedAt != sentAt
         if hadLatency {
             branch(at: sentAt, with: command, thenAdvanceTo: sentAt)

@@ -19,8 +19,8 @@ extension ClusterCommands {
         return request([.partition(kind)], notice: kind.notice)
     }
 
-    /// Partitions the cluster in halves, replacing any other partition. The notice ends with
-    /// `hint`, or else names the key that heals.
+    /// Partitions the cluster in halves. That replaces the user's other partitions, whereas a
+    /// scheduled partition stays. The notice ends with `hint`, or else names the key that heals.
     func cutInHalves(hint: String? = nil) -> ActionResult {
         let (one, other) = snapshot.halves
         guard !other.isEmpty else { return .notice("a single node has no links to cut") }
@@ -32,8 +32,10 @@ extension ClusterCommands {
         return request(commandsToHealPartitions + [.strike(.cut(links))], notice: words)
     }
 
-    /// The commands that ask to heal the current partitions, scheduled or not; empty if there are
-    /// no partitions. Unless a partition is random, they leave other faults of links in place.
+    /// The commands to heal the current partitions; empty if there are no partitions. A scheduled
+    /// partition gets a command too, although that command will not end it.
+    ///
+    /// Unless a partition is random, the commands leave other faults of links in place.
     private var commandsToHealPartitions: [LiveCommand] {
         // The fault of a random partition does not list its links, which `.healLinks` would need.
         let isRandom = snapshot.faults.contains { if case .partition = $0 { true } else { false } }
@@ -73,6 +75,14 @@ extension ClusterCommands {
         let hasCutLinks = !snapshot.blockedLinks.isEmpty
         guard hasCutLinks else { return .cutInHalves }
 
+        // `.heal` ends no scheduled fault. So if it would end nothing, the cuts are scheduled.
+        //
+        //                                  a partition       only other cut links
+        //     `.heal` would end a fault    .healPartitions   .healAllLinks
+        //     `.heal` would end nothing    .refuseToHeal     .cutInHalves
+        //
+        // A scheduled partition together with the user's own loss is in the first row. The key then
+        // asks to heal the partition, but the partition stays.
         let isPartitioned = !commandsToHealPartitions.isEmpty
         let wouldHealEndAnyFault = snapshot.isHealable
         if wouldHealEndAnyFault { return isPartitioned ? .healPartitions : .healAllLinks }
@@ -94,7 +104,8 @@ extension ClusterCommands {
         case .healPartitions: return requestHealing(by: commandsToHealPartitions)
         case .healAllLinks: return requestHealing(by: [.heal])
         case .refuseToHeal:
-            // `request` refuses a `.heal` that would end nothing, and its notice says why.
+            // The same call as above, but here `.heal` would end nothing. So `request` refuses it,
+            // and shows its reason in place of the notice "healed".
             return requestHealing(by: [.heal])
         }
     }

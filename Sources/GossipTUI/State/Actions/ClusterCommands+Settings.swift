@@ -4,15 +4,17 @@ import Formats
 
 /// The commands and notices for the keys that step through topologies and batch intervals.
 ///
-/// These methods only return commands. `DashboardModel.chooseRun` then decides whether they change
-/// the present run, or start a new run with the new setting. It usually starts a new run
+/// These methods only return commands. `DashboardModel.chooseRun` alone decides whether the
+/// commands change the present run, or start a new run. It usually starts a new run in two cases:
 ///
-/// - for either setting, if the run is *judged* (`hasOutcome`): it gets a verdict at its end, which
-///   is valid for only one setting;
-/// - for a topology, also if the present run cannot show it, for example because it is over.
+/// * For either setting, if the run is *judged* (`hasOutcome`). It gets a verdict at its end, which
+///   is valid for only one setting.
+/// * For a topology, also if the run is *over*. It has then finished, or has stopped early because
+///   it is out of memory or its protocol file has failed.
 ///
-/// Commands normally pass through `request`, but that refuses them once the run is over. So where a
-/// run is over and a new one should follow, the methods bypass it, and return `.perform` directly.
+/// Commands normally pass through `request`, which refuses them once the run is over. They would
+/// then never reach `chooseRun`. So each method predicts whether its setting would restart a run
+/// that is over. If so, it bypasses `request`, and returns `.perform` directly.
 extension ClusterCommands {
     /// True if the mode lets the model start a new run to demonstrate a change.
     private var modeAllowsNewRun: Bool { context.mode.traits.demonstratesCommands }
@@ -32,6 +34,8 @@ extension ClusterCommands {
         let commands: [LiveCommand] = [.change(.overlay(next))]
         let words = "topology \(next.title)"
 
+        // A simulation that is over can show a topology only in a new run, whatever its faults.
+        // This notice needs no `renamingNote`, which is about nodes that keep running.
         let restartsEndedRun = cluster.isOver && cluster.realNodes == nil && modeAllowsNewRun
         if restartsEndedRun { return .perform(.commands(commands), notice: words) }
 
@@ -76,7 +80,11 @@ extension ClusterCommands {
     }
 
     /// True if the run has finished with a verdict, and another batch interval should get its own
-    /// in a new run. False while faults are active, since a new run would drop the user's faults.
+    /// in a new run. A run that has stopped early does not count.
+    ///
+    /// Unlike a topology, an interval restarts a run only for the verdict. `chooseRun` does not do
+    /// that while the user's faults are active, since a new run would drop them. So this is false
+    /// while any fault is active.
     private var batchesRestartEndedRun: Bool {
         let hasVerdict = cluster.phase == .finished && hasOutcome
         return hasVerdict && snapshot.faults.isEmpty && cluster.isSingleSimulation

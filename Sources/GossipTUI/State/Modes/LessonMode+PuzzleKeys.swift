@@ -3,8 +3,12 @@ import Lessons
 
 /// The keys of a puzzle, a chapter in which the user changes the cluster to reach a goal.
 ///
-/// Some moves need a *pair* of nodes, which the user picks one after the other. Depending on the
-/// puzzle, that adds or removes the link between them, or drops a message between them.
+/// Some moves need a *pair* of nodes. The user picks one node after the other with a key, or drags
+/// from one to the other with the mouse. Both ways have the same effect, which depends on the
+/// puzzle:
+///
+///     the puzzle allows changes of links   the pair's link is added or removed
+///     it allows drops, but not links       a message between the two is dropped (`dragsDrop`)
 ///
 /// `shown` is the chapter on the screen.
 extension LessonMode {
@@ -38,11 +42,13 @@ extension LessonMode {
 
     /// Returns the meaning of an action of the main screen in a puzzle; nil if it has none.
     private func meaning(of action: Action, in puzzle: Puzzle, _ state: DashboardState) -> Action? {
-        // The action that picks the selected node as one of a pair, whatever the pair is for.
+        // Despite its name, `.toggleLink` only picks the selected node as one of a pair. The pair
+        // then has the effect in the table above. At most one of the two flags is true.
         let pickNode = Action.cluster(.toggleLink)
         let pairDropsMessage = puzzle.dragsDrop
         let pairTogglesLink = puzzle.changes.contains(.links)
 
+        // The key that picks a node keeps its action, unless the puzzle has no use for a pair.
         if case .cluster(.toggleLink) = action {
             return pairDropsMessage || pairTogglesLink ? pickNode : .puzzle(.refuse)
         }
@@ -51,7 +57,8 @@ extension LessonMode {
             if isChoosingPair(in: state) { return pickNode }
             return state.menu.parameters.isEmpty ? nil : action
         }
-        // If no message is selected, the key that drops one lets the user name it by its two nodes.
+        // The key that drops a message has the target nil, which means the selected message. If
+        // none is selected, the key lets the user name a message by picking its two nodes.
         if case .message(.alter(.drop, nil)) = action {
             return pairDropsMessage && state.run.selectedMessage == nil ? pickNode : action
         }

@@ -14,8 +14,12 @@ import Lessons
 /// The chapter's text, its introduction, is on the screen from the start. The run stops at
 /// `reading` only so that the question does not replace a text that the user is still reading.
 ///
-/// In a puzzle, the usual actions on the cluster are *moves*, which the model grades. The keys and
-/// the footer are in the extensions of this type. `ModeBehavior` says when its methods are called.
+/// A lesson is a sequence of *steps*. A step is a chapter, or the puzzle that follows a chapter. In
+/// a puzzle, the usual actions on the cluster are *moves*, which the model grades.
+///
+/// The methods are called on a copy of the mode in `state.run.mode`. To change the chapter, they
+/// store a new mode there, usually with `updateChapter`. `ModeBehavior` says when they are called.
+/// The keys and the footer are in the extensions of this type.
 struct LessonMode: ModeBehavior, Hashable {
     /// The chapter on the screen, and the user's progress in it.
     @Indirect var shown: ChapterState
@@ -28,10 +32,13 @@ struct LessonMode: ModeBehavior, Hashable {
     var clusterNames: [String] { hasOneCluster ? [] : shown.scenes.map(\.name) }
 
     var traits: ModeTraits {
-        // A chapter is a prepared run with keys of its own, and its text explains the picture.
+        // A chapter is a prepared run with keys of its own, and its text explains the picture
+        // (`isNarrated`). The dashboard starts no broadcast or run of its own to show the effect of
+        // a command (`demonstratesCommands`).
         var traits = ModeTraits(
             hasMainKeys: false, click: .nothing, drag: .link, demonstratesCommands: false,
             isUserRun: false, isJudged: false, isNarrated: true, selectsMessages: false)
+        // Until the question is answered, the picture must not predict where a value will arrive.
         traits.withholdsAnswer = shown.hidesCounts
         traits.latencyMeasure = shown.latencyMeasure
 
@@ -114,9 +121,13 @@ struct LessonMode: ModeBehavior, Hashable {
         switch action {
         // `.chapter(nil)` is the action of the key that both opens and leaves a lesson.
         case .chapter(nil): return leave(in: &state)
+        // Opens another chapter of this lesson, by its index.
         case .chapter(let index?):
             return .perform(.openLesson(LessonStep(shown.step.lesson, index: index)))
+        // These name their own lesson, and open it as they do in any mode: `.open` at a chapter,
+        // and `.step` at the beginning of a step.
         case .open, .step: return nil
+        // Goes back to an earlier step. A chapter then opens at its answer, not at its beginning.
         case .returnTo(let step): return .perform(.openLesson(step, atAnswer: true))
         case .back: return goBack(in: &state)
         case .forward: return goForward(in: &state)
@@ -225,7 +236,8 @@ struct LessonMode: ModeBehavior, Hashable {
         (shown.puzzle?.changes ?? []).compactMap { Setting.named($0.name) }.map(Parameter.init)
     }
 
-    /// A chapter is not kept when the next opens, so undo returns to the run before the lesson.
+    /// Returns true if this chapter is saved for undo when `effect` replaces it. It is not saved
+    /// when another chapter opens, so that undo returns to the run from before the lesson.
     func isKept(after effect: Effect) -> Bool {
         if case .openLesson = effect { false } else { true }
     }
