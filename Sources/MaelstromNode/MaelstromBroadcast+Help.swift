@@ -9,14 +9,17 @@ import Formats
 ///   100 ms, and *anti-entropy*, a periodic exchange between nodes, repairs losses.
 /// - A *plain flood*: each node forwards new values to its neighbours at once, with no repair.
 ///
-/// Unless a preset or a protocol is named, the start depends on whether a plain flood "can run" the
-/// options, that is, whether they mean something for it:
+/// Unless a preset or a protocol is named, the first row that matches decides the start:
 ///
-///     (no options)              the default node
-///     --topology heap           a flood over those links
-///     --batch-interval 50ms     a flood that sends batches
-///     --gossip-mode push        a flood, to which this option adds anti-entropy
-///     --gossip-interval 2s      the default node: a plain flood has no anti-entropy to adjust
+///     --gossip-mode vectors                         the default node
+///     another --gossip-mode, or --topology          a flood
+///     an option that a plain flood cannot run,
+///       such as --gossip-interval                   the default node
+///     another change, such as --batch-interval      a flood
+///     no change to the protocol                     the default node
+///
+/// So `--gossip-interval 2s` alone adjusts the default node. Together with `--gossip-mode push`, it
+/// gives a flood with anti-entropy every 2 s.
 ///
 /// `NodeOptions` has the exact rule. "The article" is Lakshya Singh's "Efficient Gossip in
 /// Distributed Systems", which this project implements. The challenges 3a to 3e are Fly.io's
@@ -55,7 +58,9 @@ extension MaelstromBroadcast {
     /// that differ from those of the simulator, with which the node shares its options.
     ///
     /// In "(default: hub; flood with --topology)", the part before the semicolon is the value in
-    /// the default node. The part after it is the value if one of the named options is given.
+    /// the default node. The part after it is the value if one of the named options is given. Those
+    /// options come from one list: `--protocol`, `--topology`, `--batch-interval` and
+    /// `--gossip-mode push`. Each text names the three other than the option that it describes.
     static let shortHelp = ShortHelp(
         [
             "maelstrom-broadcast", "maelstrom-broadcast blog-heap-batched",
@@ -82,6 +87,7 @@ extension MaelstromBroadcast {
             The anti-entropy mode, such as push or vectors. (default: vectors; none with \
             --protocol, --topology or --batch-interval)
             """,
+            // A flood normally uses Maelstrom's topology. A challenge brings its own, the grid.
             "challenge": """
             Not needed, because Maelstrom's options select the challenge. It only makes the \
             grid a flood's default topology.

@@ -37,6 +37,9 @@ extension NodeOptions {
         // For a protocol file (a protocol written in Python), the original error has its own
         // advice. Besides, `correction` would start Python for each command line that it tries.
         if namesProtocolFile { return nil }
+        // `skipsRefused` builds the scenario without throwing for refused options.
+        // `refusedSettings` then checks the typed options against that scenario, and lists the
+        // refused ones.
         guard let scenario = try? scenario(skipsRefused: true) else { return nil }
 
         let refused = given.refusedSettings(in: scenario)
@@ -44,10 +47,10 @@ extension NodeOptions {
             return nil
         }
 
-        // The error describes the node by its protocol and its anti-entropy (the periodic repair
-        // of losses). But `skipsRefused` does not catch `--protocol plumtree --gossip-mode
-        // vectors`, which is refused by a test of the finished scenario. That mode is still in
-        // `scenario`, so name only the protocol, or the mode would be listed as if it ran.
+        // `protocolSummary` names the protocol and its anti-entropy (the periodic repair of
+        // losses). Most refused options are left out of `scenario`, but the mode in `--protocol
+        // plumtree --gossip-mode vectors` stays in it. The summary would list that mode as if it
+        // ran, so name only the protocol.
         let isModeRefused = first.name == "gossip-mode"
         let node = isModeRefused ? scenario.protocolName : scenario.protocolSummary
         return ValidationError(
@@ -77,15 +80,15 @@ extension NodeOptions {
         return warnings
     }
 
-    /// Returns the simulator's warnings about times without a unit, such as "'--gossip-interval 50'
-    /// means 50 ms, where 1 s is usual".
+    /// Returns the warnings about times without a unit, such as "'--gossip-interval 50' means 50
+    /// ms, where 1 s is usual". They come from `ambiguities`, which the simulator uses too.
     private func ambiguousTimeWarnings(in scenario: Scenario) -> [String] {
         // The usual time depends on the *preset*, a named set of settings from which the options
-        // start. The node may start from the preset `default-node` although the user has not typed
-        // it. `withImpliedPreset` then adds it to the options, so that the simulator sees it.
+        // start. The node may start from `default-node` although the user has not typed it.
+        // `ambiguities` knows nothing of that rule, so `withImpliedPreset` writes the preset out.
         let options = withImpliedPreset.given
 
-        // The simulator would also warn about an ambiguous topology. That is left to
+        // `ambiguities` would also warn about an ambiguous topology. That is left to
         // `topologyWarning`, whose advice fits a real node.
         return options.removing(["topology"]).ambiguities(in: [scenario])
     }

@@ -15,9 +15,9 @@ import Formats
 ///   pushes alone reach every node in time, so they can be added to the user's *design*, which is
 ///   the preset, protocol or topology that the user has named.
 ///
-/// Without a design, the other options decide between the default node and a plain flood, by the
-/// table in `NodeOptions`. For example, `--gossip-interval 2s` alone runs the default node, since a
-/// flood has no gossip, but `--batch-interval 200ms` alone runs a flood.
+/// Options without a design run either the default node or a plain flood. They run the flood if
+/// they change the protocol in a way that a flood accepts, as `--batch-interval 200ms` and
+/// `--gossip-mode push` do. Otherwise, as with `--gossip-interval 2s`, they run the default node.
 ///
 /// An option is *refused* if the chosen protocol has no use for it, which is an error. It is
 /// *ignored* if the node accepts it but warns that it has no effect.
@@ -50,8 +50,7 @@ extension NodeOptions {
         // These options may be the subject of an error, so look past any that are refused.
         guard let scenario = try? scenario(skipsRefused: true) else { return nil }
 
-        // Drop a topology that has no effect. `--gossip-peers neighbors` could give it an effect,
-        // but a repair that follows the links may not finish before the final reads.
+        // A topology that has no effect would only cause a warning, so the suggestion drops it.
         let isTopologyUnused = scenario.unusedTopologyRemark != nil
         if namesTopology, isTopologyUnused {
             return removing(["topology"]).withTestedRepair
@@ -62,8 +61,9 @@ extension NodeOptions {
 
     /// These options, if they have a tested repair as they are or on the default node; else nil.
     private var withRepairButNoAddedPush: NodeOptions? {
-        // A user who names no design has not asked for a flood, even if the options select one. So
-        // `--batch-interval 200ms` is tried as `default-node --batch-interval 200ms`.
+        // `changesProtocol` is true if an option is about spreading or repair. Such an option may
+        // select a flood, although a user who names no design has not asked for one. So put the
+        // preset first: `--batch-interval 200ms` is tried as `default-node --batch-interval 200ms`.
         let leavesDesignOpen = changesProtocol && !namesDesign
         let options = leavesDesignOpen ? withDefaultPreset : self
         return options.hasTestedRepair ? options : nil
@@ -78,8 +78,9 @@ extension NodeOptions {
 
     /// Returns these options with the tested push in place of their own anti-entropy.
     ///
-    /// `withImpliedPreset` does not change what runs. It only writes out `default-node` if the
-    /// options already select it, or the new `--gossip-mode push` would turn it into a flood.
+    /// Adding `--gossip-mode push` to options without a design selects a flood. If the options now
+    /// run the default node, they should go on doing so. In that case, and in no other,
+    /// `withImpliedPreset` first adds the name `default-node` to them.
     private func withPush() throws -> NodeOptions {
         try withImpliedPreset.removing(Self.repairSettings).adding(Self.pushArguments)
     }
@@ -102,7 +103,7 @@ extension NodeOptions {
             && batchInterval <= Self.longestTestedBatchInterval
     }
 
-    /// The default node, with the user's seed and data folder.
+    /// The last resort: the default node, without any of the user's options but seed and folder.
     private var plainDefaultNode: NodeOptions {
         let seed = given.text(of: "seed").map { ["--seed", $0] } ?? []
         let standard = NodeOptions(dataFolder: dataFolder)

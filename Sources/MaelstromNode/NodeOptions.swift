@@ -31,7 +31,8 @@ struct NodeOptions {
     /// all settings.
     ///
     /// Throws a `ValidationError` if an option is wrong. An option that the protocol has no use for
-    /// is refused too, unless `skipsRefused` is true, which leaves such options out.
+    /// is *refused*, which is an error too. If `skipsRefused` is true, such options cause no error.
+    /// The simulator's code calls them "inactive".
     func scenario(skipsRefused: Bool = false) throws -> Scenario {
         // The size of the cluster is not known until Maelstrom's `init` request.
         try withImpliedPreset.given.scenario(knowsNodeCount: false, skipsInactive: skipsRefused)
@@ -83,27 +84,31 @@ struct NodeOptions {
     /// These options, with the preset of the default node if they imply it.
     var withImpliedPreset: NodeOptions { impliesDefaultNode ? withDefaultPreset : self }
 
-    /// True if the options are meant for the default node, although they do not name its preset.
-    /// The tests follow the rows of the table at the top of this file.
+    /// True if the preset `default-node` must be added to the options. False if they need no
+    /// addition: they name their own preset or protocol, or else they get the simulator's flood.
     private var impliesDefaultNode: Bool {
+        // Row 1 of the table at the top of this file.
         if namesPreset || namesProtocol { return false }
+        // Rows 2 and 3.
         if let mode = given.text(of: "gossip-mode") { return mode == AntiEntropyMode.vectorsName }
         if namesTopology { return false }
+        // Row 4 (no change) or row 5 (a refused change). If neither holds, row 6 gives a flood.
         return !changesProtocol || hasOptionThatFloodRefuses
     }
 
-    /// True if a plain flood has no use for one of the options that change the protocol. False if
-    /// the options are wrong for another reason.
+    /// True if a plain flood refuses one of the options that change the protocol. False if the
+    /// options are wrong for another reason.
     private var hasOptionThatFloodRefuses: Bool {
         // Without a preset, `given` describes a flood, because that is the simulator's default.
+        // Build that flood without the refused options, and then ask which options those were.
         guard let flood = try? given.scenario(knowsNodeCount: false, skipsInactive: true) else {
             return false
         }
         return given.refusedSettings(in: flood).contains { Self.protocolSettings.contains($0.name) }
     }
 
-    /// The names of the settings that change a protocol. `Setting.all` lacks `--fanout`, which only
-    /// passes its value on to a setting of the chosen protocol.
+    /// The names of the settings that change a protocol. `Setting.all` lacks `--fanout`, because it
+    /// is an alias: it stands for the chosen protocol's own setting for the number of peers.
     private static let protocolSettings: [String] = (Setting.all + [.fanout])
         .filter { [.spreading, .repair].contains($0.group) }.map(\.name)
 

@@ -43,8 +43,9 @@ enum ValueFileFormat {
 
     /// The values in a file, and the state needed to append to it.
     struct Contents {
-        /// The values, by segment. Each header or blank line begins a segment, so the first segment
-        /// is empty, and so is the last unless a value ends the file.
+        /// The values, by segment. The list starts with one empty segment, so that `add` always has
+        /// a last one. Each separator line adds another, and the header is such a line. Empty
+        /// segments are harmless. The example at the top gives `[[], [1, 2], ["three"]]`.
         var segments: [[JSONValue]] = [[]]
         /// The length of the valid part, in bytes. Anything after it is a torn write.
         var validLength: Int
@@ -98,7 +99,7 @@ enum ValueFileFormat {
             return .newFile
         }
 
-        // The complete lines, which must all be intact.
+        // The complete lines, which must all be intact. The first is the header, a separator.
         var contents = Contents(validLength: end - tail.count, missingBytes: [])
         for (index, bytes) in lines.enumerated() {
             guard let line = parse(bytes) else { throw .damaged(line: index + 1) }
@@ -161,6 +162,10 @@ enum ValueFileFormat {
     }
 
     /// Returns true if `tail` is a value's intact line, plus one byte in place of its line break.
+    ///
+    /// In `83dcefb7 1x`, the text `1x` is not JSON, so `mayBeCutOff` would take it for a torn
+    /// write. But the line was written in full, and a client may have been told that its value is
+    /// stored. So it must be reported as damage, and not be dropped.
     private static func hasDamagedLineBreak(_ tail: ArraySlice<UInt8>) -> Bool {
         if case .value? = parse(tail.dropLast()) { true } else { false }
     }

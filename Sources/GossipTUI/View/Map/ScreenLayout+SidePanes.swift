@@ -15,8 +15,9 @@ import Drawing
 /// Each function divides `height`, which includes one row for each edge between two panes. A pane
 /// with no rows is left out.
 ///
-/// `.values` shows the values that each node holds, `.latency` a histogram, and `.path` the hops by
-/// which a value reached its last node.
+/// `.values` shows the values that each node holds. `.latency` is a histogram, which needs
+/// `legibleRows` (7) to be read well. `.path` shows the hops by which a value reached one node,
+/// usually the node that got it last.
 extension ScreenLayout {
     /// Returns the panes beside the map, from top to bottom.
     func panesBesideMap(height: Int) -> [PaneHeight] {
@@ -24,8 +25,7 @@ extension ScreenLayout {
     }
 
     /// Returns the pane of a node's uplink (its queue of outgoing messages), and the `sidePanes`
-    /// for which it leaves room. On a low screen, it shares the column only with the path to its
-    /// node.
+    /// for which it leaves room. On a low screen, only the `.path` pane may share its column.
     private func panesWithUplink(height: Int) -> [PaneHeight] {
         let minHeightWithSidePanes = 30
         // The main pane is the one that the user has asked for.
@@ -89,7 +89,7 @@ extension ScreenLayout {
     }
 
     /// Returns the statistics, the values and the latency. The latency takes the rows that the
-    /// other two leave. `StatisticsView.panes` creates that pane, which the two views share.
+    /// other two leave.
     private func usualPanes(height: Int) -> [PaneHeight] {
         // Two edges separate the three panes.
         let rows = height - 2
@@ -127,6 +127,8 @@ extension ScreenLayout {
     //
     // These functions make their claims on a `RowBudget` in the order of importance. Each claim
     // names the height that a pane should reach, and gets as many of those rows as are still spare.
+    // A pane adapts its content to any height. The heights below are only stages, at which one pane
+    // stops growing so that the next gets its turn.
 
     /// Returns the statistics, the path, the values and the latency, as far as they fit.
     private func panesWithPath(height: Int) -> [PaneHeight] {
@@ -137,6 +139,7 @@ extension ScreenLayout {
         budget.grow(&latencyRows, to: Self.legibleRows + 1)
         let statisticsRows = budget.openPane(rows: MetricsPane.rows...MetricsPane.rows)
 
+        // The path uses further rows for more hops, and then for its axis and a remark.
         budget.grow(&pathRows, to: PathPane.rows.usual + 2)
         budget.grow(&valueRows, to: 3)
         budget.grow(&pathRows, to: PathPane.rows.usual + 4)
@@ -163,7 +166,8 @@ extension ScreenLayout {
         ]
     }
 
-    /// Lets the latency and the values grow in turns, until no row is spare.
+    /// Lets the latency and the values grow in turns, until no row is spare. The latency gets
+    /// taller bars, and the values get room for more nodes.
     private func shareRest(of budget: inout RowBudget, valueRows: inout Int, latencyRows: inout Int)
     {
         budget.grow(&latencyRows, to: 12)

@@ -50,9 +50,8 @@ enum NodesView: DashboardView {
 
     static func layOut(_ layout: inout ScreenLayout) {
         let content = layout.content
-        // Nodes either broadcast values, or run a workload that is shown by their answers to
-        // clients. The layout reserves `answerRows`, which other views use, only in the second
-        // case.
+        // This is the test of `StoredData.init`, made without a snapshot: the layout has
+        // `answerRows` exactly if the snapshot has `answers`, so if no values are broadcast.
         let broadcastsValues = content.answerRows == nil
         // Without values or keys, the pane of values would repeat the selected node.
         let hasValuesOrKeys = broadcastsValues || content.hasKeys
@@ -119,6 +118,7 @@ enum NodesView: DashboardView {
                 isMoving: state.run.clock.playback == .playing && !state.run.cluster.isOver)
         case .logs(let logs):
             return LogsPane(snapshot: state.run.cluster.snapshot, logs: logs, glyphs: state.glyphs)
+        // This view gives the pane no rows in this case, but the map view may ask for it.
         case .nothing: return nodePane(of: state)
         }
     }
@@ -136,9 +136,8 @@ enum NodesView: DashboardView {
             scrollEnd: state.run.views.values.end, selected: selection.followedValue, node: node,
             automaticValue: selection.focus, area: layout.frame(of: .values).map(PaneFrame.inside))
         if !snapshot.blockedLinks.isEmpty {
-            // `PartitionSides` asks for a value's origin, to reduce three or more sides to two
-            // groups: the origin's side and the rest. The pane ignores partitions of that many
-            // sides, so any node will do.
+            // The pane shows a partition only if `sides.count`, the true number of its sides, is 2.
+            // `origin` does not affect how two sides are grouped, so any node will do.
             let anyNode = NodeID(0)
             pane.sides = PartitionSides(snapshot, map: layout.mapFrame, origin: anyNode)
         }

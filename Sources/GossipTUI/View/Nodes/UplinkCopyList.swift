@@ -4,10 +4,13 @@ import Engine
 import Formats
 import Text
 
-/// The list in `UplinkPane`, with a line for each *copy*: a message with values in a node's
-/// outgoing queue. A line has the receiver, the share of the bytes that have left, and the copy's
-/// use to the receiver. A copy's `start` and `end` are the times at which its first and its last
-/// byte leave.
+/// The list in `UplinkPane`. A node's *uplink* sends its queued messages one after another. A
+/// *copy* is such a message with values. The list has the copies of the uplink's latest unbroken
+/// period of sending. So a copy stays listed after it has left or arrived, until a new period
+/// begins.
+///
+/// A line has the receiver, the share of the bytes that have left, and the copy's use to the
+/// receiver. A copy's `start` and `end` are the times at which its first and its last byte leave.
 ///
 /// ```
 ///  n1  ▰▰▰▰▰▰▰▰ in flight, new
@@ -57,8 +60,9 @@ struct UplinkCopyList {
             return 0
         }
 
-        // Scroll the copies that have left out of sight, except for the last of them. But do not
-        // scroll further than is needed to show the end of the queue.
+        // Scroll the copies that have left out of sight, except for the last of them. But stop once
+        // the rest of the queue fits. With 10 copies and 4 rows, stop at index 6: the copies 6 to 9
+        // then fill the rows, and no row is needed to count hidden copies.
         let lastSentIndex = sendingIndex - 1
         let indexThatShowsEnd = uplink.copies.count + uplink.laterCount - rows
         return max(0, min(lastSentIndex, indexThatShowsEnd))
@@ -138,8 +142,10 @@ struct UplinkCopyList {
         }
     }
 
-    /// Returns the forms for a copy that its receiver has tried to decline with a notice. The
-    /// notice's `delay` is the time from queueing the copy until the notice came in.
+    /// Returns the forms for a copy that its receiver has tried to decline with a notice.
+    ///
+    /// A notice can keep a copy from being queued, but the copy is already in the queue. So the
+    /// notice is late by its `delay`, the time from queueing the copy until the notice came in.
     private func lateNoticeForms(long: String, brief: String, with notice: Uplink.Notice)
         -> [String]
     {

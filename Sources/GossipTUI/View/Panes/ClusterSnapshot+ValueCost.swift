@@ -11,7 +11,7 @@ extension ClusterSnapshot {
     /// the grid of 25 nodes has 24 useful and 32 redundant messages. The counts are multiplied by
     /// `scale`, so a scale of 10 gives tenths of a message.
     func outcomesPerValue(scale: Int = 1) -> OutcomeCounts? {
-        // Only the total and the useful messages are measured per value.
+        // `cost` estimates two means per value: all messages, and the useful messages.
         guard let cost = statistics.valueCost else { return nil }
         let total = Int((cost.messageCount * Double(scale)).rounded())
         let usefulCount = Int((cost.usefulCount * Double(scale)).rounded())
@@ -28,8 +28,8 @@ extension ClusterSnapshot {
             return counts
         }
 
-        // Every message that has ended was useful, so the rest can only be in flight. One value
-        // cannot have more messages in flight than the whole cluster has. Anything beyond that
+        // Every message that has ended was useful, so the rest is put down as in flight. But `rest`
+        // comes from estimates, and may exceed the messages that really are in flight. The excess
         // gets no outcome, and the counts then add up to less than `total`.
         let inFlightCount = statistics.traffic.outcomes[.undelivered] * scale
         counts.add(min(rest, inFlightCount), to: .undelivered)
@@ -39,11 +39,17 @@ extension ClusterSnapshot {
     /// Returns the number of messages with this outcome that have arrived or were lost.
     private func endedCount(of outcome: MessageOutcome) -> Int {
         let count = statistics.traffic.outcomes[outcome]
-        // `undelivered` counts both lost messages and messages in flight.
+        // `undelivered` counts both lost messages and messages in flight, and only the lost ones
+        // have ended. `droppedCount` counts those separately. `min` keeps that part within the
+        // whole.
         return outcome == .undelivered ? min(count, statistics.traffic.droppedCount) : count
     }
 
     /// The redundant copies per node and value: `4.87 duplicates per node`.
+    ///
+    /// A new value has caused few duplicates yet, and would pull the mean down. So if values are
+    /// sent one at a time, only the *settled* values count: older ones that have finished
+    /// spreading.
     var duplicatesText: StyledText { duplicatesText(by: .settledDuplicates) }
 
     /// Returns the value of `metric`, a measure of duplicates, followed by the metric's title.

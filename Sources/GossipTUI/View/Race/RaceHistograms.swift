@@ -2,8 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// A histogram below each cluster of a race, of the times that values took to reach the last node.
-/// All histograms share one axis.
+/// The histograms of a race, in which several clusters spread the same values. Each cluster has a
+/// histogram of the times that the values took to reach its last node. All share one axis.
 ///
 /// ```
 /// ├ all 9 values ── time to the last node ── max 500 ms ┤   the *divider*: title and *result*
@@ -12,12 +12,13 @@ import Text
 /// ╰ 0      200      400      600      800            ms ╯
 /// ```
 ///
-/// Each cluster has an index, its *side*, and a frame, its *lane*. A low lane has no divider,
-/// and only the word `all` to the left of the bars.
+/// A cluster's frame on the screen is its *lane*, and the index of that lane is its *side*. A lane
+/// with few rows has no divider. It shows the word `all` to the left of the bars instead.
 ///
-/// A *heat* is one value's spread through all clusters, and has a *run* for each. It is *scored*,
-/// and counts here, once the value has finished or stopped in every cluster, unless a fault has
-/// interrupted it.
+/// The samples come from *heats*. A heat is the race of one value, and has one *run* per cluster.
+///
+/// A heat counts here once it is *scored*: its value has finished or stopped in every cluster. A
+/// heat that a fault has interrupted is not scored.
 struct RaceHistograms {
     let race: Race
     /// The length of the rounds that the axis counts; nil for milliseconds.
@@ -62,11 +63,14 @@ struct RaceHistograms {
         return run.roundCount.map { Self.axisValue(rounds: Int64($0)) }
     }
 
-    /// The axis. It covers at least the `expected` time, and the samples are multiples of `step`.
+    /// The axis. It covers at least the `expected` time. `step` is the usual spacing of samples.
     private var scale: TallyChart.Scale {
         guard let roundLength else {
-            // If all hops take the same time (`constantHop`), a sample is a multiple of it. With
-            // gossip or varying hops, any time can occur, which is a step of zero.
+            // If each hop in a cluster takes 100 ms (`constantHop`), its samples are 100, 200, 300
+            // ms and so on. The shared axis has one step, so it takes the finest of the clusters,
+            // even if the samples of another cluster fall between its multiples. A step of zero
+            // means that any time can occur. That is so with gossip, and if a cluster's hops vary,
+            // which makes its `constantHop` zero.
             let shortestHop = race.scenarios.map(\.constantHop).min() ?? .zero
             let step: TimeSpan = race.hasGossip ? .zero : shortestHop
             return TallyChart.Scale(expected: race.expectedTime, step: step, unit: "ms")
@@ -112,7 +116,9 @@ struct RaceHistograms {
         let text = result.text
         let withMargins = area.inset(columns: -1)
 
-        // Prefer an end of the top row that no bar reaches.
+        // Prefer an end of the top row that no bar reaches. `top` begins one column before the
+        // prefix. So at `afterPrefix`, the text's first blank falls on the prefix's last blank, and
+        // one blank separates the two: `all max 500 ms`.
         let top = withMargins.line(0)
         let rightEnd = top.droppingColumns(max(0, top.columns - text.columns))
         let afterPrefix = top.droppingColumns(Self.prefix.columns).leftmost(text.columns)

@@ -15,13 +15,15 @@ extension RaceLayout {
     /// ```
     struct Lane {
         let frame: Rect
-        /// The part of the upper edge for the name and the status.
+        /// The part of the upper edge in which the name and the status are written, from the left.
         let title: Rect
         /// The cluster's map, or its *spread*: the tree along which the current value travelled.
         let picture: Rect
-        /// The area for the picture's legend; nil if the legend goes into the upper edge, beside
-        /// the name, as it does in a medium or a low lane. A very low lane has no room in its edge.
-        /// Its legend gets any rows that are left below the picture, so the area may be empty.
+        /// The area for the picture's legend:
+        ///
+        ///     tall          the row above the progress
+        ///     medium, low   nil: the legend is drawn in the upper edge, to the right of the status
+        ///     very low      the spare rows below the picture, which may be none
         let legend: Rect?
         /// The line about the current value.
         let progress: Rect
@@ -41,8 +43,9 @@ extension RaceLayout {
                 } else if rows >= 10 {
                     self = .low
                 } else {
-                    // A picture of fewer than six rows would lose its links. So the progress moves
-                    // into the upper edge, if that is wide enough.
+                    // The low form spends four rows on the upper edge (1), the progress (1) and the
+                    // histogram (2). Below 10 rows, that leaves the picture fewer than six, and it
+                    // would lose its links. So the progress moves into the edge, if there is room.
                     self = columns >= 40 ? .veryLow : .low
                 }
             }
@@ -78,11 +81,13 @@ extension RaceLayout {
                 let progressStart = progressEnd - Self.progressColumnsInEdge
                 progress = upperEdge.leftmost(progressEnd).droppingColumns(progressStart)
 
-                // The title's text may reach up to the progress. Its area is longer than that,
-                // because the code that writes a title leaves the last `edgeEndColumns` free.
+                // The code that writes a title leaves the last `edgeEndColumns` of its area free.
+                // Add those columns, so that the title's text can end just where the progress
+                // begins.
                 title = upperEdge.leftmost(progressStart + Self.edgeEndColumns)
 
-                // The edge has one row, and the histogram of so low a lane has two.
+                // The edge has one row, and the histogram has two. In a frame of `plannedRows`, the
+                // picture takes all other rows. Only a taller frame has rows left for the legend.
                 let rowsOfUpperEdgeAndHistogram = 1 + 2
                 picture = upperPart.highest(plannedRows - rowsOfUpperEdgeAndHistogram)
                 legend = upperPart.droppingRows(picture.rows).inset(columns: 1)

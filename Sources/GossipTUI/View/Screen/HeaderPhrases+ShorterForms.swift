@@ -8,7 +8,8 @@ import Text
 ///
 /// The phrases begin with the topology, the *dissemination* (how nodes forward a new value), the
 /// *anti-entropy* (periodic gossip that repairs losses) and the faults. The network and the seed
-/// follow. Phrases are dropped from the end, but a shorter wording may save one for another step:
+/// follow. Phrases are dropped from the end, one at a time. Before a phrase is dropped, the same
+/// form may be tried in fewer words:
 ///
 ///     grid · flood · gossip to 5 peers every 5 s · 2 faults · 100 ms per link
 ///     grid · flood · gossip to 5 peers every 5 s · 2 faults
@@ -18,8 +19,8 @@ import Text
 ///     grid · flood
 ///     grid
 ///
-/// A bandwidth limit is never dropped. Beside it, the dissemination outlasts the topology, so the
-/// list ends differently:
+/// A bandwidth limit is never dropped: it is appended to each form that has lost it. If there is
+/// such a limit and the nodes forward values, the topology is dropped before the dissemination:
 ///
 ///     grid · flood · 50 Mbit/s per node
 ///     flood · 50 Mbit/s per node
@@ -27,11 +28,11 @@ import Text
 extension HeaderPhrases {
     /// Returns the abridged forms of `phrases`, in order of preference.
     func shorterForms(of phrases: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
-        // The first phrase to go is that for a repair which belongs to the protocol.
+        // No abridged form mentions a repair that is built into the protocol.
         let kept = phrases.filter { $0.topic != .ownRepair }
         let bandwidth = kept.first { $0.topic == .bandwidth }
-        // If nodes forward nothing, anti-entropy does all the work. Its settings are then not cut
-        // down to "gossip", and there is no dissemination worth saving.
+        // If nodes forward nothing, anti-entropy does all the work, and its settings matter.
+        // Phrases are then just dropped from the end, with no rewording.
         let forwardsValues = !broadcastProtocol.rule.sendsNothing
 
         var forms: [[ScenarioPhrase]] = []
@@ -42,13 +43,15 @@ extension HeaderPhrases {
 
             let last = kept[lastIndex]
             if bandwidth != nil, last.topic == .dissemination {
-                // Make room by dropping the topology, and then the dissemination's settings.
+                // The form is down to `grid · flood`. End with the dissemination alone, first with
+                // its settings and then without. The topology alone, `grid`, is not offered.
                 forms += [[last], [bareDissemination]]
                 break
             }
             forms += rewordings(of: form)
         }
 
+        // Put the bandwidth back where it was dropped. The last resort is the bandwidth alone.
         guard let bandwidth else { return forms }
         let withBandwidth = forms.map { $0.contains(bandwidth) ? $0 : $0 + [bandwidth] }
         return withBandwidth + [[bandwidth]]
@@ -58,14 +61,15 @@ extension HeaderPhrases {
     private func rewordings(of form: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
         guard let last = form.last else { return [] }
 
-        // To save the anti-entropy or a fault after it, give up the anti-entropy's settings. Faults
-        // have the topic `.other`.
+        // Shorten the anti-entropy to "gossip" if the last phrase is the anti-entropy itself, a
+        // fault or the loss rate. The latter two have the topic `.other`; the latency and the seed
+        // do not. A form without anti-entropy comes back unchanged, and is merely tried twice.
         if last.topic == .antiEntropy || last.topic == .other {
             let gossip = ScenarioPhrase(.antiEntropy, "gossip")
             return [form.map { $0.topic == .antiEntropy ? gossip : $0 }]
         }
 
-        // To save the dissemination, give up some of its own words.
+        // If the dissemination is the last phrase, shorten that.
         guard last.topic == .dissemination else { return [] }
         let earlier = Array(form.dropLast())
         var reworded: [[ScenarioPhrase]] = []

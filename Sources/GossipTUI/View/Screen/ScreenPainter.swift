@@ -7,11 +7,20 @@ import Engine
 ///
 ///     frames     F  m  m  m  m  F  m  m  m  m  F      F: a full redraw, of the present state
 ///                └─ about 0.1 s ┘                     m: the same canvas, with the messages moved
+///
+/// A frame `m` is a *partial redraw*. It must not contradict the rest of the canvas, which states
+/// the number of messages and lights the nodes that hold one value, the *shown value*. So
+/// `ClusterSnapshot.movingMessages` may leave out messages sent since the last full redraw:
+///
+/// - If the messages are few enough to count by eye, it leaves out all new messages.
+/// - Otherwise, if the shown value has reached more nodes, it leaves out at least the new messages
+///   with that value. They might come from a node that is not lit yet.
 struct ScreenPainter {
-    /// The time between full redraws in seconds. It is just under 0.1 to allow for jitter.
+    /// The wall-clock seconds between full redraws: just under 0.1, to allow for jitter.
     private static let fullRedrawInterval = 0.09
-    /// The time by which the next full redraw has happened, at the usual frame rate. It exceeds
-    /// `fullRedrawInterval`, because a redraw waits for the next frame.
+    /// The wall-clock time from one full redraw to the next, at most, at the usual frame rate. It
+    /// exceeds `fullRedrawInterval`, because a redraw waits for the next frame. It is a `TimeSpan`
+    /// because `clusterTime(of:)` takes one, to convert it to simulated time.
     private static let nextRedrawDeadline = TimeSpan.milliseconds(120)
 
     /// The latest frame, in Unicode; nil if the next frame must be a full redraw.
@@ -65,9 +74,7 @@ struct ScreenPainter {
         let nextRedraw = lastRedraw + state.run.clock.speed.clusterTime(of: Self.nextRedrawDeadline)
         if wouldMissMessage(in: new, between: lastRedraw, and: nextRedraw) { return nil }
 
-        // The map lights the nodes that hold the shown value, and no node lights up until the next
-        // full redraw. `movingMessages` therefore hides new messages with that value if they might
-        // come from a node that is still dark.
+        // Keep each drawn snapshot, but give it the present time and the messages to draw.
         let shownValue = drawn.selection.value
         let moved = zip(old, new).map { drawnSnapshot, present in
             drawnSnapshot.movingMessages(to: present, shownValue: shownValue)
@@ -79,8 +86,9 @@ struct ScreenPainter {
         state.run.cluster.snapshot = moved[0]
         state.run.cluster.rivals = Array(moved.dropFirst())
 
-        // The panes stay as they were drawn, and the picture must agree with them. So restore the
-        // other data that both use, such as a value's path and the effect of the latest change.
+        // The panes stay as they were drawn, and the map must agree with them. So the rest of this
+        // function resets data that both read, such as a value's path, to the last full redraw. The
+        // list is kept by hand: any field that it omits has its present value.
         state.run.cluster.details = drawn.cluster.details
         state.run.cluster.comparison = drawn.cluster.comparison
         state.run.cluster.demonstration = drawn.cluster.demonstration
@@ -98,10 +106,9 @@ struct ScreenPainter {
 
     /// Returns true if a message that is now in flight needs a full redraw to be seen at all.
     ///
-    /// The screen states the number of messages in flight, as of the last full redraw. If there are
-    /// only a few (`hasCountableMessages`), the user could count them on the map, so a partial
-    /// redraw adds no new ones. A message that is sent after one full redraw and arrives before
-    /// the next would then appear in no frame. In a crowd of messages, nobody would miss it.
+    /// If the messages are few (`hasCountableMessages`), a partial redraw shows no new ones. A
+    /// message that is sent after one full redraw and arrives before the next would then appear in
+    /// no frame.
     private func wouldMissMessage(
         in snapshots: [ClusterSnapshot], between lastRedraw: Instant, and nextRedraw: Instant
     ) -> Bool {

@@ -36,7 +36,9 @@ struct PathCause {
     /// The parts that the sentences blame. Flight is unavoidable, so if it is the largest part,
     /// they also name the *runner-up*: the next largest part, if it takes over a tenth of the time.
     ///
-    ///                     text                                           remark
+    /// The pane shows a main sentence (`text`) and sometimes a second sentence (`remark`):
+    ///
+    ///     case            main sentence                                  second sentence
     ///     largestPart     Queues took 287 of 572 ms…
     ///     flightAnd       Flight took 120 of 320 ms, and queues 100…
     ///     mostlyFlight    Flight took 220 of 320 ms…                     Queues added 100 ms…
@@ -91,8 +93,9 @@ struct PathCause {
             + reason(for: runnerUp)
     }
 
-    /// A sentence about a repair on the path, or else about a runner-up that `text` leaves out;
-    /// nil if there is nothing to add.
+    /// The second sentence; nil if there is nothing to add. It has one subject. A repair on the
+    /// path comes first. Without one, it is about the runner-up that `text` leaves out. So a repair
+    /// may leave that runner-up unnamed, although `slowHop` still highlights its hop.
     var remark: String? {
         if let hop = repairWorthRemark { return "\(causeOfWait(before: hop))." }
         guard case .mostlyFlight(let runnerUp) = blame else { return nil }
@@ -102,8 +105,9 @@ struct PathCause {
 
     /// The last hop that a repair made; nil if there is none, or if it needs no remark.
     private var repairWorthRemark: ValuePath.Hop? {
-        // A repair shows up as a wait. If waiting is the culprit, the longest wait is explained
-        // anyway, and that is the only one to be explained, even if another hop was a repair.
+        // The time until a repair counts as waiting. If waiting is the culprit, `reason(for:)`
+        // already explains the longest wait, in `text` or in the remark on the runner-up. No second
+        // wait is explained then, even if it was for a repair.
         if culprit == .waiting { return nil }
         // If gossip spreads all values, a hop without a push is nothing special.
         if spreadsByGossipAlone { return nil }

@@ -14,8 +14,11 @@ import Text
 /// ```
 struct ChallengePane: Pane {
     let snapshot: ClusterSnapshot
-    /// Both 3d and 3e if the run has their cluster and load, unless the user has chosen a challenge
-    /// without limits. Otherwise just the challenge that the user has chosen, if any.
+    /// The challenges to judge by:
+    ///
+    /// - both 3d and 3e, if the run has their cluster and load, unless the user has chosen a
+    ///   challenge without limits;
+    /// - otherwise the challenge that the user has chosen, if any.
     let challenges: [BroadcastChallenge]
 
     let title = "challenge"
@@ -116,18 +119,22 @@ struct ChallengePane: Pane {
             return "This challenge has no limits: every node must have every value in the end."
         }
 
-        // No value is on its way, yet a figure is lacking. That is so at the start of a run: the
+        // The gap `unmeasured` means that a metric with a limit has no figure yet. `textOnGaps` has
+        // handled it if some value is incomplete. Here no value is, as at the start of a run. The
         // challenges measure latency by the clients' reads, and there have been too few.
         if verdict.gaps.contains(.unmeasured) {
             return "Client reads will show how fast values spread."
         }
+        // "Both" is right: 3d or 3e is judged alone only if the run lacks their cluster or load,
+        // and `textOnGaps` reports that case.
         return "Everything is below the limits of both challenges."
     }
 
     /// Returns a sentence on what keeps the run from being judged; nil if nothing is worth naming.
     private func textOnGaps(in verdict: ChallengeVerdict) -> String? {
-        // The gap `unmeasured` means that a metric with a limit has no figure yet. If values are
-        // still incomplete, describe the largest group of them that are in the same state.
+        // A metric with a limit has no figure yet, and some values are incomplete: `groups` lists
+        // those by state, largest first. The sentence takes the lack of a figure as the sign that
+        // the first values are still spreading. It does not count the complete values.
         if verdict.gaps.contains(.unmeasured), let largestGroup = snapshot.valueStates.groups.first
         {
             return "No value has reached every node yet; \(largestGroup.text)."

@@ -33,8 +33,9 @@ extension LatencyChart.Growth {
     ///   as 100, 200 and 300 ms, so the chart aims at one bar for each multiple.
     init(of measure: LatencyMeasure, in scenario: Scenario) {
         // Fly.io's broadcast challenges are standard tests, of which "3d" and "3e" set limits on
-        // the stable latency. A challenge has so many values that the axis can follow them from
-        // the lowest limit on, which is 3d's limit on the median.
+        // the stable latency. In a run with their load, `LatencyPane` has the chart mark those
+        // limits with lines. The time axis then starts out long enough for the lowest line, which
+        // is 3d's limit on the median. It grows when longer latencies come in.
         let marksLimits = measure == .stable && ChallengeLimits.areMeant(for: scenario)
         // A value is delivered to each node but its origin. Other measures have one sample for it.
         let samplesPerValue = measure == .delivery ? scenario.nodeCount - 1 : 1

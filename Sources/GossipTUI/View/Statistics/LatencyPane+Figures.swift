@@ -57,7 +57,8 @@ extension LatencyPane {
             return quantilesAndLateCount(width: width)
         }
 
-        // Held-up deliveries need no line if the warning already reports their values.
+        // The line on held-up deliveries and the warning both say that values are not getting
+        // through. One such line is enough, so the warning wins, whichever values it is about.
         let heldUpCount = firstValues?.backlog.heldUp.deliveries ?? 0
         let isCoveredByWarning = hasWarning && heldUpCount > 0
         return isCoveredByWarning ? nil : outstandingDeliveriesLine
@@ -69,7 +70,7 @@ extension LatencyPane {
     /// It stands in for the quantiles at the start of a run and after a change of the settings.
     /// Only the quickest deliveries have happened then, so quantiles would be too low.
     /// `firstValues` has the progress of the values sent under the present settings. It becomes nil
-    /// once the run has recorded a true latency for one of them.
+    /// once one of them has reached every node. Its `backlog` counts the deliveries still due.
     var outstandingDeliveriesLine: StyledText? {
         guard let firstValues else { return nil }
         let pending = firstValues.backlog.pending
@@ -82,13 +83,14 @@ extension LatencyPane {
             return StyledText(words(heldUp, firstValues.heldUpWord), .lagging)
         }
 
-        // `hasFinishedValue` does not depend on that record. It asks the backlog if some value is
-        // no longer on its way to any node, and then the quantiles are shown too.
+        // Having *finished* is weaker than having reached every node: it is enough that the backlog
+        // no longer counts the value as spreading. Once a value has finished, quantiles are shown.
         let isSpreading = pending.deliveries > 0 && !firstValues.hasFinishedValue
         return isSpreading ? .label(words(pending, "pending")) : nil
     }
 
-    /// True if the pane stands beside the text of a lesson.
+    /// True if the pane stands beside the text of a lesson. `isNarrated` is the general name for
+    /// that among the traits of the dashboard's modes.
     private var isInLesson: Bool { isNarrated }
 
     /// True if the median is that of the deliveries, whereas the lesson beside the pane uses
@@ -154,8 +156,9 @@ extension LatencyPane {
         let groups = snapshot.missingValues
         guard let largest = groups.first else { return nil }
 
-        // The verdict on real nodes has its own count of lost values, which goes by the clients'
-        // reads. A second count would confuse.
+        // The verdict on real nodes already counts the lost values, by the clients' reads. A second
+        // count here could differ, so this warning has no number. It only tells the user that those
+        // values are absent from the true latencies, and can show only in the stable ones.
         if isJudged { return StyledText("lost values are only in stable", .fail) }
 
         let count = groups.reduce(0) { $0 + $1.count }

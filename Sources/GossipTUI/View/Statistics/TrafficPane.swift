@@ -104,11 +104,13 @@ struct TrafficPane: Pane {
         return .joining([.metric(cost.text) + .label(" messages per operation"), lost])
     }
 
-    /// True if the headline has the messages per value, because those per operation would add
-    /// nothing. Otherwise it has those per operation, and `perValueDetail` has the other figure.
+    /// True if the headline has the messages per value, and false if it has those per operation.
+    ///
+    /// If the two figures measure the same, the pane shows only the one per value. If they differ,
+    /// it shows both: per operation in the headline, and per value in `perValueDetail`.
     private var isHeadlinePerValue: Bool {
-        // Under a steady load, some values are always still spreading. The messages per operation
-        // count them with only a part of their cost, whereas the messages per value omit them.
+        // The figures differ under a steady load. Some values are then always still spreading, and
+        // only the figure per operation includes them.
         if snapshot.scenario.workload.isConcurrent { return false }
 
         // The two figures also differ if clients read, since a read is an operation too.
@@ -138,9 +140,9 @@ struct TrafficPane: Pane {
         snapshot.protocolState.hasValues && snapshot.hasSpreadingWorkload
     }
 
-    /// Returns the `TrafficBar`, which divides the messages by their outcomes. In the usual form,
-    /// it has the unit of the headline: per value or per operation. The form by kind has no such
-    /// cost to divide, so its bar has the plain numbers of messages.
+    /// Returns the `TrafficBar`, which divides the messages by their outcomes. It has the plain
+    /// numbers of messages if the pane `measuresDeliveries`, because there is no headline then.
+    /// Otherwise it has the unit of the headline: per value or per operation.
     private func outcomeLines(columns: Int) -> [StyledText] {
         guard spreadsValues else { return [] }
         guard snapshot.areOutcomesKnown else {
