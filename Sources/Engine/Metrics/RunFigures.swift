@@ -8,12 +8,13 @@ public struct RunFigures: Hashable, Sendable {
     /// The time of the last change of topology, protocol, network or rate; the start of the run if
     /// there was none.
     public var since = Instant.zero
-    /// The counts of messages and operations since then, without messages that only disseminate
-    /// older values.
+    /// The counts of messages and operations since then. A message that only disseminates values
+    /// from before the change counts as *earlier* traffic, even if it is sent after the change.
     public var traffic = TrafficCounts()
-    /// The number of messages between nodes that `traffic` leaves out.
+    /// The number of earlier messages between nodes: those sent before the change, and those sent
+    /// after it that only disseminate values from before it.
     var earlierMessageCount = 0
-    /// The number of client operations that `traffic` leaves out.
+    /// The number of client operations before the change.
     var earlierOperationCount = 0
     /// The times from accepting a value until every live node held it for the first time, for each
     /// value accepted since then that has got that far.
@@ -23,7 +24,8 @@ public struct RunFigures: Hashable, Sendable {
     /// The number of deliveries that a fault has made late; 0 unless the run is watched, as on the
     /// dashboard.
     package var lateCount = 0
-    /// The number of nodes, without those that have been down since before the first value.
+    /// The number of nodes that take part. A node does not count if it was down when the first
+    /// value of the whole run was accepted, and has not restarted.
     var nodeCount = 0
     /// The *stable latencies*, as the test harness Maelstrom measures them: each ends with the last
     /// client read that lacked the value. Reads only sample the nodes, so a stable latency is
@@ -38,11 +40,11 @@ public struct RunFigures: Hashable, Sendable {
     public var oldestIncompleteAge: TimeSpan?
     /// The number of values accepted since then that a live node lacks.
     public var incompleteCount = 0
-    /// The number of all values accepted since then; nil while no node is down.
+    /// Like `incompleteCount`, but a value also counts if a node that is down lacks it. Nil while
+    /// all nodes are live, because `incompleteCount` is then the answer.
     ///
-    /// The metric `incompleteAtAnyNodeCount` also expects values at nodes that are down, which
-    /// `incompleteCount` ignores. Such a node lacks every value, so the metric is this number. If
-    /// it is nil, the metric equals `incompleteCount`.
+    /// A crash erases a node's values. So if 10 values have reached all nodes and one node then
+    /// crashes, this is 10, while `incompleteCount` is 0.
     var countIfAnyNodeIsDown: Int?
     /// The messages per value since then; nil while there is no estimate yet, and in a run that is
     /// not watched.

@@ -24,8 +24,8 @@
 ///
 /// 1. The last read before the node learned the value. `learn` records it as absent.
 /// 2. The node's latest read of all. Each new read replaces it, so it is evaluated only at a crash
-///    or for the results. It showed a value if the node holds that value, and did not learn it
-///    after the read. `UnreadLog` lists the values that were learned after it.
+///    or for the results. The checker does not store the values that this read showed. They are the
+///    values that the node holds now, minus those that it has learned since (`unread`).
 ///
 /// Recording is thus linear in the number of operations and learned values, except that a crash
 /// visits every value.
@@ -53,15 +53,16 @@ struct SetFullChecker: Sendable {
 
     /// The number of invocations and completions so far.
     private var historyCount: Int32 = 0
-    /// For each value, when it became known and its last absent and last present reads. The latest
-    /// read of each node has not been added yet.
+    /// The three facts of each value. They do not yet include what the nodes' latest reads showed;
+    /// `crash` and `reads` add that. Recording a read twice is harmless, because a read only
+    /// replaces an older one.
     private var values = ValueTable<ValueReads>()
     /// Entry i holds the reads at node i.
     private var nodeReads: [NodeReads]
     /// True if a client has ever got the reply to a read.
     private var hasReads = false
-    /// The values that each node has learned since its latest read. This log also has the history
-    /// index of that read's completion, which is set and cleared together with `NodeReads.latest`.
+    /// The values that each node has learned since its latest read. To tell which those are, the
+    /// log has a copy of one field of `NodeReads.latest`: the history index of the completion.
     private var unread: UnreadLog
 
     /// The holders of the values that are not known yet. A read at a holder makes its value known.
@@ -142,12 +143,14 @@ struct SetFullChecker: Sendable {
     }
 
     private mutating func recordLearning(of value: ValueID, at node: NodeID) {
-        // 1. If the node has answered a read, its latest read lacked the value.
+        // 1. If the node has answered a read, its latest read lacked the value. The log stamps the
+        //    learning with `historyCount`, so that it can tell when a newer read has followed.
         if let readCompletion = unread.latestReadIndex(at: node) {
             unread.recordLearning(of: value, at: node, historyCount: historyCount)
 
-            // A read that completed before the broadcast began says nothing about the value. That
-            // is the usual case, so test the index first, and only then fetch the same read whole.
+            // `readCompletion` is the history index at which `latest` completed. If that was before
+            // the broadcast began, the read says nothing about the value. This is the usual case,
+            // so testing it first saves fetching `latest`.
             if values[value.index].wasBroadcast(before: readCompletion),
                 let latest = nodeReads[node.index].latest
             {

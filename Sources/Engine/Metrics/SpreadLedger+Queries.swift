@@ -3,6 +3,9 @@
 /// A value is *accepted* once its first node has learned it from a client, and *complete* while
 /// every live node holds it. Its *latency* is the time from its acceptance to its first completion.
 ///
+/// Two names depart from this meaning: `completeCount` and `incomplete` concern all nodes, live or
+/// down. They are in a section of their own.
+///
 /// For speed, the ledger of a simulation that nobody observes *only counts* the holders of each
 /// value. Its counts and times are right, but `holders(of:)`, `values(at:)` and the holders in a
 /// `ValueSpread` are empty. The simulation's own table, `Holdings`, then has the real sets.
@@ -88,9 +91,10 @@ extension SpreadLedger {
         return entry.isAccepted && entry.holderCount < liveCount
     }
 
-    // MARK: Stricter queries, which can expect a value at nodes that are down
+    // MARK: Queries that also count nodes that are down
 
-    /// The number of values that every node holds, including nodes that do not run.
+    /// The number of values that all nodes hold, live or down. This is stricter than `isComplete`:
+    /// a node that is down holds nothing, so the result is 0 while any node is down.
     public var completeCount: Int { count(heldBy: nodeCount) }
 
     /// Returns the number of values that exactly `holderCount` nodes hold.
@@ -98,7 +102,8 @@ extension SpreadLedger {
         entries.indices.count { entries[$0].holderCount == holderCount }
     }
 
-    /// The accepted values that some node lacks, including nodes that do not run; ascending.
+    /// The accepted values that some node lacks, live or down; ascending. While any node is down,
+    /// these are all accepted values.
     public var incomplete: [ValueID] { values(heldByFewerThan: nodeCount) }
 
     /// Returns the accepted values that fewer than `limit` nodes hold, ascending.
@@ -108,8 +113,11 @@ extension SpreadLedger {
         }
     }
 
-    /// Returns the number of accepted `values` if a node is down, and otherwise nil. A node that is
-    /// down holds nothing, so this is then the number of `values` that some node lacks.
+    /// Returns the number of accepted `values` that a node lacks because it is down. Such a node
+    /// holds nothing, so every accepted value counts.
+    ///
+    /// This serves the metric of values that any node lacks, live or down. The result is nil if no
+    /// node is down, and the metric then uses `incompleteCount(among:)`.
     func countIfAnyNodeIsDown(among values: Range<Int>) -> Int? {
         guard liveCount < nodeCount else { return nil }
         return values.clamped(to: 0..<entries.count).count { entries[$0].isAccepted }
@@ -143,9 +151,9 @@ extension SpreadLedger {
 
     /// Returns the number of values that a fault seems to have held up until `instant`.
     ///
-    /// When the clients stop, a run ends its remaining faults. The report then cautions that so
-    /// many values reached all nodes only afterwards. A few young values are under way at that
-    /// moment even if no fault hinders them, so there are two steps:
+    /// When the clients stop, at `instant`, a run ends its remaining faults. Some values may become
+    /// complete only thanks to that, and the report cautions the user with their number. But a few
+    /// young values are under way at that moment even without a fault. So there are two steps:
     ///
     /// 1. Is any value that completed after `instant` *overdue*: older at `instant` than the
     ///    longest latency up to then? If none is, no caution is needed, and the result is 0.

@@ -58,15 +58,16 @@ public struct ValueJourney: Sendable {
     /// The hash that identifies the run.
     package internal(set) var digest: UInt64?
 
-    /// Maelstrom's checker, which sees the reads and only this value's broadcast. Any other event
-    /// of a client just advances its position in the history, with `skip`.
+    /// The checker of the test harness Maelstrom, which sees the reads and this value's broadcast.
+    /// It numbers the clients' events. For any other event of a client, `skip` uses up a number, so
+    /// that the numbers stay those of the whole run.
     private(set) var checker: SetFullChecker
     private(set) var nodes: [NodeRecord]
     private(set) var holderCount = 0
     private var liveCount: Int
     /// The last message with the value that arrived.
     private var latestCarrier: Carrier?
-    /// The faults that have added a delay to links.
+    /// The *clogs*: faults that have added a delay to links.
     private(set) var clogs = ClogLog()
     /// The number of messages sent, with or without the value.
     private var sentCount = 0
@@ -87,8 +88,8 @@ public struct ValueJourney: Sendable {
         /// The number of messages with the value that are in flight to the node, duplicates
         /// included.
         var underWayCount = 0
-        /// The latest time at which the node took messages, with or without the value, and the
-        /// first message that it took then; nil before any message.
+        /// The latest instant at which messages reached the node, with or without the value, and
+        /// the first of those messages, which may have held up the rest; see `forerunner`.
         var latestReceipt: (at: Instant, firstNumber: Int, firstSource: NodeID)?
     }
 
@@ -115,9 +116,8 @@ public struct ValueJourney: Sendable {
     package mutating func fold(_ event: RunEvent, at instant: Instant) {
         now = instant
 
-        // The fault log has a list of drops per value, and ignores a value without a list. `cover`
-        // creates the lists from value 0 up to this one, of which the journey needs only the last.
-        // That waits for the broadcast, because no earlier drop can have delayed the value.
+        // The fault log records a value's drops only once `cover` has made room for that value.
+        // Calling `cover` again does nothing. Drops before the broadcast cannot delay the value.
         if case .dropped = event, isBroadcast { faults.cover(valueCount: value.index + 1) }
         faults.record(event, at: instant)
 
@@ -164,7 +164,8 @@ public struct ValueJourney: Sendable {
 
     private mutating func send(_ message: Message) {
         sentCount += 1
-        // Each message adds to the cost of one value: the one that it spreads, or else the newest.
+        // Each message adds to the cost of one value. A message that disseminates a list of values
+        // is charged to the first in the list, and any other message to the newest value.
         let chargedValue = message.content.chargedValue ?? newestValue
         if chargedValue == value { curve?.countSent(at: now) }
         hasSentValues = hasSentValues || message.content.valueCount > 0
@@ -184,7 +185,8 @@ public struct ValueJourney: Sendable {
         if let index = nodes[carrier.source.index].learning { learnings[index].sentCount += 1 }
     }
 
-    /// Returns the record of a carrier that has arrived or is lost.
+    /// Returns the record of a carrier that has arrived or is lost. A duplicate made by the network
+    /// bypasses the uplink, so `departures` needs `duplicates` to tell if the wait there applies.
     private mutating func takeCarrier(_ message: Message) -> Carrier {
         var carrier = Carrier(message)
         if let departure = departures.take(of: message, at: now, duplicates: duplicates) {
@@ -248,8 +250,11 @@ public struct ValueJourney: Sendable {
         if holderCount == liveCount { recordCompletion(byLearning: learnings.count - 1) }
     }
 
-    /// Returns the message behind which `carrier` may have waited at `node`: the first that the
-    /// node has taken at this instant. It is nil if that is `carrier` itself, or if there is none.
+    /// Returns the message that may have held up `carrier`; nil if there is none.
+    ///
+    /// In Maelstrom's network, each receiver has one queue. A slow message at its head holds up
+    /// those behind it, and they all arrive at one instant. So the suspect is the first message
+    /// that reached `node` at this instant, unless that is `carrier` itself.
     private func forerunner(of carrier: Carrier?, at node: NodeID) -> Forerunner? {
         guard let receipt = nodes[node.index].latestReceipt, receipt.at == now,
             receipt.firstNumber != carrier?.number

@@ -3,9 +3,11 @@ import Text
 /// The states of all accepted values at one instant, as `ValueSurvey` has decided them.
 ///
 /// Only *incomplete* values, which some live node lacks, have an entry. The entry's state is that
-/// in the whole cluster. During a fault, however, a value can be *under way* (in flight, or waiting
-/// to be sent) in one part of the cluster and blocked for another. `state(of:at:)` uses `parts` to
-/// give the state at one node.
+/// in the whole cluster.
+///
+/// Faults can divide the cluster into *parts*: sets of live nodes that no message can enter from
+/// outside. A value can then be *under way* (in flight, or waiting to be sent) in one part, and
+/// blocked for another. `state(of:at:)` therefore also gives the state at one node.
 package struct ValueStates: Hashable, Sendable {
     /// A value that some live node lacks.
     package struct Entry: Hashable, Sendable {
@@ -38,12 +40,15 @@ package struct ValueStates: Hashable, Sendable {
     package let incomplete: [Entry]
     /// The number of accepted values.
     package let acceptedCount: Int
-    /// The groups of live nodes into which no message can pass from outside; empty while no fault
-    /// is active. The groups are disjoint, and a paused node is a group of its own.
+    /// The parts of the cluster; empty while no fault is active. They are disjoint, and a paused
+    /// node is a part of its own.
     ///
-    /// They normally cover all live nodes. The exception is a one-way cut: a group that may still
-    /// receive messages is then left out, and in a large cluster all groups are. The queries below
-    /// count a node in no part neither as blocked nor as reachable.
+    /// Normally each live node is in a part. But if a fault blocks links in one direction only,
+    /// some nodes may still receive messages from outside, and so are in no part. Finding those
+    /// nodes can take quadratic time, so with such a fault and over 300 nodes, the list stays
+    /// empty.
+    ///
+    /// The queries below count a node in no part neither as blocked nor as reachable.
     var parts: [NodeSet] = []
     /// Entry i is the kind of fault that keeps values from `parts[i]`.
     var obstacles: [ValueState.Obstacle] = []

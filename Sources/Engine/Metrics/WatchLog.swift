@@ -25,9 +25,9 @@ struct WatchLog: Sendable {
     private(set) var redundancy: RedundancyLog
     /// The scenario in force, which tells whether a change begins a period.
     @Indirect var scenario = Scenario()
-    /// The links that the nodes have used. The simulation sets it only for a protocol file that
-    /// ignores the topology, and only in a small cluster. `fold` need not update it, because the
-    /// simulation reports every sent message through `recordSending`.
+    /// The links that the nodes have used. Only a simulation sets it: for a protocol file that
+    /// ignores the topology, in a small cluster. `recordSending` keeps it up to date. `fold` need
+    /// not, because its `.sent` events come from recordings of real nodes, where this is nil.
     var usedLinks: UsedLinks?
     /// The latest suspicions.
     private(set) var suspicions: SuspicionLog
@@ -153,7 +153,8 @@ struct WatchLog: Sendable {
             redundancy.countDelivery(of: content, to: destination)
         }
 
-        // The uplink lists the message as a duplicate until `learn` finds that it was useful.
+        // In an uplink, `.duplicate` means "arrived, and brought no new value". Each message
+        // arrives with that status, and keeps it unless `learn` changes it to `.useful`.
         // Without a bandwidth limit, there are no uplinks, and the transmission is nil.
         let transmission = uplinks.finish(message: message.number, as: .duplicate, at: instant)
         if transmission != nil {
@@ -201,8 +202,9 @@ struct WatchLog: Sendable {
     /// in those messages (`countNewValue`). A whole message is *credited* to its first new value.
     /// So a batch with the new values 7, 8 and 9 adds 1 message and 3 values to the counters of 7.
     ///
-    /// If the settings changed between the values 8 and 9, that batch belongs to the later period,
-    /// but the counters of 7 do not. So the batch is counted on both sides of the change: 7 gets
+    /// The cost of a period comes from the counters of that period's values. Suppose that a period
+    /// begins with value 9. If the whole batch were credited to 7, value 9 would seem to have
+    /// arrived without a message. So this one batch deliberately counts once in each period: 7 gets
     /// 1 message and 2 values, and 9 gets 1 message and 1 value.
     @inline(__always)
     private mutating func countCost(ofNewValue value: ValueID) {

@@ -18,7 +18,8 @@ package struct DisseminationRule: Hashable, Sendable {
         case all
     }
 
-    /// A setting that only one rule has. Its `SettingKey` converts `value` to the setting's type.
+    /// A setting that only one rule has. `value` encodes any type as an integer: a time in
+    /// microseconds, a fraction in millionths, a flag as 0 or 1. Its `SettingKey` converts it.
     struct OwnSetting: Hashable, Sendable {
         let name: String
         var value: Int
@@ -55,9 +56,12 @@ package struct DisseminationRule: Hashable, Sendable {
     /// True if the origin sends a value to all nodes, so that none forwards it.
     package var sendsToAll: Bool { receivers == .all }
 
-    /// True if nodes simply forward new values to the `receivers`, without acknowledgements or
-    /// retries. A lost value can then be repaired only by anti-entropy ("gossip"). False for a
-    /// rule whose `receivers` are nobody, as its nodes do no such forwarding.
+    /// True if the rule forwards values without acknowledgements or retries, and so leaves the
+    /// repair of losses to anti-entropy ("gossip").
+    ///
+    /// The `explain` command asks this to decide if a delivery by anti-entropy was a *repair*: a
+    /// sign that forwarding missed the node. If a rule forwards nothing, anti-entropy is the normal
+    /// route and no repair, so this is false.
     package var repairsOnlyByGossip: Bool { receivers != .nobody }
 
     /// True if the rule itself sends nothing, so that values spread by anti-entropy alone.

@@ -38,13 +38,17 @@ struct OriginLog: Sendable {
     /// The first sequence number is the host's clock in microseconds. A restarted node therefore
     /// never reuses a number, unless it accepted over a million values per second.
     ///
-    /// A durable node writes its persisted values again after each restart, and passes the
-    /// `storedNumber` of each, which is used in place of a new number. Otherwise the logs of all
-    /// nodes would gain another entry for the same value with every restart.
+    /// A durable node stores the values of its own clients, and writes them again after each
+    /// restart. With new numbers each time, every restart would add more entries for the same
+    /// values to all logs. So the host's store gives each value a lasting number at the first
+    /// restart after its broadcast. The node passes that `storedNumber`, which replaces the new
+    /// number.
     mutating func write(
         _ value: ValueID, at id: NodeID, now: Instant, storedNumber: Int? = nil
     ) -> SequencedValue {
-        // Each write uses up a new number, even if `storedNumber` takes its place.
+        // The store also starts its numbers at the clock: after a restart at 5000 µs, it may give
+        // two values 5000 and 5001. A client's next value must not get one of these. So each write
+        // advances `nextNumber`, even with a `storedNumber`, and that value gets 5002.
         let newNumber = nextNumber ?? Int(now.microseconds)
         nextNumber = newNumber + 1
 

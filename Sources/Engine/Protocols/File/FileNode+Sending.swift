@@ -49,8 +49,17 @@ extension FileNode {
         declarations.reliableVerbs.contains(send.controlMessage.verb)
     }
 
-    /// Returns the message for `send`. A verb that neither has a handler nor marks a repair is left
-    /// out, so that the message equals that of a built-in flood.
+    /// Returns the message for `send`. Its kind decides under which heading the statistics count
+    /// it. The first matching row applies:
+    ///
+    ///     verb                    values    message has the verb    kind
+    ///     declared as a repair    any       yes                     repair
+    ///     has a handler           some      yes                     dissemination
+    ///     has a handler           none      yes                     repair
+    ///     any other               any       no                      dissemination
+    ///
+    /// In the last row, no receiver needs the verb, so the message is like that of a built-in
+    /// flood. A verb that is only reliable belongs there too: it just makes `send` choose a stream.
     private func content(of send: NodeEffects.Send) -> Message.Content {
         var control = send.controlMessage
         let isRepair = declarations.repairVerbs.contains(control.verb)
@@ -64,7 +73,8 @@ extension FileNode {
         // The verb is the file's own, even if a built-in protocol has one of the same name.
         control.isFromFile = true
 
-        // Only a message that carries values, and is not declared as a repair, is dissemination.
+        // A message without values, such as an ack, spreads nothing. It is counted with the
+        // repairs, apart from dissemination.
         let kind: Message.Kind = isRepair || send.values.isEmpty ? .repair : .dissemination
         return Message.Content(kind, carrying: send.values, control)
     }

@@ -80,11 +80,14 @@ struct GossipSubNode: DisseminationStrategy {
     var maySendLater: Bool { !validations.isEmpty || hasGossip }
 
     /// Returns the values that await the end of their validation, and the next heartbeat's gossip.
+    /// This sends nothing. It lets the simulation explain why some node still lacks a value.
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
         var gossip = PlannedSend(gossipedValues, awaiting: AwaitedEvent(noun: "the next heartbeat"))
 
-        // Name the peers that this gossip would skip: the mesh or, if the settings give the gossip
-        // no receivers, all peers.
+        // The explanation must not claim that a peer is waiting for gossip that would skip it.
+        // Gossip skips the mesh. If the settings give it no receivers, it skips the other peers
+        // too.
+        // The test of `lazyDegree` is only a shortcut, which saves listing the outsiders.
         let hasReceivers =
             parameters.lazyDegree > 0 || gossipDegree(among: mesh.outsiders().count) > 0
         gossip.skippedPeers = hasReceivers ? mesh.peers : mesh.peers + mesh.outsiders()
@@ -216,7 +219,8 @@ struct GossipSubNode: DisseminationStrategy {
 
         case Verb.graft.name:
             // The mesh lists a peer as lost once its connection has closed, and ignores a GRAFT
-            // from such a peer. The connection may be open again, so update that list first.
+            // from such a peer. If the connection has opened again, that change has made the mesh
+            // outdated, so `maintainMesh` takes the peer back. Otherwise the peer stays lost.
             if mesh.lostPeers.contains(source) { maintainMesh(on: &host) }
             mesh.handleGraft(from: source, parameters, on: &host)
 

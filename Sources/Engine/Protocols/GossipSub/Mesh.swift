@@ -77,16 +77,20 @@ struct Mesh: Sendable {
 
         followTopology(on: &host)
 
-        // The host reports faults in two ways. Its history (`hasLostConnection`) lists crashes, and
-        // cuts once they have ended. `isConnected` tells the present state, and so reveals a cut
-        // that still lasts. A peer that fails either test moves from the mesh to `lostPeers`.
+        // A connection closes when the peer crashes, or when a *cut* (a fault) blocks the link. The
+        // fault may still last, or may have come and gone since the previous check. Each of the
+        // four steps uses the lists that the earlier steps have left:
+        //
+        // 1. A mesh peer that has crashed, or whose cut has ended, moves to `lostPeers`.
+        // 2. `disconnected` becomes the list of nodes without a connection now.
+        // 3. A lost peer that is not in `disconnected` has returned, and leaves `lostPeers`.
+        // 4. A mesh peer that is in `disconnected`, as in a lasting cut, moves to `lostPeers`.
         dropInterruptedPeers(since: previousVersion, on: &host)
         findDisconnectedNodes(on: &host)
         let returned = takeReturnedPeers()
         dropDisconnectedPeers()
 
-        // If a fault has begun and ended since the previous check, this grafts a peer that
-        // `dropInterruptedPeers` has only just dropped.
+        // After a fault that has come and gone, this grafts a peer that step 1 has just dropped.
         for peer in returned where !peers.contains(peer) { graft(peer, on: &host) }
         return returned
     }
@@ -117,6 +121,9 @@ struct Mesh: Sendable {
     /// Moves a peer to `lostPeers` if, since `version`, it has crashed or a cut of its link has
     /// ended. Its connection may be open again, but the peer must be grafted anew: it may have
     /// missed pushes, or lost its own mesh in the crash.
+    ///
+    /// The host records a cut for `hasLostConnection` only at its end. Until then, `isConnected`
+    /// reveals the cut.
     private mutating func dropInterruptedPeers(since version: Int, on host: inout some NodeHost) {
         for peer in peers where host.hasLostConnection(to: peer, since: version) {
             remove(peer)

@@ -43,8 +43,10 @@ extension HubNode {
         {
             receive(message, from: source, on: &host)
         } else {
-            // The message is of another protocol or malformed, so its origins are unknown. This
-            // node therefore treats the new values as its own, and becomes their origin.
+            // The message is malformed or of another protocol. That includes a message of
+            // anti-entropy if this node runs none. Without decoding it, the node does not know the
+            // origins of its values. So it treats the new values as its own, and becomes their
+            // origin.
             learnAndTake(values, from: source, on: &host)
         }
     }
@@ -137,8 +139,9 @@ extension HubNode {
         if isHub { reportsAwaitingReceipt.append((source, report.number, host.now)) }
         guard let vector = report.request else { return }
 
-        // Answer with the entries that the sender lacks. A `VectorExchange` limits the bytes per
-        // peer (`RepairBudget`), and so may withhold them.
+        // Answer with the entries that the sender lacks. A sender may keep asking although no
+        // answer reaches it. So a `VectorExchange` limits the bytes per peer, and may withhold
+        // them.
         let missing =
             vectorExchange?.serveRequest(vector, of: source, log: log, on: &host)
             ?? log.entries(missingFrom: vector)
@@ -158,16 +161,15 @@ extension HubNode {
         // answers to reports from before a change of hub or a restart.
         guard answer.number >= Self.number(ofReportAt: followingSince) else { return }
 
-        // The sender has received a report, so count the reported entries as acknowledged. This is
-        // optimistic: a later report may have been lost, or the sender may be a spoke that has yet
-        // to pass the entries on. But they stay in `log`, and if the hub never gets them, its next
-        // heartbeat leads to another comparison (see `checkAgreement`).
+        // The sender has received a report, so stop waiting for all reported entries. Some may
+        // still never reach the hub, as when a later report was lost. The hub's next batch without
+        // entries then reveals the difference, and this node compares again (`checkAgreement`).
         unacknowledged = []
         isComparing = false
 
-        // An answer may be incomplete if it comes from a spoke on a detour, or if a
-        // `VectorExchange` has withheld entries. With anti-entropy, the gaps count as closed all
-        // the same, because later exchanges bring the rest.
+        // The gaps may close if this node is due to get all entries that it has missed. Without
+        // anti-entropy, only the hub's answer ensures that, since a spoke may lack entries too.
+        // With anti-entropy, any answer will do, because later exchanges bring the rest.
         let isFromHub = source == leadership.hub
         if isFromHub || exchangesVectors { gaps.close() }
 
@@ -176,8 +178,10 @@ extension HubNode {
         if isFromHub { stopWaiting(on: &host) }
 
         // Report all entries that the sender lacks. They can replace `pending`, because `log` has
-        // the pending entries too. This needs no `RepairBudget`, because the answer proves that its
-        // sender receives reports.
+        // the pending entries too.
+        //
+        // The byte limit does not apply here. It guards against sending values again and again to a
+        // peer that cannot receive them, and this peer has just received a report.
         if let vector = answer.request { pending = log.entries(missingFrom: vector) }
     }
 
@@ -194,11 +198,13 @@ extension HubNode {
         let hasReceipt = readReceipts(batch.receipts, on: &host)
         if !hasReceipt { requeueIfReportIsOverdue(at: host.now) }
 
+        // A hub with nothing to relay sends an occasional *heartbeat*: a batch without entries.
         let isHeartbeat = entries.isEmpty
         if isHeartbeat { checkAgreement(withHubFingerprint: batch.fingerprint) }
 
-        // The hub is alive. If this node was waiting for its turn to replace a silent hub, it gives
-        // up that plan.
+        // When a hub falls silent, each spoke waits for its turn to replace it. This hub is alive,
+        // so that wait ends. A hub that sends heartbeats is *idle*: its batches are rare, so it may
+        // be silent for longer, and reports need not be timed to meet its next batch.
         latestBatchArrival = host.now
         isHubIdle = isHeartbeat
         isAwaitingTurn = false
@@ -211,7 +217,8 @@ extension HubNode {
             startTimeout(on: &host)
         }
 
-        // The times of the hub's batches may have shifted, so the next report is scheduled anew.
+        // A report is timed to reach the hub just before a batch leaves. The times of the batches
+        // may have shifted, so forget the planned time of the next report; `schedule` picks anew.
         discardSendingPlan()
     }
 
@@ -261,7 +268,8 @@ extension HubNode {
     private mutating func requeueIfReportIsOverdue(at now: Instant) {
         guard let latestReportTime else { return }
 
-        // `roundTrip` is an estimate. The slack keeps a slightly slower report from seeming lost.
+        // `roundTrip` is an estimate. A slack of 40 ms (`margin` is a fixed 20 ms) keeps a slightly
+        // slower report from seeming lost.
         let slack = Self.margin * 2
         let hadTimeToArrive = now > latestReportTime + roundTrip + slack
         if hadTimeToArrive { requeueUnacknowledged() }

@@ -30,9 +30,11 @@ struct RepairBudget: Sendable {
     /// The time that the peer has for a reply. It adapts itself: a late reply doubles it, and a
     /// long series of prompt replies shortens it again.
     private(set) var timeout = ReplyTimeout()
-    /// The number of this node's entries, oldest first, that count as *offered* to the peer; see
-    /// the picture at `nextPush`. A push raises it. `VectorExchange` also sets it when either node
-    /// has answered the other's comparison, because the peer could then request those entries.
+    /// The number of this node's entries, oldest first, that count as *offered*: the peer has had a
+    /// chance to get them. A push adds its new entries to the count. `VectorExchange` also sets it:
+    ///
+    /// * to the number of all entries, when the peer sends its vector in a comparison of its own;
+    /// * to the number of entries in this node's vector, when the peer replies to that vector.
     var offeredCount = 0
     /// The bytes of the values in answers that the peer has not confirmed.
     private var unconfirmedBytes = 0
@@ -86,8 +88,8 @@ struct RepairBudget: Sendable {
     /// Records that this node has sent the peer a comparison.
     mutating func expectReply(in round: Int) { timeout.expectReply(in: round) }
 
-    /// Records a comparison that has timed out. `isLatest` is false if a later comparison with the
-    /// peer is still within its time.
+    /// Records a comparison that has timed out. Several comparisons with the peer can be open at
+    /// once; `isLatest` is false if a later one is still within its time.
     mutating func recordMiss(isLatest: Bool) {
         missedCount += 1
 
@@ -98,10 +100,13 @@ struct RepairBudget: Sendable {
 
     /// Records the peer's reply to a comparison. It shows that this node's messages reach the peer,
     /// so we assume that the answers have arrived too, and renew the budget.
+    ///
+    /// A reply does not say which comparison it answers. The first reply after the latest
+    /// comparison counts as the reply to that one, even if it really answers an older one.
     mutating func recordReply(in round: Int) {
         // A peer that resumes after a pause replies to many old comparisons at once, and each reply
         // may request the same values. If each renewed the budget, they would be sent many times.
-        // So only the first reply since the latest comparison renews it, whether late or not.
+        // So only that first reply renews it, whether late or not.
         let isFirstReply = timeout.isUnanswered
         if isFirstReply { renew() }
         timeout.recordReply(in: round)
@@ -137,12 +142,13 @@ struct RepairBudget: Sendable {
     private mutating func takeRepeats(
         of arrivals: [SequencedValue], firstIndex: Int, on host: inout some NodeHost
     ) -> [SequencedValue] {
-        // After a series of prompt replies, `timeout` shrinks to just fit the slowest of them. A
-        // healthy peer whose latency varies then misses it now and then. Such a single miss earns
-        // no credit for repeats, or an idle cluster would keep repeating values.
+        // A time-out that has ever been shortened may be tight, so that a healthy peer misses it
+        // now and then (`wasShortened` is never reset). The first miss in a row then causes no
+        // repeats, or an idle cluster would keep repeating values.
         let mayBeJitter = timeout.wasShortened && missedCount == 1
         let newCredit = mayBeJitter ? 0 : Self.repeatedBytesPerPush
-        // A debt from earlier pushes carries over, but unused credit does not.
+        // A debt carries over, but unused credit does not. If a push repeats a value of 2,500 bytes
+        // on a credit of 1,000, the next pushes have -500 and 500, so one push repeats nothing.
         repeatCredit = min(0, repeatCredit) + newCredit
 
         var repeats: [SequencedValue] = []

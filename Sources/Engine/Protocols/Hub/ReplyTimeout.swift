@@ -1,15 +1,19 @@
 /// The number of gossip rounds that one peer has to reply to a comparison: a message with which a
 /// `VectorExchange` sends its version vector. A peer that misses it gets values pushed unasked.
 ///
-/// It is one round at first. A late reply doubles it, so the pushes to a slow peer soon end. When
-/// the slow spell is over, a series of prompt replies shortens it again, so that a peer which then
-/// falls silent gets its pushes in time.
+/// The time-out is one round at first. A late reply doubles it, so the pushes to a slow peer soon
+/// end. A reply is *prompt* if it takes less than a quarter of the time-out, and a *series* is an
+/// unbroken sequence of prompt replies. A long series shows that the slow spell is over, and
+/// shortens the time-out, so that a peer which then falls silent gets its pushes in time.
 ///
-/// Shortening needs care, because a reply does not say which comparison it answers. If a peer takes
-/// three rounds to reply, and gets a comparison in each round, then a reply arrives in each round,
-/// and looks prompt. But partners are chosen at random. In a round without a comparison for this
-/// peer, an old reply still arrives although none is awaited, and that ends the series. To make
-/// such a round likely, a series must last for many rounds, and for twice the time-out.
+/// A slow peer can look prompt, because a reply does not say which comparison it answers. If it
+/// takes three rounds to reply, and gets a comparison in each round, a reply arrives in each round.
+/// Such a false series should break before it shortens the time-out. It does so in a round in which
+/// chance picks other peers: an old reply then arrives while none is awaited. So a series must last
+/// at least 60 rounds, and at least twice the time-out.
+///
+/// A peer that gets a comparison in every round, as in a cluster of two, escapes this test. If its
+/// time-out becomes too short, the next late reply doubles it again.
 ///
 /// The exchange calls `expectReply` when it sends a comparison, and `recordReply` when a reply
 /// arrives. It calls `expire` at the start of a round, if the latest comparison has had its time.
@@ -21,7 +25,7 @@ struct ReplyTimeout: Sendable {
         case overdue
     }
 
-    /// Consecutive replies that have each taken less than a quarter of the time-out.
+    /// An unbroken sequence of prompt replies.
     private struct PromptSeries {
         let firstRound: Int
         var replyCount = 0
@@ -65,6 +69,8 @@ struct ReplyTimeout: Sendable {
             series = nil
         case .awaited(let start):
             let wait = round - start
+            // The quarter only decides whether the time-out is far too long, and not its new
+            // length. With 16 rounds, waits of 0 to 3 are prompt, and lead to 1 to 4 rounds.
             let isPrompt = 4 * wait < rounds
             if isPrompt { recordPromptReply(after: wait, in: round) } else { series = nil }
         case .received:

@@ -14,10 +14,17 @@
 /// that are sent unasked, and need no reply. But it may also be dead for ever, so each peer has a
 /// `RepairBudget`, which limits the bytes of values in pushes and in answers to its requests.
 ///
-/// The budget divides the node's entries at its `offeredCount`. The older ones are *offered*: they
-/// were pushed to the peer, or it has had the chance to request them. A push carries about 16 kB of
-/// the other entries, but repeats only about 1 kB of the offered ones. The count is an estimate
-/// that steers pushes, not a record of what has arrived, and may go down as well as up.
+/// A push should favour the entries that the peer is most likely to lack. So the budget divides the
+/// node's entries in two. The oldest `offeredCount` entries are *offered*: they get only about 1 kB
+/// of each push, in rotation. The newer entries get about 16 kB. Three events set the count:
+///
+///     event                             offered afterwards
+///     this node pushes                  also the entries of that push
+///     the peer sends a comparison       all entries
+///     the peer replies to a comparison  the entries that this node had when it sent the comparison
+///
+/// An exchange normally brings the peer all that it lacks, which is why the last two rows count. A
+/// wrong count loses no entry; it only changes how soon pushes carry the entry.
 struct VectorExchange: Sendable {
     /// A vector that was sent to a peer, and awaits its reply.
     private struct Comparison {
@@ -65,9 +72,9 @@ struct VectorExchange: Sendable {
         for peer in timeOutComparisons() {
             push(to: peer, on: &host)
 
-            // A value above 16 kB is pushed only after the peer has missed several comparisons in a
-            // row. Compare again now, because it may be long until chance picks this peer again.
-            // (The budget needs the host to look up the size of the value.)
+            // One lost message should not cause the push of a huge value. So a value above 16 kB
+            // waits until the peer has missed several comparisons in a row. Compare again now,
+            // because it may be long until chance picks this peer again.
             let needsMoreMisses = self[budgetOf: peer].isHoldingBackLargeValue(
                 of: arrivals, on: &host)
             if needsMoreMisses, !partners.contains(peer) { partners.append(peer) }
@@ -87,10 +94,9 @@ struct VectorExchange: Sendable {
         outstanding.removeAll { [round] in $0.deadline <= round }
 
         for peer in silentPeers {
-            // A reply that comes after a miss shows a slow peer, and doubles its time-out. But
-            // replies do not say which comparison they answer. While a later comparison is still
-            // open, the next reply may be a punctual answer to that, so only a miss of the latest
-            // can make a reply count as late.
+            // After a miss, the next reply counts as late, and doubles the peer's time-out. That
+            // would be wrong while a later comparison is still open, because the reply may answer
+            // that one in time. `isLatest` tells the budget that none is open.
             let isLatest = !outstanding.contains { $0.peer == peer }
             self[budgetOf: peer].recordMiss(isLatest: isLatest)
         }
@@ -128,9 +134,11 @@ struct VectorExchange: Sendable {
     private mutating func answerComparison(
         _ vector: VersionVector, from peer: NodeID, log: OriginLog, on host: inout some NodeHost
     ) {
-        // The peer is asking for all that it lacks, so all entries count as offered. That holds
-        // even if the budget refuses the answer: earlier answers then seem not to have arrived, and
-        // large pushes over the same link would fare no better.
+        // The answer normally has all entries that the peer lacks, so pushes need not hurry with
+        // any of them: all count as offered.
+        //
+        // The budget may withhold the entries, if earlier answers seem not to have arrived. The
+        // count is set then too, because it keeps pushes over that doubtful link small.
         self[budgetOf: peer].offeredCount = arrivals.count
 
         let missing = serveRequest(vector, of: peer, log: log, on: &host)
@@ -139,12 +147,13 @@ struct VectorExchange: Sendable {
 
     /// Ends all outstanding comparisons with `peer`, which has sent a `tell`.
     private mutating func endComparisons(with peer: NodeID) {
-        // A `tell` does not say which comparison it answers, so assume the oldest, whose vector
-        // offered the least. If it had 40 entries and the node now has 45, the peer could request
-        // those 40, and the next push begins with the other 5.
+        // Suppose that this node sent its vector when it had 40 entries, and now has 45. The peer's
+        // reply requests whichever of the 40 it lacks, and gets them in the third message. So 40
+        // count as offered, and the next push favours the other 5.
         //
-        // This replaces even a higher count, which is safe: a count that is too low only makes a
-        // push carry entries that the peer may have already.
+        // A `tell` does not say which comparison it answers, so assume the oldest, which gives the
+        // lowest count. If the `tell` was really a push, the peer may lack some of the 40. It then
+        // gets them from a later exchange, or from the rotation.
         guard let oldest = outstanding.first(where: { $0.peer == peer }) else { return }
         self[budgetOf: peer].offeredCount = oldest.entryCount
         outstanding.removeAll { $0.peer == peer }
@@ -178,9 +187,10 @@ struct VectorExchange: Sendable {
     }
 
     private mutating func push(to peer: NodeID, on host: inout some NodeHost) {
-        // Pushes repeat the offered entries in rotation. The first repetition is at `firstIndex`,
-        // and later pushes go on where the last one stopped. With 100 offered entries and 4 nodes,
-        // the nodes begin at 0, 25, 50 and 75, and so together bring the peer all entries sooner.
+        // Pushes repeat the offered entries in rotation, and each node begins at another place.
+        // With 100 offered entries and 4 nodes, they begin at 0, 25, 50 and 75, and so together
+        // bring the peer all entries sooner. Only the budget knows whether its rotation has begun,
+        // so it gets `firstIndex` with every push, and ignores it from then on.
         let firstIndex = self[budgetOf: peer].offeredCount * id.index / nodeCount
         let entries = self[budgetOf: peer].nextPush(of: arrivals, firstIndex: firstIndex, on: &host)
         if !entries.isEmpty { host.send(repair: .tell(entries), to: peer) }

@@ -4,8 +4,12 @@
 /// when it resumes. In a stall (`--stall`), the timer keeps firing, as on an overloaded machine.
 /// The node then holds its packets back, and may suspect healthy nodes when it resumes.
 ///
-/// An *exchange* is a swap of whole member lists (a push/pull) with a live node, and a *rejoin* is
-/// the same with a dead node. A deadline of `.distantFuture` means that nothing is planned.
+/// A *probe* pings one member to see if it is alive. An *exchange* is a swap of whole member lists
+/// (a push/pull) with a live node, and a *rejoin* is the same with a dead node. Each of the three
+/// can need a TCP `connection` to the other node: the probe uses it for an additional ping. A
+/// failed attempt to connect is retried, and `connection.next` is the time of the next attempt.
+///
+/// A deadline of `.distantFuture` means that nothing is planned.
 extension SWIMNode {
     // MARK: Deadlines
 
@@ -59,8 +63,9 @@ extension SWIMNode {
             if let probe, probe.deadline <= now { expireProbe(on: &host) }
         }
 
-        // 4. Gossip once, however many intervals have passed. A stalled node saves one round of
-        // gossip for `resume`, and skips the later rounds.
+        // 4. Gossip once, however many intervals have passed. In a stall, `sendGossip` sends
+        //    nothing, but saves the round in `stalledGossip` for `resume`. Later rounds are
+        //    skipped.
         if nextGossipTime <= now {
             while nextGossipTime <= now { nextGossipTime = nextGossipTime + gossip.interval }
             let hasSavedGossip = stalledGossip != nil
@@ -96,6 +101,8 @@ extension SWIMNode {
         for request in stalledNacks { sendNack(request, on: &host) }
         stalledNacks = []
 
+        // Each peer's packet is built just before it is sent. The stall stopped the round at its
+        // first send, so only that packet exists. The others are built now.
         if let saved = stalledGossip {
             stalledGossip = nil
             if let firstPeer = saved.peers.first {

@@ -60,8 +60,11 @@ package struct ChallengeEvidence {
         self.init(report.scenario, report.disturbances, isValid: isValid) { $0.value(in: report) }
     }
 
-    /// Creates the evidence of the run that the dashboard shows, which may still be going on. Until
-    /// the run ends, the evidence has the metrics since the last change of settings.
+    /// Creates the evidence of the run that the dashboard shows, which may still be going on.
+    ///
+    /// The snapshot's statistics begin at the last change of settings. While the run goes on, they
+    /// give a provisional verdict on the present settings. The final verdict is about the whole
+    /// run, which they do not cover after a change. The metrics then count as not measured.
     package init(_ snapshot: ClusterSnapshot) {
         let isFinished = snapshot.phase == .finished && !snapshot.endsEarly
         scenario = snapshot.scenario
@@ -73,13 +76,15 @@ package struct ChallengeEvidence {
         // reached all nodes. Until one has, there is no latency to judge, and the count of messages
         // is still too low.
         let hasCompleteValue = statistics.stable.count > 0
-        // The statistics begin at the last change, so they cannot judge a whole run with changes.
+        // Such a run needs a final verdict, but the statistics cover only its last part.
         let isFinishedWithChanges = isFinished && snapshot.disturbances.hasChanges
         if hasCompleteValue, !isFinishedWithChanges {
-            // The fallback is for the two stable latencies, which the statistics give as nil if all
-            // are 0. Values have spread and no read has missed them, so the challenge should see a
-            // latency of 0, and not a gap. The third metric has a value from the clients' first
-            // operation on.
+            // If no read has missed any value, all stable latencies are 0. The statistics treat
+            // that as "nothing measured", and give nil. But values have spread, so a challenge
+            // should see a latency of 0, and not a gap.
+            //
+            // The `?? 0` hides no other gap. The only other metric with a limit is the messages per
+            // operation, which has a value from the clients' first operation on.
             measure = { $0.value(in: statistics) ?? 0 }
         } else {
             measure = { _ in nil }

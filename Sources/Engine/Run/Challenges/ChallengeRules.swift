@@ -34,8 +34,8 @@ package struct ChallengeRules: Sendable {
         var failures = run.failures
         var gaps = setupGaps + changeGaps + timeGaps
 
-        // The evidence brings two kinds of gaps of its own: `.unfinished`, and an `.option` for
-        // each option of a test of real nodes that differs from the challenge's.
+        // `run.gaps` has only two kinds of gaps. One is `.unfinished`. So any other gap is of the
+        // second kind: an `.option` in which a test of real nodes differs from the challenge.
         let hasOtherTestOptions = run.gaps.contains { $0 != .unfinished }
 
         // The limits mean nothing for another setup. With any other gap they are still checked:
@@ -59,10 +59,12 @@ package struct ChallengeRules: Sendable {
     private func check(_ limits: ChallengeLimits, in run: ChallengeEvidence, hasRequiredTimes: Bool)
         -> (failures: [ChallengeVerdict.Failure], gaps: [Gap])
     {
-        // After the clients stop, periodic messages go on through the recovery period. They raise
-        // the final messages per operation of a short run more than those of a long run, so that
-        // figure is comparable only with the required times. An unfinished run, as in the
-        // dashboard, is judged by its cost so far, however long it is planned to go on.
+        // The *cost* is the messages per operation. After the clients stop, periodic messages go on
+        // through the recovery period, without new operations. That raises the final cost of a
+        // short run more than that of a long run, so a final cost needs the required times.
+        //
+        // An unfinished run, as in the dashboard, has only a cost so far. That figure does not
+        // depend on how long the run is planned to go on, so it is compared whatever the times are.
         let isCostComparable = hasRequiredTimes || run.gaps.contains(.unfinished)
         func comparableValue(of metric: Metric) -> Double? {
             isCostComparable || metric.isTime ? run.measure(metric) : nil
@@ -88,8 +90,12 @@ package struct ChallengeRules: Sendable {
         return (certainMisses.map { .excess($0) }, gaps)
     }
 
-    /// Returns the metrics that have kept their limits, but perhaps only because a busy machine has
-    /// lowered them. They miss their limits once the amount that `lateness` may hide is added back.
+    /// Returns the metrics that have kept their limits, but perhaps only thanks to a busy machine.
+    ///
+    /// Lost time can also lower a metric. For example, nodes that are held up miss ticks of their
+    /// timers, so more values share a batch, and fewer messages are sent. `lateness.hidden`
+    /// estimates this gain for each metric. A metric is doubtful if it misses its limit once the
+    /// gain is added back.
     private func doubtfulMetrics(
         under limits: ChallengeLimits, lateness: Lateness, measuring value: (Metric) -> Double?
     ) -> [Metric] {
