@@ -55,14 +55,21 @@ extension RaceCourse {
 ///     a fault that ends in it   ├──────────┤                   interrupts at its end
 ///     a fault that outlasts it  ├─────────────────────────┤    does not interrupt
 ///
-/// If the heat is over, its bar ends with its latest arrival. Otherwise the value may yet go on,
-/// for example when a partition heals, and the bar extends to the end of the lap.
+/// The heat's bar ends as follows:
+///
+/// - If the heat is over, it ends with the latest arrival.
+/// - Otherwise some node still lacks the value. The end of a fault, such as a partition, may let
+///   the value go on much later. So the bar extends to the end of the *lap*, the series of heats in
+///   which each running node is the origin once.
+///
+/// The start of a fault has a further limit: it counts only until the heat is scored, or the race
+/// has moved on to the next heat.
 extension RaceCourse.Heat {
     /// The later events of the race that limit which faults can interrupt a heat. Each is
     /// `distantFuture` until it has happened.
     struct Horizon {
         let nextHeatStart: Instant
-        /// The end of the heat's *lap*, in which each running node is the origin once.
+        /// The end of the heat's lap.
         let lapEnd: Instant
     }
 
@@ -79,8 +86,9 @@ extension RaceCourse.Heat {
         // Keep it, unless a rewind has gone back to before it.
         if let interruption, interruption <= clusters[0].now { return }
 
-        // Once a heat is scored, a fault that begins cannot take its result away. The end of an old
-        // fault still can, because it may let a stopped value go on.
+        // If an earlier update has scored the heat, a new fault cannot take the result away, even
+        // before the next heat starts. The end of an old fault still can, because it may let a
+        // stopped value go on.
         let byNewFault = wasAlreadyScored ? [] : interruptingStarts(of: faults, within: horizon)
         let byEndOfFault = interruptingEnds(of: faults, within: horizon)
         interruption = (byNewFault + byEndOfFault).min()
@@ -104,8 +112,9 @@ extension RaceCourse.Heat {
 
     /// Returns the times at which faults began during the heat, and before the race moved on.
     ///
-    /// After a seek, a single update may cover a long time. It can then find a stopped heat that is
-    /// not scored yet, together with faults from much later in the lap. Those must not count.
+    /// A seek can skip the updates that would have scored the heat. Say the value stops at 1 s, the
+    /// next heat starts at 3 s, and a fault begins at 9 s. After a seek from 0.5 s to 10 s,
+    /// `wasAlreadyScored` is false, and only the limit of 3 s keeps that fault from counting.
     private func interruptingStarts(
         of faults: [FaultLog.Period], within horizon: Horizon
     ) -> [Instant] {

@@ -30,9 +30,10 @@ extension Scenario {
 
     /// The rival of a protocol that ignores the topology, and so would tie with any other topology.
     ///
-    /// It is the article's setup with a heap and batches, a preset for the cluster and the load of
-    /// the Gossip Glomers exercises. With a different cluster or load, the rival is just the
-    /// protocol of that preset, without its heap and its batches.
+    /// The preset `blogHeapBatched` is the article's solution to a *challenge*, an exercise that
+    /// prescribes a cluster and a load. `areMeant` tests whether this scenario has those. If so,
+    /// the rival is the whole preset. If not, the preset would replace the user's cluster with the
+    /// challenge's. The rival then takes just the preset's protocol, without heap and batches.
     private var rivalOfProtocolWithoutTopology: String {
         let preset = NamedScenario.blogHeapBatched
         let hasClusterAndLoadOfPreset = ChallengeLimits.areMeant(for: self)
@@ -45,7 +46,7 @@ extension Scenario {
     }
 
     /// The name of the protocol, such as `flood`. If values spread by gossip alone, it is the kind
-    /// of gossip, such as `push-pull`.
+    /// of gossip, such as `push-pull`. `BareWord.name(of:)` returns that kind, and otherwise nil.
     var protocolName: String {
         BareWord.name(of: self) ?? broadcastProtocol.rule.name
     }
@@ -54,14 +55,19 @@ extension Scenario {
     /// skipping any that do not allow this many nodes. If the current topology has no place in the
     /// order, returns the first.
     ///
-    /// `own` is a graph that the user has loaded or edited. An edited grid takes the place of the
-    /// grid in the order. A graph that is not based on any topology in the order comes first.
+    /// `own` is a graph that the user has loaded or edited. It gets a place in the order too:
+    ///
+    ///     no own graph     grid, heap, ring, …
+    ///     an edited heap   grid, own, ring, …
+    ///     a loaded graph   own, grid, heap, ring, …
     func topology(offset: Int, own: Overlay? = nil) -> Overlay {
         var order = Self.topologyOrder.filter { $0.nodeCounts.contains(nodeCount) }
         guard let own, own.nodeCounts.contains(nodeCount) else {
             return order.element(offset, after: overlay.entryInOrder)
         }
 
+        // Step through the order with `own` represented by its entry, such as the plain heap for an
+        // edited heap. A step that lands on that entry yields `own` itself.
         if !order.contains(own.entryInOrder) { order.insert(own.entryInOrder, at: 0) }
         let next = order.element(offset, after: overlay.entryInOrder)
         return next == own.entryInOrder ? own : next

@@ -25,8 +25,10 @@ extension ShownValue {
     /// which it got the value; nil where its arrivals are unknown.
     ///
     /// The colours divide a span of time among them. A map begins with the span in which a value
-    /// usually spreads, and doubles it until it covers the actual arrivals. A time must have the
-    /// same colour in all maps, so all get the same usual span, and the arrivals of all clusters.
+    /// usually spreads, and doubles it until it covers the latest arrival. A time must have the
+    /// same colour in all maps. So all maps get the same usual span, and the same list of arrivals
+    /// as `rivals`. That list includes a map's own arrivals, which does no harm: the map takes only
+    /// the earliest and latest times from it.
     var arrivalMaps: [ArrivalMap?] {
         let arrivalsBySide = arrivals
         let hasRivals = arrivalsBySide.count > 1
@@ -56,8 +58,9 @@ extension ShownValue {
             let time = snapshot.expectedTimeToLastNode(from: arrivals?.origin)
             guard hasRivals else { return time }
 
-            // A doubling would recolour all maps at once. `gossipTime` makes it less likely: it is
-            // the estimate for gossip in rounds, and zero for other protocols.
+            // With rivals, the span is shared: one slow cluster would recolour the maps of all the
+            // others. So allow for gossip in rounds too. `gossipTime` is a rough estimate for that,
+            // and zero for other protocols.
             return max(time, snapshot.scenario.gossipTime)
         }
 
@@ -86,7 +89,11 @@ extension ShownValue {
         return tree
     }
 
-    /// True if the map already shows something on its links that the tree's lines would cover.
+    /// True if the map already shows something on its links that the tree's lines would cover:
+    ///
+    /// - the links to the selected node's peers, in a graph too dense to draw all links;
+    /// - the sizes of batches in flight, which are written on the links: `──[5]──▸`;
+    /// - the mark where the value crossed a healed cut.
     private var wouldTreeCoverSomething: Bool {
         let showsPeersOfSelectedNode = snapshot.showsOneMesh
         let showsBatches = snapshot.sendsBatches

@@ -28,14 +28,10 @@ enum ShrinkState: Hashable {
 /// Playing the result of shrinking, a minimal run, on the screen. Its `lines` describe its events,
 /// and playback stops at each line.
 ///
-/// The lines print their times in whole milliseconds, and playback is no more precise than that. It
-/// allows just under a millisecond on either side of a line. For a line at 12 ms:
-///
-///     11.001 ms   the screen shows the line as reached
-///     12.000 ms   the line's `instant`
-///     12.999 ms   playback stops
-///
-/// At that stop, a line at 13 ms is thus shown as reached too, a moment before its event.
+/// A line's `instant` is the time of its event, in microseconds. The line prints that time in whole
+/// milliseconds, so times less than a millisecond apart count here as the same moment. For a line
+/// at 12 ms, that moment lasts from 11.001 ms to 12.999 ms. The screen shows the line as reached
+/// from the start of the moment. Playback stops at its end, when the event has happened.
 extension MinimalRun {
     /// The longest time that is less than a millisecond, since the clock counts microseconds.
     private static let tolerance = TimeSpan.microseconds(999)

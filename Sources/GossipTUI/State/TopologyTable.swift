@@ -48,8 +48,10 @@ struct TopologyTable: Hashable {
     private(set) var rows: [Row] = []
     /// The index of the present topology's row.
     private(set) var current: Int?
-    /// The user's entry in the list through which the key for the next topology steps. A loaded
-    /// graph is added to the standard topologies in that list. An edited grid replaces the grid.
+    /// The latest graph that the user has loaded or edited; nil if there is none.
+    ///
+    /// The key `t` steps through the standard topologies and this graph, so that the user can
+    /// return to it. The rows do not use it. It is kept here because `update` sees each topology.
     private(set) var own: Overlay?
     /// All topologies so far, without repetitions. Those that do not fit the present size of the
     /// cluster stay here, but have no row.
@@ -104,8 +106,10 @@ struct TopologyTable: Hashable {
 
     /// Sets `own` to the latest graph in `path` that the user has loaded or edited.
     ///
-    /// Going back to the unedited graph discards the edits. Below, `own` ends as the plain grid.
-    /// That has the same effect as nil, since it takes the place of the plain grid in the list.
+    /// A graph's `base` is that graph without edits: the plain grid, say, or a graph as it was
+    /// loaded. Going back to the base discards the edits. `own` then becomes the base, and not nil,
+    /// so that `t` still offers a loaded graph. If the base is a standard topology, `t` offers it
+    /// just once, as usual.
     ///
     ///     path    grid   edited grid   heap          grid
     ///     own     nil    edited grid   edited grid   grid
@@ -127,10 +131,11 @@ struct TopologyTable: Hashable {
         var variants: [Scenario] = []
         for overlay in overlays {
             var variant = scenario
+            // This setter replaces the overlay's seed with the scenario's.
             variant.overlay = overlay
             variant.nodeCount = overlay.fixedNodeCount ?? nodeCount
-            // A scenario gives its own seed to an overlay that is stored in it. So a random
-            // topology that was tried with two seeds yields equal variants, and is kept once.
+            // All variants now have the same seed. So a random topology that was tried with two
+            // seeds yields equal variants, and is kept once.
             if !variants.contains(where: { $0.overlay == variant.overlay }) {
                 variants.append(variant)
             }

@@ -135,28 +135,37 @@ extension TypedCommand {
 
     // MARK: The name of the present cluster
 
-    /// Returns a name for the `present` cluster that contrasts with its rivals' names in `words`:
-    /// "grid" against "heap", but its protocol's name against another protocol. Nil leaves the
-    /// choice to `Race.names`, which lists the settings that differ.
+    /// Returns a name for the `present` cluster; nil leaves the choice to `Race.names`, which lists
+    /// the settings that differ. `words` are the rivals' names. The first matching row applies:
+    ///
+    ///     case                                                name
+    ///     1. a rival is a built-in protocol                   the present protocol
+    ///     2. a rival is a preset; `present` has no topology   the present protocol
+    ///     3. `present` runs a file that some rival does not   that protocol file
+    ///     4. a rival is a preset                              nil
+    ///     5. `present` spreads values by gossip alone         its kind of gossip, such as "push"
+    ///     6. otherwise                                        its topology, such as "grid"
     private static func name(
         of present: Scenario, among scenarios: [Scenario], against words: [String]
     ) -> String? {
+        // Row 1.
         let hasProtocolRival = words.contains(where: BareWord.protocolNames.contains)
         if hasProtocolRival { return present.protocolName }
 
-        // A protocol without a topology goes by its own name against a preset, too.
+        // Row 2.
         let hasPresetRival = words.contains { NamedScenario.named($0) != nil }
         if hasPresetRival, !present.broadcastProtocol.usesTopology { return present.protocolName }
 
-        // A protocol file sets the cluster apart, unless all rivals run it as well.
+        // Row 3.
         let allShareFile = scenarios.allSatisfy { $0.protocolFile == present.protocolFile }
         if !allShareFile, let fileName = present.protocolFile?.name { return fileName }
 
-        // A preset may differ in the topology, the protocol and the network at once. A single word
-        // such as "grid" might then miss the difference, so let `Race.names` list it.
+        // Row 4. A preset may differ in the topology, the protocol and the network at once. A
+        // single word such as "grid" might miss the difference.
         if hasPresetRival { return nil }
 
-        // The rivals are protocol files, kinds of gossip, or topologies.
+        // Rows 5 and 6 do not depend on the rivals. They name what carries the cluster's values:
+        // gossip, or else the links of its topology. `kindOfGossip` is nil in the second case.
         let kindOfGossip = BareWord.name(of: present)
         return kindOfGossip ?? present.overlay.title
     }

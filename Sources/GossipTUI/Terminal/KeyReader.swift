@@ -29,14 +29,25 @@ struct KeyReader {
     private static let holdTime = Duration.milliseconds(125)
 
     /// The states between two reads, which `waiting` derives from `unfinished` and `isHolding`.
+    /// Outside a paste, they are reached as follows:
+    ///
+    ///     from         event                       to             keys reported
+    ///     other        Esc arrives alone           heldEscape
+    ///     other        Esc [ arrive together       unheldOpener
+    ///     heldEscape   [ arrives alone             heldOpener
+    ///     heldEscape   `holdTime` passes           unheldEscape   Esc
+    ///     heldOpener   `holdTime` passes           other          Esc, [
+    ///     any          the sequence is completed   other          its key, such as Up
+    ///
+    /// Nothing is held during a paste, so the two unheld states take the place of the held ones.
     private enum Waiting {
         /// Esc has arrived, and has not been reported as a key yet.
         case heldEscape
-        /// Esc has been reported as a key, or is part of a paste. A sequence may still follow.
+        /// Esc is not held, but the rest of a sequence may still follow.
         case unheldEscape
-        /// Esc and an opener have arrived in two reads, so a person may have typed them.
+        /// Esc and an opener have arrived one by one, so a person may have typed them.
         case heldOpener
-        /// Esc and an opener have arrived in one read or in a paste, as from a terminal.
+        /// Esc and an opener have arrived as from a terminal, and are not reported as typed keys.
         case unheldOpener
         /// Nothing is unfinished, or something that only a terminal sends.
         case other
@@ -55,8 +66,8 @@ struct KeyReader {
     private var isPasting: Bool { pasted != nil }
     /// True if `unfinished` is Esc alone.
     private var hasLoneEscape: Bool { unfinished == [.escape] }
-    /// True if `unfinished` is Esc and an opener. With any other second input, it would be
-    /// complete.
+    /// True if `unfinished` is Esc and an opener. The second input needs no test: Esc and any other
+    /// input, such as Esc q for Alt-q, are decoded at once, and do not stay in `unfinished`.
     private var hasEscapeAndOpener: Bool { unfinished.count == 2 && unfinished.first == .escape }
 
     private var waiting: Waiting {
@@ -128,6 +139,8 @@ struct KeyReader {
 
         switch waiting {
         case .heldEscape:
+            // A lone opener may be typed or begin a sequence. It joins Esc for now, and both are
+            // held (`heldOpener`) until the next input or the `deadline` decides.
             return inputs.count > 1 ? looksLikeSequence(with: inputs) : Self.isLoneOpener(inputs)
         case .unheldEscape:
             if inputs.count > 1 { return looksLikeSequence(with: inputs) }

@@ -11,12 +11,12 @@ import Engine
 /// The first heats of a lap play in slow motion, and later heats faster and faster. *Wall time* is
 /// the time that passes for the user; `speed.clusterTime(of:)` converts it to simulated time.
 ///
-/// The length of a rest decides the simulated time at which the next value starts:
+/// The next value starts when the rest ends. The simulated length of a rest depends on who sets the
+/// speed:
 ///
-/// - The *automatic* speed-up must not move those times. So every rest has the simulated length
-///   that it has in slow motion, `automaticRest`, and merely plays faster.
-/// - A speed that the user has chosen does move them, because the rest is then computed to be
-///   readable at that speed.
+///     the user   the rest is computed for the user's speed, so that the result can be read
+///     the race   the rest is computed for slow motion (`automaticRest`); in later heats,
+///                that same rest just plays faster
 extension RaceMode {
     // MARK: The speed
 
@@ -59,13 +59,13 @@ extension RaceMode {
 
     /// Returns the simulated time between the end of a heat and the next value.
     ///
-    /// It is the time for reading the result, up to a cap, which shortens the wait at high speeds.
-    /// Without a chart, for example:
+    /// It is the time for reading the result, converted to simulated time and then capped. A race
+    /// with a chart has a cap so high that it keeps its full reading time at all these speeds:
     ///
-    ///     speed   simulated time   wall time
-    ///     1/10    0.4 s            4 s
-    ///     1/4     1 s              4 s
-    ///     1       1 s (the cap)    1 s
+    ///     speed   without a chart (cap 1 s)    with a chart (cap 60 s)
+    ///     1/10    0.4 s simulated, 4 s wall    0.8 s simulated, 8 s wall
+    ///     1/4     1 s simulated, 4 s wall      2 s simulated, 8 s wall
+    ///     1       1 s simulated, 1 s wall      8 s simulated, 8 s wall
     private func rest(at speed: Speed) -> TimeSpan {
         // The next value replaces the picture of this one. A chart of the value's progress takes
         // longer to read than the maps alone, so it gets a longer rest.
@@ -119,11 +119,12 @@ extension RaceMode {
     /// The simulated time for which the race waits for a node to accept the next value.
     private static let acceptanceTimeout = TimeSpan.seconds(1)
 
-    /// Returns true if a node may have been asked to broadcast a value, and has not accepted it
-    /// yet. The request may wait there behind a message of the protocol.
+    /// Returns true while the race waits for a requested value to begin. A request can be queued at
+    /// its node behind a message of the protocol, and no second value may start meanwhile.
     ///
-    /// `race.latestStart` is the time at which this wait began: that of the race's latest request
-    /// for a value, or of a user's command that may be such a request (see `noteCommand`).
+    /// `race.latestStart` is the time of the latest request. A user's command in the pause after a
+    /// lap counts as a request too, because it may be a broadcast. If it is not, no value begins,
+    /// and the wait ends after `acceptanceTimeout`.
     private func awaitsValue(at now: Instant) -> Bool {
         // After a rewind, the latest request may lie in the future.
         guard let requestTime = race.latestStart, requestTime <= now else { return false }

@@ -109,10 +109,11 @@ struct RaceMode: ModeBehavior, Hashable {
         start(state.run.cluster.snapshots.map { $0.scenario.seeded(seed) }, race.names, in: &state)
     }
 
-    /// Starts another race of `scenarios`, which may be of either kind.
+    /// Starts another race of `scenarios`.
     ///
-    /// A scenario that comes from the screen has silent clients, and so is useless for the new load
-    /// test. `state.start` gives such a scenario the workload of the present load test.
+    /// The new load test needs clients that send values, and a time limit. So `state.start` gives
+    /// the present load test's workload to each scenario with a rate of 0, like those on the
+    /// screen, or without a time limit. Any other scenario keeps its own workload.
     private func start(_ scenarios: [Scenario], _ names: [String], in state: inout DashboardState)
         -> ActionResult
     {
@@ -129,11 +130,12 @@ struct RaceMode: ModeBehavior, Hashable {
 }
 
 extension Scenario {
-    /// The scenario for a cluster in a race.
+    /// The scenario for a cluster on the screen of a race. Its workload serves two phases:
     ///
-    /// The race starts all values itself, so a rate of 0 keeps the clients silent. When the race
-    /// ends, `Clusters.endRace` raises the rate. The clients then send one value at a time, with
-    /// the playground's rest between values.
+    /// - During the race, the race starts all values itself. A `rate` of 0 silences the clients.
+    /// - After the race, the first cluster continues alone. With a `rest`, its clients send a
+    ///   value, wait until it has spread, and pause for that time. For such clients the rate is
+    ///   only an on/off switch, which `Clusters.endRace` turns on.
     var forRace: Scenario {
         let practicallyEndless = TimeSpan.seconds(86_400)
 

@@ -1,7 +1,8 @@
 import Engine
 import Formats
 
-/// The user's choices that last through variations of a cluster, such as a new seed or topology.
+/// The user's choices that last through *variations* of a cluster. A variation is a new run that
+/// continues the user's experiment: with a new seed, topology or typed setting, or as a race.
 ///
 /// This is a part of `RunState`. The dashboard changes two settings by itself, until the user makes
 /// a choice about them:
@@ -9,8 +10,9 @@ import Formats
 /// * *Anti-entropy*, a periodic exchange with random peers that repairs losses, may be *deferred*:
 ///   it is off at first, and the first fault that loses values switches it on. If it were on from
 ///   the start, its short cuts between random nodes would hide how the topologies differ.
-/// * The *pace* at which clients send values changes from bursts to a steady flow (`SteadyLoad`)
-///   when the user chooses a new batch interval, because batches pay only if values keep coming.
+/// * The *pace* is the timing with which clients send values. Batches pay only if values keep
+///   coming. So when the user chooses a new batch interval, clients that pause between small groups
+///   of values change to a steady flow (`SteadyLoad`).
 ///
 /// The `words` of a typed command, such as `["gossip-mode", "push"]`, show whether the user has
 /// made such a choice.
@@ -27,9 +29,9 @@ struct Exploration: Hashable {
     /// even if the user has chosen the default.
     var hasChosenPace = false
 
-    /// Returns the exploration for a new run that is no variation of this one. Such a run may still
-    /// inherit the user's pace and batches, so the choices about those stay. Anti-entropy is not
-    /// deferred in it, unless the caller sets `defersAntiEntropy` again.
+    /// Returns the exploration for a new run that is not a variation, but begins a new experiment.
+    /// The tried topologies are forgotten, and anti-entropy is not deferred. The choices about the
+    /// pace and about empty batches stay, because the new run may inherit those settings.
     func next() -> Exploration {
         Exploration(sendsEmptyBatches: sendsEmptyBatches, hasChosenPace: hasChosenPace)
     }
@@ -44,31 +46,33 @@ struct Exploration: Hashable {
             && scenario.acceptsDeferredAntiEntropy
     }
 
-    /// Returns the present scenario with anti-entropy switched on, if it is still deferred and the
-    /// `words` of a command set one of its details; otherwise nil. Without anti-entropy, a command
-    /// such as `gossip-interval 200ms` would have no effect.
+    /// Returns the scenario for a command that tunes anti-entropy. `gossip-interval 200ms`, for
+    /// example, would have no effect while anti-entropy is off. The result holds the present
+    /// scenario with anti-entropy on. It is nil for other commands, and if nothing is deferred.
     ///
-    /// Call this before `noteCommand`, which ends the deferral for the same words.
+    /// Call this before `noteCommand`, which ends the deferral.
     func antiEntropy(tunedBy words: [String], in context: ActionContext) -> DeferredAntiEntropy? {
         guard Setting.isChoiceOfAntiEntropy(words) else { return nil }
 
-        // `gossip-mode` and `preset` say themselves whether anti-entropy is on, and the settings
-        // after `race` describe a rival, not this cluster.
+        // Three commands can mention anti-entropy without tuning it here. `gossip-mode` and
+        // `preset` decide themselves whether it is on. The settings after `race` apply to a rival
+        // cluster.
         let setsOnlyDetails = !words.contains(where: ["gossip-mode", "preset", "race"].contains)
         guard setsOnlyDetails, awaitsAntiEntropy(in: context) else { return nil }
         return DeferredAntiEntropy(for: context.cluster.snapshot.scenario, isNeeded: true)
     }
 
     /// Records the choices that the `words` of an accepted command make about anti-entropy and the
-    /// pace. From then on, the dashboard leaves the chosen setting alone.
+    /// pace. Naming such a setting anywhere in `words` counts as a choice. From then on,
+    /// the dashboard leaves that setting alone.
     mutating func noteCommand(_ words: [String]) {
         if Setting.isChoiceOfAntiEntropy(words) { defersAntiEntropy = false }
         if words.contains(where: Setting.paceNames.contains) { hasChosenPace = true }
     }
 }
 
-/// The late start of anti-entropy that was deferred until now: the scenario with it switched on,
-/// and the words that announce this to the user.
+/// The end of a deferral: the scenario with anti-entropy switched on, and the words that announce
+/// this to the user.
 struct DeferredAntiEntropy {
     /// The short announcement, for a notice that has no room or no need for the longer `clause`.
     static let fact = "anti-entropy is now on"

@@ -10,8 +10,9 @@ import Text
 /// The two *sides* are the old interval and the new one. The bars come from a *control run*, a
 /// second simulation that repeats the same values with the old interval.
 ///
-/// A workload with a `rest` normally sends one value at a time, which leaves nothing to batch. So
-/// while batching is on, it sends a *burst* of several values at a time instead.
+/// A workload's `rest` is a pause between values: its clients send one value, wait until it has
+/// spread, and pause. That leaves nothing to batch. So while batching is on, these clients send a
+/// *burst* of several values in place of the one.
 extension ChangeSummary {
     /// Fills in the summary, with the sentences of `BatchingTrade`.
     mutating func compareBatches(
@@ -31,7 +32,9 @@ extension ChangeSummary {
         let statesGain = outcome != .noSaving
         reason = statesGain ? trade.gain : trade.lackOfGain
 
-        // The second sentence: what the user must do to get a comparison, or else the price.
+        // The second sentence. If nothing is measured yet, `step` may tell the user what to do, as
+        // in "Broadcast a value with … to compare." It is one sentence in several lengths, which
+        // end in the `purposeWordings`. If it is empty, state the price.
         let purposeWordings = ["see the effect of batches", "compare"]
         let step = comparison.requiredStep(to: purposeWordings, with: commands)
         consequence = step.isEmpty ? trade.price(followsGain: statesGain) : step
@@ -42,9 +45,11 @@ extension ChangeSummary {
     private mutating func addCostBars(
         of comparison: Comparison, _ trade: BatchingTrade, in scenario: Scenario
     ) -> Pair<Bar>? {
-        // Both sides must have been measured, on the same values.
+        // `comparison.sides` holds the measurements of the two sides; nil until they can be
+        // compared. `control` holds the message counts from the control run.
         guard comparison.sides != nil, let control = comparison.controlResult else { return nil }
-        // Switching batching off also ends the bursts, and single values cannot show a saving.
+        // If the user has switched batching off, clients with a `rest` send single values again.
+        // Those cannot show what batches save, so there are no bars.
         guard !trade.haveBurstsEnded else { return nil }
 
         let names = comparison.change.difference.names.map(\.short)
@@ -102,6 +107,8 @@ extension ChangeSummary {
 
     /// Returns the heading of the `costBars`, in several lengths. It names the load if that has
     /// bursts, or more than one value a second.
+    ///
+    /// - Precondition: If the workload has a `rest`, batching is on.
     private static func costHeadings(in scenario: Scenario) -> [String] {
         if ChallengeLimits.areMeant(for: scenario) {
             return ["messages per operation, under the same load", "msgs/op, under the same load"]
@@ -110,7 +117,7 @@ extension ChangeSummary {
         let workload = scenario.workload
         let plain = "messages per value"
 
-        // A `rest` means bursts here: if they had ended, `addCostBars` would have added no bars.
+        // Clients with a `rest` send bursts while batching is on.
         let areClientsSending = workload.rate > 0
         if areClientsSending && workload.rest != nil {
             return ["\(Workload.burstSize) values at a time", "\(Workload.burstSize) at once"]

@@ -71,14 +71,16 @@ extension Comparison {
     /// "STEP to PURPOSE.", as in "End the pause with :resume to compare them." Empty if nothing is
     /// needed, or nothing helps.
     ///
-    /// To compare two settings, the dashboard waits for the next value that is broadcast and meets
-    /// no fault. A second simulation, the *control run*, then repeats it with the old setting.
+    /// To compare two settings, the dashboard needs a value that is broadcast after the change and
+    /// meets no fault. A second simulation, the *control run*, repeats that value with the old
+    /// setting. `controlResult` collects such values, and exists even while it has none.
     ///
     /// - Parameter purposeWordings: The PURPOSE in several lengths, longest first.
     func requiredStep(to purposeWordings: [String], with commands: ClusterCommands) -> [String] {
         let isComparedAlready = sides != nil
         guard !isComparedAlready else { return [] }
-        // Another value is of no use without a control run, or if that takes no more values.
+        // No step helps if this change has no control run. Nor does one help if the control run
+        // accepts no further values (`isFull`), whether or not it has compared any.
         guard let controlResult, !controlResult.isFull else { return [] }
         guard let step = commands.stepToComparison else { return [] }
 
@@ -93,7 +95,10 @@ extension Comparison {
 }
 
 extension ClusterCommands {
-    /// True if links are cut, and the key that switches a cut on and off would try to heal them.
+    /// True if links are cut, and the cut key now means "heal". Otherwise that key makes a cut.
+    ///
+    /// The scenario can also schedule cuts, which the user cannot heal. For a scheduled partition
+    /// this is still true, and the key explains why it cannot heal it.
     fileprivate var hasCutToHeal: Bool { toggleHeals }
 
     /// The user's next step towards a comparison, which needs a new value that meets no fault: end

@@ -149,8 +149,11 @@ struct ComparisonHeading {
             return times.map { .joining([$0, pending], by: ", ") }
         }
 
-        // Times with a note. `max 400 ms + 2 late` says that the times leave the two samples out,
-        // and `max 900 ms, 2 late` that they include them.
+        // Times with a note. The separator tells whether the times cover the late samples:
+        //
+        //     max 400 ms + 2 late   no: the usual case
+        //     max 900 ms, 2 late    yes: on the side since a cut
+        //
         // The shortest form has only their number, which the label of the extra column explains.
         let separator = timesIncludeLateSamples ? ", " : " + "
         let bareCount = StyledText(compared.heldUpCount(measure).grouped, .lagging)
@@ -159,8 +162,11 @@ struct ComparisonHeading {
         return forms.map { .joining($0, by: separator) }
     }
 
-    /// True if the times cover late samples too. They usually do not, but since a cut, late samples
-    /// are the very effect to be shown.
+    /// True if the times cover late samples too. The histogram counts late samples in its extra
+    /// column either way. The times usually leave them out, but on the side since a cut, late
+    /// samples are the very effect to be shown.
+    ///
+    /// `compared.isHeldUp` covers all three kinds: late, stalled and missing.
     private var timesIncludeLateSamples: Bool {
         isAboutPartition && side == .changed && compared.isHeldUp
     }
@@ -174,6 +180,7 @@ struct ComparisonHeading {
             // The `backlog` has the samples that have not arrived. While a fault affects any of
             // them, the times would lack the slowest samples.
             if compared.backlog.isDisturbed { return nil }
+            // `period` is the side's whole record: its timely samples and its late ones.
             latencies = compared.period.latencies(measure)
         } else {
             guard compared.hasFinishedValue else { return nil }
@@ -221,8 +228,8 @@ struct ComparisonHeading {
     static func heldUpKinds(of values: ComparedValues, _ measure: LatencyMeasure)
         -> [(count: Int, word: String)]
     {
-        // The backlog has no late samples and counts the missing ones apart, so its `heldUp` is
-        // just the stalled ones. The screen calls them `blocked`, `overdue` or `unfinished`.
+        // Despite its name, `backlog.heldUp` counts just one of the three kinds, the stalled
+        // samples. `heldUpWord` is their name on the screen: `blocked`, `overdue` or `unfinished`.
         let stalled = (count: values.backlog.heldUp[measure], word: values.heldUpWord)
         let late = (count: values.lateCount(measure), word: "late")
         let missing = (count: values.backlog.missing[measure], word: "missing")

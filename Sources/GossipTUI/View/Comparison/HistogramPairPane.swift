@@ -27,8 +27,9 @@ struct HistogramPairPane: Pane {
     init?(_ cluster: ClusterState, _ mode: Mode, _ preferences: Preferences, in view: ViewKind) {
         guard let comparison = cluster.comparison, let sides = comparison.sides else { return nil }
 
-        // If the user rewinds and then cuts or heals the network, the baseline is the run as it
-        // went before the rewind, and `LatencyPane` draws that.
+        // After a rewind and a change, the run as it went before the rewind is a second possible
+        // baseline. For a changed setting, this pane keeps its own, fairer baseline: the earlier
+        // run had other values. For a cut or its healing, `LatencyPane` shows the earlier run.
         let hasRunBeforeRewind = cluster.details.earlierRun != nil
         if hasRunBeforeRewind && comparison.change.isAboutPartition { return nil }
 
@@ -46,10 +47,11 @@ struct HistogramPairPane: Pane {
     private static func percents(for measure: LatencyMeasure, isBrief: Bool) -> [Int] {
         guard isBrief else { return [50, 95, 99] }
 
-        // A brief heading makes one point, the time to the last node. That is the maximum, and a
-        // percentile beside it could favour the other side. The exception is the stable latency
-        // (the time until no client's read misses a value): the *challenges*, the exercises of the
-        // Maelstrom test bench, set a limit on its median too.
+        // A brief heading shows only the maximum, which decides which side is faster. The side with
+        // the lower maximum may have the higher median, and showing both would blur the result.
+        //
+        // The exception is the stable latency, the time until no client's read misses a value. The
+        // *challenges*, the exercises of the Maelstrom test bench, limit its median too.
         return measure == .stable ? [50] : []
     }
 
@@ -60,19 +62,20 @@ struct HistogramPairPane: Pane {
         return measure.title(within: columns - note.columns) + note
     }
 
-    /// True if the title must mention gossip (anti-entropy), because it has taken a *shortcut*: it
-    /// has brought a node a value before the protocol's ordinary dissemination did.
+    /// True if the title must end in ", with gossip". Gossip (anti-entropy) can take a *shortcut*:
+    /// it brings a node a value before ordinary forwarding does. That lowers the latencies, so the
+    /// title mentions it, unless the screen has another place for such remarks.
     private var needsGossipNote: Bool {
-        // Some kinds of change, such as a new topology, are explained in words by another pane,
-        // the `ChangeSummary`. This note is for the changes that have no such pane.
+        // Some changes, such as a new topology, have a summary: a pane that explains them in words.
         let change = comparison.change
         if change.hasSummary { return false }
 
-        // If the sides differ in their gossip, their headings say so.
+        // If gossip is itself a setting that has changed, the headings name it.
         let differInGossip = change.difference.scenarios.differs {
             $0.broadcastProtocol.antiEntropy
         }
         guard !differInGossip, let controlResult = comparison.controlResult else { return false }
+        // Shortcuts are recorded by the control run, in its own figures for each of the two sides.
         return controlResult.sides.both.contains(where: \.hasShortcut)
     }
 
@@ -111,7 +114,8 @@ struct HistogramPairPane: Pane {
             && !sides.changed.isHeldUp
     }
 
-    /// The expectations from which the latency axis starts, before longer latencies make it grow.
+    /// The initial layout of the latency axis. It reaches to `expectedLatency`, and grows if longer
+    /// latencies arrive. Its bars are aligned with the multiples of `hop`, the time over one link.
     private var axisGrowth: LatencyChart.Growth {
         // Expect the latencies of a run without batches, so that the axis starts the same whichever
         // batch interval the user chooses.
@@ -119,12 +123,12 @@ struct HistogramPairPane: Pane {
         unbatched.broadcastProtocol.batching = .eager
         var growth = LatencyChart.Growth(of: measure, in: unbatched)
 
-        // The axis aligns its bars with the multiples of one `hop` time. Sides with different
-        // networks need not have such a time in common, and zero switches the alignment off.
+        // Sides with different networks may have different hop times. Zero switches alignment off.
         if sides.baseline.scenario.network != unbatched.network { growth.hop = .zero }
 
         // After a change of topology, the dashboard broadcasts a value from the worst origin of the
-        // slower graph, so the axis must cover the larger diameter.
+        // slower graph. So the axis must cover the larger diameter. `stepCount` is a number of
+        // hops.
         if let graphs = comparison.change.topologies?.graphs {
             let hopCount = graphs.both.compactMap(\.profile.diameter).reduce(0, max)
             growth.expectedLatency = max(

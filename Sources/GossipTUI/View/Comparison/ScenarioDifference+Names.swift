@@ -6,17 +6,26 @@ import Text
 /// The labels of the two sides of a comparison, `baseline` and `changed`, such as `grid, tcp off`
 /// and `heap, tcp on`. A label is a `SettingName`, joined from *parts*. It lists the topology, the
 /// *rule* by which nodes forward values, and the other settings, each if the sides differ in it.
+/// Each label has a long form, and a short form for narrow places.
 ///
 /// One choice by the user can make several settings differ. Switching gossip on also gives it an
 /// interval, and choosing another rule brings that rule's own settings. Such a dependent setting is
-/// a *detail*. A label says `push gossip`, and adds the interval only if it is not the default.
+/// a *detail*.
+///
+/// A side's label leaves out a differing setting in four cases:
+///
+///     already named   the topology or the rule stands for it
+///     inactive        it has an effect only on the other side: an interval without gossip
+///     default detail  `push gossip` needs no interval if that is the default
+///     absent          it has no value, like an unlimited bandwidth, and is not the only part
 extension ScenarioDifference {
     private static let cache = Cache<ScenarioDifference, Pair<SettingName>>()
     /// The settings for which the rule's name stands in a label. `dissemination` selects a built-in
     /// rule, and `protocol` a file with the user's own rule.
     private static let settingsThatSelectRule = ["dissemination", "protocol"]
 
-    /// The labels of the two sides.
+    /// The labels of the two sides. Both also carry the flag `differsInSeveralSettings`. It does
+    /// not affect their text, but tells other panes that no single choice explains the result.
     var names: Pair<SettingName> {
         Self.cache.value(for: self) {
             let differing = settings
@@ -42,7 +51,8 @@ extension ScenarioDifference {
     private func isDetail(_ setting: Setting, among differing: [Setting]) -> Bool {
         guard setting.isOfProtocol else { return false }
 
-        // With another rule, all settings of the protocol count as parts of that one choice.
+        // With another rule, all settings of the protocol are details of that one choice, even
+        // those that select the rule. `choiceCount` adds one for the rule itself.
         if hasOtherRule { return true }
         // The interval of gossip, for example, has no effect on a side without gossip.
         if scenarios.differs(in: setting.isActive) { return true }
@@ -82,8 +92,8 @@ extension ScenarioDifference {
 
         let others = settingsWorthNaming(among: differing, on: side, except: alreadyNamed)
 
-        // If one setting is the whole label, it is named even if it is absent: `no bandwidth
-        // limit`. `isOnlyPart` allows a bare value as its short form: `on` in place of `tcp on`.
+        // If one setting is the whole label, it is named even without a value: `no bandwidth
+        // limit`. With `isOnlyPart`, the short form may omit the setting's name: `on` for `tcp on`.
         let namesSingleSetting = others.count == 1 && !changesTopology && !hasOtherRule
         if namesSingleSetting {
             return [SettingName(of: others[0], in: scenario, isOnlyPart: true)]

@@ -8,12 +8,20 @@ import Text
 /// made before the protocol's usual forwarding did. And after a fault, a value may be slower,
 /// because it has to wait for gossip.
 ///
-/// What a graph explains is computed as a *flood*, in which each node forwards a value to its
+/// The two *sides* are the previous topology and the present one. `maxima` are their measured
+/// times: the longest latency on each side.
+///
+/// The graphs predict those times by a computed *flood*, in which each node forwards a value to its
 /// neighbours. A flood has a `hopCount` to its last node, and a `length`: its time or, if links
-/// take no time, its hops. `maxima` are what was measured: the longest latency on each side.
+/// take no time, its hops. `slowestFlood` picks the longest flood from the nodes at which the
+/// measured values began. It is nil if no flood from those nodes was computed.
+///
+/// The prediction holds (`graphsPredictResult`) if the nodes really flood, and the sides differ
+/// only in their links.
 extension TopologyExplanation {
-    /// For each side, how gossip has affected the measured values; nil if the same values were not
-    /// run on both topologies.
+    /// A pair of records, one for each side, of how gossip has affected the measured values. They
+    /// come from `controlResult`, the result of simulating the same values on both topologies; nil
+    /// without that simulation. `gossipEffects.sides(where:)` lists the sides that pass a test.
     private var gossipEffects: Pair<ControlledResult.Figures>? { comparison.controlResult?.sides }
 
     /// Returns true if gossip has upset the result: a side that should have lost has won or tied,
@@ -28,7 +36,7 @@ extension TopologyExplanation {
     /// Returns true if a `side` has the longer flood, and yet its measured time is shorter than the
     /// other's, or within 5 % of it.
     private func shouldHaveLost(_ side: ComparisonSide, among maxima: Pair<TimeSpan>) -> Bool {
-        // Without a prediction there is no upset. A fault, too, could explain the result.
+        // A fault may have slowed the other side down, and so explain the result without gossip.
         guard graphsPredictResult, !hasFault else { return false }
 
         let other = side.opposite
@@ -79,9 +87,12 @@ extension TopologyExplanation {
         if shouldHaveLost(side, among: maxima) { return true }
         guard graphsPredictResult, let flood = slowestFlood(in: graphs[side]) else { return false }
 
-        // 8 hops of 100 ms need 800 ms, so a maximum of 600 ms is too fast. That holds only if all
-        // links have the same, constant latency. Nor does it hold for the measure `.stable`, which
-        // is only estimated from the clients' reads.
+        // 8 hops of 100 ms need 800 ms, so a maximum of 600 ms is too fast. A fault cannot explain
+        // that, because it makes no path shorter. The bound needs the same, constant latency on all
+        // links. It does not hold for `.stable`, which is only estimated from the clients' reads.
+        //
+        // `scenario` is the present one. The sides differ only in their links, so both have its
+        // latency.
         let latency = scenario.network.latency
         let hasEqualHops = hasEqualLinks && latency.distribution == .constant
         guard hasEqualHops, measure != .stable else { return false }

@@ -15,12 +15,14 @@ import Text
 /// Each sentence is a list of wordings, longest first, which is empty if the sentence does not
 /// apply. Those about gossip and faults are in extensions.
 ///
-/// The sentences draw on two sources:
+/// The sentences draw on three sources:
 ///
-/// - Theory: `ranking` orders the two `graphs` by a computed *flood*, in which each node forwards a
-///   value to its neighbours. Its `winner` has the shorter paths, whatever the bars show.
-/// - Measurement: `comparison` has the values behind the bars. Its `controlResult` is the record of
-///   simulating the same values on both topologies.
+///     ranking        theory: it orders the two `graphs` by a computed *flood*, in which each
+///                    node forwards a value to its neighbours; its `winner` has the shorter
+///                    paths, whatever the bars show
+///     graphVerdict   the same ranking, put into words
+///     comparison     measurement: the values behind the bars; its `controlResult` is the
+///                    record of simulating the same values on both topologies
 ///
 /// An *origin* is the node at which a value starts.
 struct TopologyExplanation {
@@ -50,7 +52,8 @@ struct TopologyExplanation {
 
     /// True if the sides differ in more than their links.
     private var hasOtherSettings: Bool {
-        // The labels of the sides list the settings that differ, and both carry the same flag.
+        // The code that labels the sides also counts the settings that differ. It stores the answer
+        // in both labels, so either will do.
         let labels = comparison.change.difference.names
         return labels.changed.differsInSeveralSettings
     }
@@ -95,8 +98,8 @@ struct TopologyExplanation {
         let takesFewestHops = hasEqualLinks && nodesFlood && !hasFault
         guard takesFewestHops else { return nil }
 
-        // The `sides` are made from the `controlResult`, whose origins `slowestFlood` searches. So
-        // it has just one flood to choose from here: the flood from `origin`.
+        // `slowestFlood` chooses among the floods from the origins of the measured values. All
+        // those values began at `origin`, so it returns the flood from there.
         guard let hops = graphs.mapBoth({ slowestFlood(in: $0)?.hopCount }) else { return nil }
         return (snapshot.names[origin], hops)
     }
@@ -207,8 +210,8 @@ struct TopologyExplanation {
         let heapWins = ranking.winner.overlay == .heap && !ranking.isTie
 
         // The heap may also win because it has fewer nodes, or because the other graph is
-        // disconnected, and then its shape deserves no credit. `ranking.origin`, the node from
-        // which to race the two graphs, is nil in both cases.
+        // disconnected. Its shape then deserves no credit. The ranking suggests a start node for a
+        // fair race, `ranking.origin`, and in these two cases it has none to suggest.
         let areGraphsComparable = ranking.origin != nil
         guard heapWins, areGraphsComparable, hasEqualLinks else { return [] }
 

@@ -47,12 +47,19 @@ struct MapHeadline {
         return headline
     }
 
-    /// Returns true if the headline is the time that `value` took.
+    /// Returns true if the headline is the time that `value` took, so that the map's caption need
+    /// not repeat that time. The caller passes the value on the map, which is never nil.
+    ///
+    /// This assumes that there is no rumor. While there is one, the map shows the rumor in place of
+    /// a value, with a caption of its own.
     func isTime(of value: ValueID?) -> Bool {
         snapshot.protocolState.headline == nil && valueHeadline?.value == value
     }
 
-    /// The time of the latest value that has reached every live node; nil if there is none.
+    /// The time that one value took to reach every live node; nil if there is no such value.
+    ///
+    /// It is the value that the map follows. While that is still spreading, the latest finished
+    /// value before it stands in. `finishedArrivals` has the arrivals of whichever applies.
     private var valueHeadline: ProtocolState.Headline? {
         // Under load, values finish so often that this time would change too fast to be read. It
         // stays still if the user has chosen one value to follow.
@@ -104,7 +111,7 @@ struct MapHeadline {
     /// those of a challenge. A stable latency is the time until no client's read misses a value.
     private var challengeHeadline: ProtocolState.Headline? {
         guard ChallengeLimits.areMeant(for: snapshot.scenario) else { return nil }
-        // Without the name of an origin, there is only one wording.
+        // The headings come longest first. `from` could name a node at which all values began.
         let heading = LatencyMeasure.stable.maximumHeadings(from: nil)[0]
         guard let stable = snapshot.stableLatencies, let maximum = stable.maximum,
             let median = stable.quantile(0.5)
@@ -112,6 +119,8 @@ struct MapHeadline {
             return ProtocolState.Headline(heading, notes: ["Shown once clients have read a value."])
         }
 
+        // During the run, the note warns if some values are stuck. After the run, it omits the
+        // warning.
         let countsAllValues = snapshot.missingValues.isEmpty || snapshot.phase == .finished
         let note =
             "median \(median.wholeMilliseconds) ms"

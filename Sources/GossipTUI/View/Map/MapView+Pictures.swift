@@ -16,12 +16,13 @@ import Engine
 ///     arrivals     its log: which node got it when, and from whom
 ///     followed     the links over which it travelled
 extension MapView {
-    /// Returns a cluster's plain map, without the selection and the marks for faults that `mainMap`
-    /// has. Side 0 is the first cluster, and the sides from 1 are its rivals in a race or a lesson.
+    /// Returns a cluster's plain map. It has neither the selection nor the marks for faults, which
+    /// only `mainMap` shows. Side 0 is the first cluster, and the sides from 1 are its rivals in a
+    /// race or a lesson.
     static func map(of state: DashboardState, side: Int = 0) -> ClusterPane {
         var pane = basicMap(of: state, side: side)
-        // One mark for faults comes with the snapshot, so it has to be removed: that of the nodes
-        // which lack a value that is held up or has stopped spreading.
+        // A map marks the snapshot's `outdatedNodes`, the nodes that lack a stuck value. That is a
+        // mark for a fault, so clear it.
         pane.snapshot.outdatedNodes = NodeSet()
         return pane
     }
@@ -80,10 +81,11 @@ extension MapView {
         let details = run.cluster.details
         var pane = basicMap(of: state, side: 0)
 
-        // A value that the user has just asked for takes the focus even before a node accepts it.
-        // So the log is checked against that focus. (`ShownValue.arrivals`, which `basicMap` uses,
-        // is the same log, checked against the shown value.)
+        // The user may just have asked for a new value, which no node has accepted yet. The focus
+        // then moves to an empty stand-in for it, `awaitedValue`. The colours and `followed` are
+        // not affected: they always come from the `ShownValue`.
         pane.focus = run.cluster.awaitedValue ?? pane.focus
+        // The fetched log may still be that of another value. Use it only if it matches the focus.
         let areArrivalsOfFocus = details.arrivals?.value == pane.focus?.value
         pane.arrivals = areArrivalsOfFocus ? details.arrivals : nil
         pane.followed = run.shownValue.drawnPath
