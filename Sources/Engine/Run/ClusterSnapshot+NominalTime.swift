@@ -2,15 +2,20 @@
 /// one value agrees with a histogram that contains that value.
 ///
 /// The network adds jitter, so six hops of 100 ms may be measured as 603 ms. The *nominal* time is
-/// the nearest whole number of hops, here 600 ms. `Scenario.nominalTime` does the rounding, and
-/// this file decides when to apply it. Two kinds of times stay as measured:
+/// a whole number of hops, here 600 ms. `Scenario.nominalTime` rounds a time only if the difference
+/// is within a tolerance for jitter. That tolerance grows with each hop.
 ///
-/// - Times in a *challenge*, a standard test with limits on the latency. Those limits apply to the
-///   measured time, jitter included.
-/// - Long times in a run in which values may have waited. The excess over a whole number of hops
-///   could then be a real wait rather than jitter.
+/// On a short path the tolerance is small, so rounding can hide very little. On a long path it
+/// could hide a real wait, such as for a repair. So this file decides as follows:
+///
+///                           no value may have waited    values may have waited
+///     up to 10 hops         rounded                     rounded
+///     more than 10 hops     rounded                     as measured
+///
+/// A *challenge* is a standard test with limits on the measured latency, jitter included. Its times
+/// always stay as measured.
 extension ClusterSnapshot {
-    /// The number of hops up to which a path's jitter is too small to be confused with a wait.
+    /// The most hops of a short path.
     private static let shortPathLength = 10
 
     /// Returns a latency as the screen shows it. `settings` are those under which it was measured;
@@ -20,6 +25,7 @@ extension ClusterSnapshot {
         if isChallenge(settings) { return measured }
 
         let nominal = settings.nominalTime(measured)
+        // Only the time is known here, so a path is long if it took longer than 10 hops would.
         let timeOfShortPath = settings.network.latency.mean * Int64(Self.shortPathLength)
         if nominal > timeOfShortPath, mayHaveWaited(under: settings) { return measured }
         return nominal
@@ -27,13 +33,15 @@ extension ClusterSnapshot {
 
     /// Returns the time until the latest arrival of a value, as the screen shows it.
     package func nominalDuration(of path: ValueArrivals) -> TimeSpan {
-        // On a long path, the jitter can add up to a whole hop, so rounding could give one hop too
-        // many. `path.nominalDuration` avoids that by using the real number of hops.
+        // `nominalTime` guesses the number of hops from the time. On a long path, the jitter can
+        // add up to a whole hop and spoil that guess. Here the true number is known. So a long path
+        // that is to be rounded (see the table above) is rounded to its true number of hops.
         let hasManyHops = path.lastHopCount > Self.shortPathLength
         if hasManyHops, !mayHaveWaited(under: scenario), !isChallenge(scenario) {
             return path.nominalDuration(in: scenario)
         }
 
+        // The path is short, or is not to be rounded. `nominalTime` handles both cases.
         let lastArrival = path.arrivals[path.arrivals.count - 1]
         return nominalTime(lastArrival.at - path.acceptedAt)
     }

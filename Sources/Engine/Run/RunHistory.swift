@@ -14,6 +14,14 @@
 /// recorded commands, and extends the recorded run once it passes `end`. A new command discards
 /// everything after the moment shown.
 ///
+/// Four methods move to a given time:
+///
+///     method                 direction   recorded commands that have been applied afterwards
+///     advance(to: Instant)   forward     those at the instant or before
+///     seek(to: Instant)      either      the same; it never passes the instant of `end`
+///     go(to: Moment)         either      those before the moment
+///     advance(to: Moment)    forward     none is repeated within the moment's instant
+///
 /// Real nodes, which are programs under test, cannot be simulated again. Their history replays the
 /// events of a `Recording`.
 public struct RunHistory: Sendable {
@@ -142,9 +150,10 @@ public struct RunHistory: Sendable {
 
     /// Runs forward to `moment`, or until the run is over if that comes first.
     ///
-    /// This is for extending the run, as when a history is rebuilt command by command. It does not
-    /// repeat recorded commands of the moment's own instant. To revisit a moment of the recorded
-    /// run, use `go(to:)`, which repeats all commands from before the moment.
+    /// This is for extending the run past its last command, as when a history is rebuilt command by
+    /// command. To revisit a moment, use `go(to:)`. Suppose that a command was recorded at 2 s
+    /// after 40 events, and `moment` is at 2 s after 45 events. `go(to:)` repeats that command, but
+    /// this method does not.
     public mutating func advance(to moment: WatchedRun.Moment) {
         // Advancing to the instant itself would run all its events, and so could pass the moment.
         // Advance to just before the instant, and run the rest by the count of events.
@@ -185,7 +194,8 @@ public struct RunHistory: Sendable {
         return step(until: limit) { isAnyStepEnough || $0.count(of: milestone) > oldCount }
     }
 
-    /// Runs until a node learns a value, and returns false if none does at `limit` or before.
+    /// Runs until a node gets a value that is new to it, and returns false if none does at `limit`
+    /// or before.
     package mutating func stepToNews(until limit: Instant) -> Bool {
         let oldCount = run.learnedCount
         return step(until: limit) { $0.learnedCount > oldCount }
@@ -228,7 +238,9 @@ public struct RunHistory: Sendable {
     /// Carries out a command and discards the recorded run after this moment. Returns true if there
     /// was anything to discard.
     ///
-    /// The attribute ranks this method below its public overload, which takes a `ClusterCommand`.
+    /// A public overload takes a `ClusterCommand`, which has cases of the same names. A call such
+    /// as `apply(.heal)` would fit both methods, so the attribute makes the compiler choose the
+    /// public one.
     @discardableResult
     @_disfavoredOverload
     package mutating func apply(_ command: LiveCommand) -> Bool {

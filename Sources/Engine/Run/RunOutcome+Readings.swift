@@ -5,6 +5,9 @@
 /// A `Quantity` is a metric at some time, and a *reading* is its value in one run. Some readings
 /// are in the run's report. The others, such as `reached at 1.5`, take a second simulation of the
 /// same run.
+///
+/// A metric may be computed from other quantities, its *operands*: `max / median` has two. Any
+/// other quantity is its own single operand. Readings are kept for the operands.
 extension RunOutcome {
     /// Summarizes `report`, and adds readings for `quantities`. If the report lacks some of them,
     /// the run is simulated again. That simulation is cancelled as soon as `isWanted` returns
@@ -40,17 +43,17 @@ extension RunOutcome {
 
     /// Returns true if `operand` has a value, or if it is known that there was nothing to measure.
     package func hasMeasured(_ operand: Quantity) -> Bool {
+        // The first test finds an added reading, even one that is nil. The second finds a metric of
+        // the fixed list.
         readings.keys.contains(operand.key) || value(of: operand) != nil
     }
 
-    /// Returns what has yet to be measured for `quantities`.
-    ///
-    /// A formula such as `max / median` needs each of its operands, and perhaps a variant of each.
-    /// A latency covers only the deliveries that happened, so a run whose values missed some nodes
-    /// could look fast. Such a run is *invalid*, and a goal then reads a variant in which a missing
-    /// delivery is infinitely late. `judged` returns that variant, or else the operand itself.
+    /// Returns the operands that have yet to be measured for `quantities`.
     private func unmeasured(among quantities: [Quantity]) -> [Quantity] {
         let operands = quantities.flatMap(\.operands)
+        // A run whose values missed some nodes could look fast. So in such a run, a goal reads a
+        // substitute for a latency, in which a miss is infinitely late. `judged` returns that
+        // substitute, or else the operand itself. Both must be measured.
         let needed = operands.flatMap { operand in [operand, judged(operand)] }
         return needed.filter { !hasMeasured($0) }
     }
@@ -64,8 +67,9 @@ extension Quantity {
 
     /// True if the report on a finished run has the value.
     fileprivate var isInReport: Bool {
-        // A sweep's report has no sample of the cluster's state, and does not count the messages
-        // for each broadcast separately.
+        // A metric's `formula` says where its value comes from. A `.sample` needs a look at the
+        // running cluster, which a report cannot give. Nor does a sweep's report count the messages
+        // for each broadcast separately (`.valueCosts`).
         if case .sample = metric.formula { return false }
         if metric.subject == .valueCosts { return false }
 

@@ -15,7 +15,9 @@
 ///   live nodes (`Scenario.judgesLiveNodes`), unless it follows the *legacy rules* of version
 ///   0.7.0, under which all nodes restart for the verdict.
 ///
-/// A value is *missing* if a live node lacks it, and *incomplete* if a judged node lacks it.
+/// A value is *missing* if a live node lacks it. The verdict goes by `propagation.incomplete`, the
+/// values that a judged node lacks. Note that the ledger and `ValueStates` know nothing of judged
+/// nodes: their word "incomplete" means missing.
 public struct RunReport: Sendable {
     /// The scenario that was run.
     public let scenario: Scenario
@@ -54,7 +56,8 @@ public struct RunReport: Sendable {
     package private(set) var lateTimer: LateTimer?
 
     /// The time at which the run ended the remaining faults, and the number of values that reached
-    /// all nodes only afterwards; nil if no value was overdue then.
+    /// all nodes only afterwards. It is nil unless one of those values had by then been spreading
+    /// for unusually long (see `overdueCount`).
     package private(set) var forcedHealing: (instant: Instant, valueCount: Int)?
 
     /// True if the *stable latencies*, which Maelstrom infers from the clients' reads, are zero
@@ -82,8 +85,8 @@ public struct RunReport: Sendable {
     let missedDeliveryCount: Int
     /// The kinds of changes and faults that have occurred.
     let disturbances: Disturbances
-    /// The number of nodes that took part: all but those that have been down since before the first
-    /// value. It serves the metrics per node, and has no bearing on the verdict.
+    /// The divisor of the metrics per node: all nodes but those that have been down since before
+    /// the first value. It has no bearing on the verdict.
     let nodeCount: Int
     /// The share of the deliveries that took place, among the nodes that were up when a value was
     /// accepted; nil if none was due.
@@ -158,12 +161,13 @@ public struct RunReport: Sendable {
         nodeCount = measurements.participantCount
         deliveredShare = measurements.deliveredShare
 
-        // The ledger knows which nodes hold each value. It counts the values that a live node
-        // lacks, whichever nodes are judged.
+        // The ledger knows which nodes hold each value. Its `incompleteCount` counts the missing
+        // values.
         let allValues = 0..<Int.max
         missingCount = ledger.incompleteCount(among: allValues)
         slowestValue = ledger.slowestValue
 
+        // Unlike this report's `nodeCount`, the ledger's includes every node, live or down.
         let clusterSize = ledger.nodeCount
         let judgedNodeCount = scenario.judgesLiveNodes ? max(1, ledger.liveCount) : clusterSize
         let latencies = ledger.latencies
@@ -190,17 +194,14 @@ public struct RunReport: Sendable {
     }
 
     /// Adds the share of the nodes that values have reached. An *epidemic*, a run that gossips in
-    /// rounds or until convergence, gives it among the live nodes. Other runs give it among all
-    /// nodes, to agree with the results in stored files. If 10 of 100 nodes are down, and the rest
-    /// are reached:
-    ///
-    ///                   downCount   excludedCount   reachedShare
-    ///     an epidemic      10            10            100 %
-    ///     another run      10             0             90 %
+    /// rounds or until convergence, excludes the nodes that are down from that share. Other runs
+    /// exclude none, to agree with the results in stored files. If 10 of 100 nodes are down, and
+    /// the rest are reached, an epidemic has 90 / 90 = 100 %, and another run has 90 / 100 = 90 %.
     private mutating func addReach(from measurements: Measurements) {
         let ledger = measurements.ledger
 
-        // The legacy rules restart all nodes for the verdict, so none counts as down.
+        // Under the legacy rules `downCount` stays 0, even if the run was stopped before its nodes
+        // restarted.
         if !scenario.workload.hasLegacyConvergence {
             epidemic.downCount = ledger.nodeCount - ledger.liveCount
         }
@@ -249,6 +250,8 @@ public struct RunReport: Sendable {
 
         // In a partial run, a value that Maelstrom calls lost may merely be in flight.
         let lost = isPartial ? nil : workload.lost.first
+        // A value is *stranded* if dissemination has failed to deliver it. It may have stopped for
+        // good (`hasStopped`), but it may also be blocked by a fault or wait for a repair.
         let undelivered = states.incomplete.first(where: \.state.isStranded)?.value
         missingExample = lost ?? undelivered ?? states.incomplete.first?.value
 

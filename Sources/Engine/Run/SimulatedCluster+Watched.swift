@@ -21,6 +21,7 @@ extension SimulatedCluster: WatchedCluster {
     /// The number of newest values that a protocol's monitor may inspect in a snapshot.
     private static let maxMonitoredValues = 1_000
 
+    /// Returns what the dashboard draws, with the spreads of the `newest` most recent values.
     func snapshot(newest: Int) -> ClusterSnapshot {
         let inFlight = simulation.messagesInFlight(atMost: ClusterSnapshot.mostMessages)
         var snapshot = ClusterSnapshot(
@@ -69,8 +70,10 @@ extension SimulatedCluster: WatchedCluster {
         // next two steps may replace them, and the second takes priority.
         let broadcastProtocol = current.broadcastProtocol
 
-        // 1. The topology that the nodes of a protocol file (a protocol written in Python) are
-        //    observed to form.
+        // 1. For a protocol file (a protocol written in Python), try to recognize a topology, such
+        //    as a ring. It is inferred from the links that the nodes have chosen or, if they choose
+        //    none, from the links that their messages have used. Its neighbours stay on the map
+        //    only if step 2 finds no links, as when the nodes choose none.
         let isProtocolFile = broadcastProtocol.traits.file != nil
         if isProtocolFile {
             snapshot.ignoresTopology = broadcastProtocol.fileIgnoresTopology
@@ -80,10 +83,14 @@ extension SimulatedCluster: WatchedCluster {
             }
         }
 
-        // 2. The exact links that the protocol reports. For example, `hub` sends over a star
-        // whatever the scenario's topology is. If that is a star too, the reported links replace
-        // it, because they show which node is the hub at present. If it is a grid, the neighbours
-        // remain those of the grid. The links of a protocol file are taken in any case.
+        // 2. The links that the nodes have chosen at present, if the protocol reports any. They are
+        //    drawn in two cases:
+        //
+        // - The protocol is a file.
+        // - The protocol has a built-in topology `t` (its routing is `.own(t)`), and the scenario
+        //   has that same topology. For example, `hub` runs on a star, and its links show which
+        //   node is the hub at present. With any other topology in the scenario, the map keeps that
+        //   topology.
         guard let chosenLinks = snapshot.protocolState.links else { return }
         let runsOnOwnTopology = broadcastProtocol.routing == .own(current.overlay)
         if runsOnOwnTopology || isProtocolFile { snapshot.neighbors = chosenLinks }

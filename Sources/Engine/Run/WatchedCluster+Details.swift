@@ -51,8 +51,9 @@ extension WatchedCluster {
             }
             if hasArrived { return .counted }
 
-            // A value that is held up keeps costing messages, which must not be left out. Where a
-            // value's state cannot be known, as with real nodes, a cut is taken to hold it up.
+            // A value that is held up is unfinished too. But it may stay so for long, and keeps
+            // costing messages meanwhile. Leaving it out would hide that cost, so it counts. Where
+            // a value's state cannot be known, as with real nodes, a cut is taken to hold it up.
             let state = states.state(of: value)
             let isHeldUp = state.isStranded || (state == .unknown && hasActiveCut)
             return isHeldUp ? .counted : .spreading
@@ -63,10 +64,11 @@ extension WatchedCluster {
             of: traffic, isSinceChange: start > .zero, isOver: phase == .finished,
             hasSpread: { status(of: $0).hasSpread })
 
-        // `mean` gives the messages per value, and leaves `redundantCount`, the redundant copies
-        // per value, nil. The metrics then take the plain mean over all values. That will do unless
-        // values come one at a time: with one finished value and one that has just begun, it would
-        // be half the true figure. So in that case we supply a mean without the spreading values.
+        // `cost` now has the messages per value. Its `redundantCount`, the redundant copies per
+        // value, is optional: if it stays nil, the metric `settled-duplicates` divides all copies
+        // by all values. That is misleading if values come one at a time. With one finished value
+        // and one that has just begun, it gives half the true figure. So in that case, set a figure
+        // without such new values.
         let doValuesComeSingly = !current.workload.isConcurrent
         if phase == .operating, doValuesComeSingly {
             cost?.redundantCount = settledRedundantCount(of: traffic, status: status)
@@ -74,8 +76,8 @@ extension WatchedCluster {
         return cost
     }
 
-    /// Returns the redundant copies per value of `traffic`, without the values that are still
-    /// spreading and their copies; nil if no value remains.
+    /// Returns the redundant copies per value of `traffic`, without the *unsettled* values, whose
+    /// copies may still be arriving; nil if no value remains.
     private func settledRedundantCount(of traffic: TrafficCounts, status: (ValueID) -> CostStatus)
         -> Double?
     {
@@ -83,10 +85,13 @@ extension WatchedCluster {
         // taken out of the totals, and so counts even if it is still spreading.
         let log = watchLog.redundancy
 
-        // Redundant copies keep arriving after the last node has a value. If the clients' newest
-        // value counted at once, the mean would dip with each new value. So it counts only when the
-        // next has begun. If the clients are off (a `rate` of 0), no next value is due, and the
-        // newest could be left out for ever. It then counts as soon as it has spread.
+        // A spreading value is unsettled. So is the newest value, even if its status is `.counted`,
+        // because redundant copies keep arriving after the last node has a value. It settles when
+        // the next value begins. `newestOfClients` is that newest value, even if the user has
+        // broadcast it by hand.
+        //
+        // If the clients are off (a `rate` of 0), no next value is due. The newest value then
+        // settles as soon as it has spread.
         let doClientsBroadcast = current.workload.rate > 0
         let newestOfClients = doClientsBroadcast ? log.newestValues.last : nil
         let unsettled = log.newestValues.map(ValueID.init).filter { value in
@@ -115,8 +120,8 @@ extension WatchedCluster {
         let settledCount = isSimulated ? min(ledger.firstOpen, ledger.valueCount) : 0
         var ranges: [HeldRange] = []
         if settledCount > 0 {
-            // `firstOpen` moves only past values that all live nodes hold, so never past one that
-            // was not accepted. They all have the same holders, and the first can stand for them.
+            // All live nodes hold these values, and the ledger lists no node that is down as a
+            // holder. So the values have the same holders, and the first can stand for them all.
             ranges = [
                 HeldRange(values: 0...settledCount - 1, holders: ledger.holders(of: ValueID(0)))
             ]

@@ -36,7 +36,8 @@ extension WatchedRun {
 
         // Adds `lackingCount` missing deliveries of `value`, which include all its delayed ones.
         func add(_ value: IncompleteValue, lackingCount: Int) {
-            // Without an obstacle there is nothing to get around, and so no detour.
+            // A detour needs a fault that still lasts. Once the faults have ended, each delayed
+            // delivery shows as held up until it happens, even if a message is already bringing it.
             let reachable =
                 hasObstacles ? snapshot.valueStates.reachableNodes(of: value.entry) : NodeSet()
             let detourCount = value.delayedNodes.intersection(reachable).count
@@ -109,6 +110,8 @@ extension WatchedRun {
         let values = values.clamped(to: 0..<measurements.ledger.valueCount)
         return snapshot.valueStates.incomplete.compactMap { entry in
             guard values.contains(entry.value.index) else { return nil }
+            // Despite its name, `heldUpNodes` returns all delayed nodes, including those on a
+            // detour.
             let delayedNodes = measurements.deliveryLog?.heldUpNodes(
                 of: measurements.ledger.spread(of: entry.value), in: entry.state, at: now)
             return IncompleteValue(

@@ -18,9 +18,11 @@ extension WatchedRun {
             .filter(ledger.isAccepted).map(cluster.spread)
     }
 
-    /// Returns the accepted values in ascending ranges, where the same nodes hold all values of a
-    /// range. Apart from a first range of old values that all live nodes hold, only the newest
-    /// `limit` values are included.
+    /// Returns the accepted values as ascending ranges. All values of a range have the same
+    /// holders.
+    ///
+    /// In a simulation, the oldest values that all live nodes hold form the first range, however
+    /// many they are. Of the remaining values, only the newest `limit` are included.
     package func heldRanges(limit: Int) -> [HeldRange] { cluster.heldRanges(limit: limit) }
 
     /// The time of the next value if clients send values at a fixed interval that is long enough to
@@ -62,6 +64,7 @@ extension WatchedRun {
         (cluster as? SimulatedCluster)?.failureRumor(about: favorite, memory: memory)
     }
 
-    /// The messages of each node since topology, protocol, network or rate last changed.
+    /// Entry i has the numbers of messages that node i has sent and received. The counts start anew
+    /// when the topology, protocol, network or rate changes.
     public var loads: [NodeLoad] { cluster.watchLog.loads }
 }

@@ -20,7 +20,8 @@ package struct Script: Hashable, Sendable {
 
     /// The whole script, as a file stores it. Only this text counts for equality and hashing.
     package let text: String
-    /// The commands and the end as separate texts, each with its time, as `--do` takes them.
+    /// The parts of `text` that are commands or the end, one per entry and each with its time, for
+    /// listing them. Empty if the script has neither, or was created without this list.
     package let lines: [String]
     /// The commands in order.
     package var steps: [Step]
@@ -29,14 +30,16 @@ package struct Script: Hashable, Sendable {
     /// The number of events after which the run stops, even if more are due at its `end`; nil to
     /// run them all. A stored session may have ended between two events of one instant.
     package var lastEventCount: Int?
-    /// The time after which the run may assume that no command will end its faults; nil if the
-    /// script gives no such assurance.
+    /// The time of the last command, if the run may rely on there being no later one; otherwise
+    /// nil.
     ///
-    /// It is the time of the last step, unless the script has an `end`. A session of the dashboard
-    /// is saved with an `end`, and its user could have healed a fault at any time until then. To
-    /// behave as the session did, such a script has nil here.
+    /// Some runs wait until every node that can still get a value has it. Such a run needs to know
+    /// that no later command will heal a fault (see `hasFinalScriptedFaults`).
     ///
-    /// The code that replays a stored run may overwrite it, to match what that run assumed.
+    /// The initializer sets the time of the last step, or nil if the script has an `end`. A session
+    /// of the dashboard is saved with an `end`. Its user could have healed a fault at any time, so
+    /// its replay must not rely on a last command either. The code that loads a stored run may
+    /// reset this, for example to nil if the original run did not rely on it.
     package var finalCommandTime: Instant?
 
     package init(_ text: String, lines: [String] = [], steps: [Step], end: Instant?) {
@@ -87,9 +90,9 @@ extension Scenario {
     /// True if the script starts faults, and the run may treat them as permanent after the last
     /// command.
     ///
-    /// This concerns a run that broadcasts one value, and ends once the nodes that are not down
-    /// have it or cannot get it (`judgesLiveNodes`). After `kill 30%@0s`, such a run need not wait
-    /// for a restart. Other runs do not ask whether a fault is permanent.
+    /// Only a run that `judgesLiveNodes` asks this. Such a run broadcasts one value, and ignores
+    /// the nodes that are down. It ends when each other node has the value or can never get it.
+    /// After `kill 30%@0s`, it need not wait for a restart.
     package var hasFinalScriptedFaults: Bool {
         guard judgesLiveNodes, let script else { return false }
         let isLastCommandKnown = script.finalCommandTime != nil

@@ -2,15 +2,18 @@
 /// Python) computed in advance. Both save round trips to Python, and neither changes the result of
 /// a run.
 ///
-/// - A `Lookahead` *prefetches* the events of the whole cluster for the next stretch of time. It is
-///   preferred, but needs steady conditions, such as a constant latency.
-/// - A `NodeLookahead` *announces* only the next event of each node. It fills the gaps.
+/// - A `Lookahead` *prefetches*: it has the events of the whole cluster for the next stretch of
+///   time computed in one round trip. It is preferred, but needs steady conditions, such as a
+///   constant latency.
+/// - A `NodeLookahead` fills the gaps. It *announces* the next event of each node to the
+///   `ProtocolRunner`, which talks to Python. The runner adds these events to a request that it has
+///   to make anyway, and keeps their results until they happen.
 struct CombinedLookahead: Sendable {
     private var clusterLookahead = Lookahead()
     private var nodeLookahead = NodeLookahead()
 
-    /// Call this after each step. Returns true if the caller should now call `prefetch`. Otherwise,
-    /// it may announce events.
+    /// Call this after each step. Returns true if the caller should now call `prefetch`. If no
+    /// prefetch is due, this method may announce events instead.
     mutating func update(
         _ simulation: inout Simulation, _ nodes: inout SimulatedNodes, nextCommandTime: Instant,
         allowsNodeLookahead: Bool
@@ -20,12 +23,16 @@ struct CombinedLookahead: Sendable {
         // all announced events have happened.
         let areNodesAhead = simulation.now <= nodeLookahead.latestAnnouncedTime
 
+        // `Lookahead` calls a prefetch an *attempt*, because it may find no events. When one is
+        // due, `requestAttempt` returns true and sets `isAttemptPending`. It does so again on later
+        // calls, until `prefetch` clears the flag or the conditions are no longer steady.
+        //
         // 1. A prefetch became due at an earlier step, and must go on waiting. Announce nothing
         //    more, or the wait might never end.
         let isPrefetchWaiting = areNodesAhead && clusterLookahead.isAttemptPending
         if isPrefetchWaiting { return false }
 
-        // 2. If a prefetch is due, it happens now, or begins to wait.
+        // 2. A prefetch is due. If nodes are ahead, it stays pending, and step 1 makes it wait.
         let isPrefetchDue = clusterLookahead.requestAttempt(in: &simulation)
         if isPrefetchDue { return !areNodesAhead }
 

@@ -7,10 +7,12 @@
 /// *attempt*: `requestAttempt` says when to make one, and `prefetch` makes it. An attempt copies
 /// the whole run, so attempts that find few events become rarer.
 ///
-/// Progress is measured in `Simulation.eventCount`. The numbers below are tuned for speed, and do
-/// not change the result of a run.
+/// Two things are counted. The runner computes *calls* of the protocol's handlers.
+/// `Simulation.eventCount` counts events of all kinds, each of which may make any number of calls.
+///
+/// The numbers below are tuned for speed, and do not change the result of a run.
 struct Lookahead: Sendable {
-    /// The most events that one attempt looks for.
+    /// The most calls that one attempt looks for.
     private static let maxWantedCount = 4_096
 
     /// The `eventCount` at which the next attempt is due.
@@ -21,7 +23,7 @@ struct Lookahead: Sendable {
     private var backoff = 0
     /// True if `requestAttempt` has returned true, and `prefetch` has not been called since.
     private(set) var isAttemptPending = false
-    /// The number of events that the next attempt looks for.
+    /// The number of calls that the next attempt looks for.
     private var wantedCount = 256
 
     /// Returns true if an attempt is due and can succeed, and then sets `isAttemptPending`. If an
@@ -30,11 +32,13 @@ struct Lookahead: Sendable {
     mutating func requestAttempt(in simulation: inout Simulation) -> Bool {
         guard simulation.eventCount >= nextAttempt else { return false }
 
-        // On Maelstrom's network, the messages to a node queue in its `Inbox`, and all inboxes draw
-        // small delays from one random stream. A *busy* inbox, which is waiting to deliver a
-        // message, merely queues a new one. An idle inbox draws its delay at once, which changes
-        // the later draws of all others. We do not know yet what the handlers will send, so all
-        // inboxes must be busy. (The search stops when one falls idle. An ideal network has none.)
+        // On Maelstrom's network, the messages to a node queue in its `Inbox`. An inbox is *busy*
+        // while it waits to deliver a message, and otherwise *idle*. A new message merely joins the
+        // queue of a busy inbox. But an idle inbox draws a random delay for it at once. All inboxes
+        // share one random stream, so that draw changes the times of other events.
+        //
+        // We do not know yet what the handlers will send. So coming events are certain only while
+        // all inboxes are busy. An ideal network has no inboxes, and so always passes this test.
         let isSpanKnown = simulation.lookaheadSpan != nil
         isAttemptPending = isSpanKnown && simulation.inboxes.allSatisfy { $0.isBusy }
         if !isAttemptPending {
@@ -49,25 +53,25 @@ struct Lookahead: Sendable {
     mutating func prefetch(
         for cluster: SimulatedCluster, by runner: any ProtocolRunner, until limit: Instant
     ) {
+        // `certain.events` lists the calls, and `computedCount` is the number that were computed.
         let certain = cluster.certainEvents(atMost: wantedCount, until: limit)
         let computedCount = runner.prefetch(certain.events)
         isAttemptPending = false
 
-        // An attempt must yield `worthwhileCount` events to pay for the copy, which costs more in
-        // a larger cluster. Back off exponentially while attempts yield fewer.
+        // An attempt must yield `worthwhileCount` calls to pay for the copy, which costs more in a
+        // larger cluster. Back off exponentially while attempts yield fewer.
         let worthwhileCount = 6 + cluster.nodes.all.count / 32
         let maxBackoff = 256 * worthwhileCount
         backoff = computedCount >= worthwhileCount ? 0 : min(2 * backoff + 2, maxBackoff)
 
         // The runner stops early if a handler sets a timer or changes links. If it computed all
-        // events, look twice as far next time; otherwise, about twice as far as it got.
+        // calls, look twice as far next time; otherwise, about twice as far as it got.
         let hasComputedAll = computedCount == certain.events.count
         let baseCount = hasComputedAll ? wantedCount : max(computedCount, worthwhileCount)
         wantedCount = min(Self.maxWantedCount, 2 * baseCount)
 
-        // The next attempt comes after the simulation has passed the last computed event. The
-        // runner counts only calls of handlers, whereas `eventCount` counts the simulation's events
-        // of all kinds. `eventCountAfter` converts from the first count to the second.
+        // The next attempt comes after the simulation has passed the last computed call.
+        // `eventCountAfter[i]` is the simulation's `eventCount` once call i has been made.
         prefetchedEventCount =
             computedCount > 0 ? certain.eventCountAfter[computedCount - 1] : cluster.eventCount
         nextAttempt = prefetchedEventCount + backoff
@@ -92,7 +96,7 @@ extension Simulation {
         // On Maelstrom's network, messages wait for each other in the inboxes, so more is needed.
         // All nodes must run, and there must be no loss, faulty link or bandwidth limit.
         // `uniformLatency` is the `constantLatency` if the network has none of these, and otherwise
-        // nil. Other cases are left to `NodeLookahead`.
+        // nil.
         guard !outages.areAnyStopped, let latency = network.uniformLatency else { return nil }
         return latency - margin
     }

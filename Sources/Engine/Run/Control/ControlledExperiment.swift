@@ -14,8 +14,11 @@
 /// the user does, they return to a checkpoint before that command.
 ///
 /// `PairedRun` simulates the two sides, and groups their finished values into *samples*: one or
-/// more values that began together. It omits values that meet a fault. This type adds up the
-/// samples into a `ControlledResult`:
+/// more values that began together. It omits values that meet a fault, such as a partition. It
+/// keeps values that suffer only from a loss rate or from nodes that stay down, because omitting
+/// those would hide the failures of the more fragile setting.
+///
+/// This type adds up the samples into a `ControlledResult`:
 ///
 ///     runs.samples    0   1   2   3   4   5   6   7
 ///     latencies       ─────────▶|                       those that the live run has finished
@@ -24,9 +27,6 @@
 /// The *forecast* predicts the cost in messages. The values that the user has seen are too few for
 /// a steady count, so it takes the first few hundred values, whether the live run has reached them
 /// or not, or fewer if they take too much work to simulate (see `CostForecast`).
-///
-/// A loss rate and nodes that stay down do not count as faults here. Omitting the values that they
-/// delay would hide the failures of the more fragile setting.
 ///
 /// The result depends only on the commands up to the moment shown, so the experiment remains usable
 /// after any seek or command.
@@ -76,6 +76,8 @@ package struct ControlledExperiment: Sendable {
     ) -> ControlledResult {
         let now = history.run.now
         adoptCommands(of: history)
+        // A command at `now` would return to the newest checkpoint before `now`. Drop the older
+        // ones.
         checkpoints.discard(supersededAt: now)
 
         while isBehind(now, countsMessages: countsMessages), shouldContinue() {
@@ -86,7 +88,9 @@ package struct ControlledExperiment: Sendable {
         let finished = finishedSamples(in: history.run)
         var result = finished.result
 
-        // Until a sample has finished, the screen shows the first one as it spreads.
+        // So that the screen is not empty until a sample has finished, it shows the first sample as
+        // it spreads. The changed side then still lacks deliveries, which the result lists as
+        // pending.
         var shownSampleCount = finished.sampleCount
         if shownSampleCount == 0, let first = runs.samples.first {
             result.add(first, at: now)
@@ -133,8 +137,8 @@ package struct ControlledExperiment: Sendable {
         if let old = tally {
             // After a rewind, the tally may contain values that have not finished yet.
             let isFromFuture = old.lastDelivery > now
-            // `emptyResult` fixes the number of the first compared value, and uses 0 while none has
-            // begun. So an empty tally is made anew, in case one has begun since.
+            // An empty tally may date from before the first compared value began. Its result then
+            // has a placeholder for the number of that value (see `emptyResult`), so make it anew.
             let isEmpty = old.sampleCount == 0
             if isFromFuture || isEmpty { tally = nil }
         }
@@ -150,7 +154,8 @@ package struct ControlledExperiment: Sendable {
         return sum
     }
 
-    /// Returns a result without values, which begins at the first compared value if that has begun.
+    /// Returns a result without values. A result covers a range of value numbers, which starts at
+    /// `firstValue`: the number of the first compared value, or 0 until that value has begun.
     private func emptyResult(in run: WatchedRun) -> ControlledResult {
         var firstValue = 0
         if let first = runs.samples.first, first.start <= run.now {
@@ -165,14 +170,15 @@ package struct ControlledExperiment: Sendable {
         let hasPassedChange = !needsSteps(forValuesUpTo: change.start)
         guard hasPassedChange, !needsStepsForForecast else { return nil }
 
-        // Both numbers count from the start of `runs.samples`, and each sample has the totals of
-        // itself and all earlier samples.
+        // Both counts start at the first sample. A sample's `totals` are running totals, so only
+        // the last of the counted samples is needed.
         let count = max(shownSampleCount, runs.forecast.sampleCount)
         guard count > 0 else { return nil }
         let totals = runs.samples[count - 1].totals
 
-        // If clients send a fast stream of values, the totals skip the first ones, during which the
-        // traffic is still building up. So far there may be no others.
+        // In a fast stream of values, the traffic takes a while to build up. The samples of that
+        // warm-up add nothing to the running totals. If all samples so far are such, there is no
+        // cost to show.
         return totals.changed.valueCount > 0 ? totals : nil
     }
 

@@ -9,9 +9,13 @@ package struct ControlledResult: Hashable, Sendable {
     package struct Figures: Hashable, Sendable {
         /// The settings and the latencies.
         package fileprivate(set) var period: RunPeriod
-        /// The deliveries that have not happened: `pending` if their value is still spreading,
-        /// `heldUp` if it has stalled (it has long been still, but might move again), and `missing`
-        /// if it has stopped for good.
+        /// The deliveries that have not happened, by the state of their value:
+        ///
+        ///     pending    it is still spreading
+        ///     heldUp     it has *stalled*: it has long been still, but might move again
+        ///     missing    it has stopped for good
+        ///
+        /// `heldUp` does not imply a fault here. The compared values have met none.
         package fileprivate(set) var backlog = Backlog()
         /// True if some value that has made its last delivery reached a node by way of
         /// anti-entropy, rather than by the protocol's own forwarding alone.
@@ -25,7 +29,8 @@ package struct ControlledResult: Hashable, Sendable {
     package private(set) var values = ValueSet()
     /// The nodes at which they began.
     package private(set) var origins = NodeSet()
-    /// True if a node was down, on both sides, while some value spread.
+    /// True if a node was down while some value spread. Both sides get the same crashes, so this is
+    /// read from the changed side alone.
     package private(set) var hasDownNodes = false
     /// The values that the changed side has *given up*: they stopped or stalled before they had
     /// reached all nodes, and their records were closed.
@@ -87,8 +92,9 @@ extension ControlledResult.Figures {
     /// Adds the deliveries of one value up to `now`. The others go to the backlog.
     fileprivate mutating func add(_ record: ValueRecord, until now: Instant) {
         let start = record.acceptedAt ?? record.requestedAt
-        // The side has run ahead, so the record has the value's whole course, and `progressAt` is
-        // the time of its last delivery.
+        // The side has run ahead, so the record has the value's whole course. `progressAt` is the
+        // time of its last delivery. From that time on, the value is shown with its final outcome,
+        // even if the side gave it up only later.
         let isOver = record.progressAt <= now
 
         let latencies = isOver ? record.latencies : record.latencies.filter { start + $0 <= now }
@@ -110,9 +116,13 @@ extension ControlledResult.Figures {
 
     /// Records that a value, whose deliveries are in `period` already, has reached all live nodes.
     private mutating func addCompletion(of record: ValueRecord) {
-        // `period` keeps separate figures for *timely* values, which have met no fault, as is true
-        // of all compared values. Passing `[]` rather than nil as `timelyLatencies` counts the
-        // value as timely. Its single deliveries are not needed for those figures here.
+        // `period` keeps separate figures for *timely* values, which have met no fault. All
+        // compared values are timely. The argument `timelyLatencies` says two things:
+        //
+        //     nil       the value is not timely
+        //     a list    it is timely, and these latencies go into a histogram of timely deliveries
+        //
+        // A comparison does not need that histogram, so the list is empty.
         period.record(
             RunPeriod.Completion(value: record.value, latency: record.latencies.last ?? .zero),
             stableLatency: record.stableLatency, timelyLatencies: [])
@@ -125,9 +135,14 @@ extension ControlledResult.Figures {
 /// A backlog sorts the deliveries that have not happened into `pending`, `heldUp` and `missing`.
 /// Each method adds one value that `count` nodes lack to the group in its name.
 ///
-/// `Backlog.add` chooses the group from its arguments: `missing` if the value `hasStopped`, and
-/// otherwise `heldUp` for the delayed deliveries and `pending` for the rest. Its `detourCount` is
-/// for deliveries that go around a fault, which the compared values have not met.
+/// `Backlog.add` chooses the group from its arguments:
+///
+///     hasStopped   delayedCount   group
+///     false        0              pending
+///     false        count          heldUp
+///     true         ignored        missing
+///
+/// Its `detourCount` is for deliveries that go around a fault, and so is 0 here.
 extension Backlog {
     fileprivate mutating func addPending(_ count: Int) {
         add(lackingCount: count, delayedCount: 0, detourCount: 0, hasStopped: false)

@@ -7,12 +7,14 @@
 /// fault, they are omitted instead.
 ///
 /// The first samples form the `forecast`, from which the screen predicts the messages per value
-/// under each setting. It has *room* for more samples until it has 250 values, or until the sides
-/// have spent a fixed allowance of `work` (simulated events and messages) on it. The allowance is
-/// granted anew when work may have gone into values that do not count, so room can come back.
+/// under each setting. While the forecast has *room*, the sides are simulated ahead to fill it. It
+/// has room until it has 250 values, or until the sides have spent an allowance of `work`
+/// (simulated events and messages). After that, samples are made only as the user's clock needs
+/// them.
 ///
-/// Some members that only read are `mutating`, which keeps an unoptimized build from making
-/// temporary copies of the clusters.
+/// The allowance is granted anew after a command other than a broadcast, and after each sample of a
+/// *warm-up*, whose messages are not typical yet (`isInWarmUp`). A forecast that has run out of
+/// work then has room again.
 extension PairedRun {
     /// Values that began together, with their final records on both sides. If nodes batch, clients
     /// send values in bursts. A sample enters a comparison as a whole, so that no burst is split.
@@ -32,12 +34,14 @@ extension PairedRun {
 
     /// Takes all samples that have finished by `now`, the end of a slice of simulated time.
     mutating func collectSamples(at now: Instant) {
+        // Close the records of values that have long reached no new node, as stopped or stalled.
         changed.giveUpIdleValues(at: now)
         baseline.giveUpIdleValues(at: now)
         while !isHalted, takeSample(at: now) {}
 
         // The forecast is complete if it has no room left, or if no value is open and none is to
-        // come.
+        // come. If it gets room again, it is incomplete again, and the result has no costs until it
+        // is complete.
         if let oldestOpenRecord = changed.recorder.records.first {
             sampledUntil = oldestOpenRecord.requestedAt
             forecast.isComplete = !hasRoomInForecast
@@ -60,6 +64,9 @@ extension PairedRun {
         // cost of a sample keeps growing until a later value begins.
         let hasLaterValue = count < changed.recorder.records.count
         let hasWholeCost = hasLaterValue || !expectsRequests || now > start + Self.longestGap
+
+        // Values have *settled* once they have stopped spreading, and their last nodes have had the
+        // time to send their own batches.
         guard hasWholeCost, changed.hasSettled(count, at: now), baseline.hasSettled(count, at: now)
         else { return false }
 
@@ -87,8 +94,8 @@ extension PairedRun {
             for record in records.changed { totals.changed.add(record.cost) }
         }
 
-        // `sampleCount` marks where the forecast ends in `samples`, so it covers all earlier
-        // samples: those of the warm-up, and any that came while the allowance was used up.
+        // The forecast is the first `sampleCount` samples, without gaps. So if it has got room
+        // again, it also gains the samples that were made for the screen in the meantime.
         if hasRoomInForecast { forecast.sampleCount = samples.count + 1 }
         samples.append(Sample(records: records, totals: totals))
         valueCount += records.changed.count
@@ -118,15 +125,16 @@ extension PairedRun {
         mutating get {
             let phase = changed.cluster.simulation.phase
 
-            // If clients send requests at a rate, wait for the reads with which a run ends too:
-            // they count as operations in the messages per operation. Each side makes these reads
-            // itself, so both must have finished.
+            // The baseline copies the requests of the changed side, except for the *final reads*
+            // with which a run ends. Each side makes those on its own. If clients send requests at
+            // a rate, the final reads count in the messages per operation, so both sides must have
+            // finished.
             if changed.cluster.simulation.current.workload.isConcurrent {
                 return phase != .finished || baseline.cluster.simulation.phase != .finished
             }
 
-            // Otherwise only the clients' next request matters. The baseline has no clients, and
-            // merely repeats the requests of the changed side.
+            // Otherwise the final reads do not matter, and all other requests start on the changed
+            // side.
             return phase == .operating && changed.cluster.simulation.nextOperation != nil
         }
     }

@@ -45,8 +45,9 @@ struct PairedRun: Sendable {
     /// The time before which every value is in a sample or omitted. It is the start of the oldest
     /// value that is still open or, without such a value, the end of the latest slice.
     var sampledUntil = Instant.zero
-    /// The first samples, from which the screen predicts the messages per value on each side. It
-    /// takes samples until it has enough values, or has used up an allowance of `work`.
+    /// The first samples, from which the screen predicts the messages per value on each side. The
+    /// sides are simulated ahead to fill it, until it has enough values or they have used up its
+    /// allowance of `work`.
     var forecast = CostForecast()
 
     /// True if the runs will go no further: they have reached the `limit`, or a protocol file (a
@@ -101,8 +102,9 @@ struct PairedRun: Sendable {
         if changed.recorder.isRecording, work - workAtChange > Self.limit.work { isHalted = true }
     }
 
-    /// Does the first of four things that is due. A side's `run` returns false if it needs more
-    /// steps.
+    /// Goes through four stages, and returns early where a stage has to be continued by the next
+    /// call. A side's `run` does a bounded amount of work, and returns false if it has not reached
+    /// its target yet.
     private mutating func advance(through commands: [RunHistory.Entry]) {
         let nextCommand =
             commandCount < commands.count ? commands[commandCount].moment.instant : .distantFuture
@@ -153,9 +155,9 @@ struct PairedRun: Sendable {
             return
         }
 
-        // The command may start a value right now, as a broadcast does. So we can no longer claim
-        // that the forecast has all its values, or that the samples cover any time after now. The
-        // end of the slice works both out again.
+        // The command may start a value right now, as a broadcast does. The forecast may need that
+        // value, and `sampledUntil` must not be later than its start. The end of the slice works
+        // both out again.
         forecast.isComplete = false
         sampledUntil = min(sampledUntil, changed.cluster.now)
 
@@ -163,8 +165,9 @@ struct PairedRun: Sendable {
         if case .broadcast = command { return }
         if let counterpart = counterpart(of: command) { baseline.apply(counterpart) }
 
-        // The command may end a long partition, whose values were all omitted. Simulating them may
-        // have used up the forecast's allowance of work, and would keep later values out of it.
+        // Suppose that this command ends a long partition. The values of the partition were
+        // omitted, but simulating them has used up the allowance of work. The forecast would then
+        // take none of the values that follow. So each command that gets here renews the allowance.
         forecast.renewWorkAllowance(at: work)
 
         let isLastOfChange = commandCount == change.commands.upperBound
@@ -196,11 +199,11 @@ struct PairedRun: Sendable {
     /// Returns the command that gives the baseline the protocol that it should have, now that the
     /// changed side has switched its own; nil if the baseline has that protocol already.
     ///
-    /// Whatever the changed side switches to, the baseline should have the protocol from before the
-    /// measured `change`, with one exception. The dashboard switches anti-entropy on by itself at
-    /// the first fault, and that is not the change to be measured. So if the old protocol lacks
-    /// anti-entropy, and the changed side spreads by the same rule and has it, the baseline gets it
-    /// too. `ScenarioDifference` applies this rule.
+    /// `change.difference` chooses the baseline's protocol. Normally that is the protocol from
+    /// before the measured `change`. But if the changed side has added anti-entropy and kept its
+    /// rule of spreading, the baseline gets the anti-entropy too. The reason is that the dashboard
+    /// adds it by itself at the first fault. So adding anti-entropy is not measured, even if the
+    /// user does it.
     private mutating func protocolChangeForBaseline() -> LiveCommand? {
         let difference = change.difference(in: changed.cluster.current)
         let dueProtocol = difference.scenarios.baseline.broadcastProtocol

@@ -1,9 +1,13 @@
-/// Reads the trace of one side of a `ControlledExperiment`, and keeps a `ValueRecord` for each
-/// value that is broadcast while `isRecording`.
+/// Reads the trace of a simulated cluster, and keeps a `ValueRecord`, with latencies and costs, for
+/// each value that is broadcast while `isRecording`.
 ///
-/// Its owner, an `ExperimentArm`, passes every event to `fold` and keeps `conditions` up to date.
-/// `PairedRun` removes finished `records` from the front, and repeats the `requests` on the other
-/// side. In this type, "gossip" means anti-entropy, as opposed to the dissemination of new values.
+/// The records serve to measure the effect of a changed setting. Two copies of a cluster, the
+/// *sides*, get the same requests: one has the old setting, and one the new. Each side has a
+/// recorder. The recorder's owner passes every event to `fold`, keeps `conditions` up to date, and
+/// takes finished `records` from the front. The `requests` of the side with the new setting are
+/// repeated on the other side.
+///
+/// In this type, "gossip" means anti-entropy, as opposed to the dissemination of new values.
 ///
 /// `index(of:)` and `isGossip` only read. They are `mutating` for speed: a mutating method works in
 /// place, whereas an unoptimized build may copy the whole recorder to call any other method.
@@ -92,6 +96,8 @@ struct ValueRecorder: Sendable {
             records.append(record)
         }
 
+        // Each side makes its own final reads, so they must not be repeated on the other side. They
+        // still count as operations, for the messages per operation.
         let isFinalRead = haveClientsStopped && operation.action == .read
         if !isFinalRead { requests.append((instant, operation)) }
         if !records.isEmpty { records[records.count - 1].cost.operationCount += 1 }
@@ -106,6 +112,8 @@ struct ValueRecorder: Sendable {
         if let start = records[index].acceptedAt {
             records[index].latencies.append(instant - start)
             // A node counts as reached by gossip if any hop on the value's path to it was gossip.
+            // `source` is nil if no other node sent the value, as when a node loads it from its
+            // disk. There is no new sender then, so the node's own earlier path is looked up.
             let sender = source ?? node
             let isByGossip = isCarrierGossip || records[index].reachedByGossip.contains(sender)
             if isByGossip { records[index].reachedByGossip.insert(node) }
@@ -119,14 +127,14 @@ struct ValueRecorder: Sendable {
         records[index].stableLatency = checker.stableLatency(ofComplete: value)
     }
 
-    /// Adds a message to the cost of a value:
+    /// Adds a message to the cost of at most one value:
     ///
-    ///     the message disseminates     it is charged to
-    ///     no value (gossip, say)       the newest value
-    ///     a value without a record     no value
-    ///     a value with a record        that value; in a stream, the newest value
+    /// * A message that disseminates no particular value, such as gossip, is charged to the newest
+    ///   record.
+    /// * A message that disseminates a value is charged to that value's record, or in a stream to
+    ///   the newest record. If the value has no record, the message is not counted.
     ///
-    /// For a batch, its first value decides.
+    /// A batch is treated as if it carried only its first value.
     private mutating func charge(_ content: Message.Content) {
         let newest = records.count - 1
         guard newest >= 0 else { return }
@@ -139,9 +147,9 @@ struct ValueRecorder: Sendable {
         // taken. It is no cost of the present records, not even in a stream.
         guard let index = index(of: value) else { return }
 
-        // In a stream, a few values happen to be first in most batches, so the costs of single
-        // values would be erratic. Charging the newest value counts the messages by their time of
-        // sending, which is steady.
+        // The first value of a batch pays for the whole message, and the others pay nothing. In a
+        // stream, that would make the costs of single values erratic. Charging the newest value
+        // counts the messages by their time of sending, which is steady.
         records[conditions.isStream ? newest : index].cost.messageCount += 1
     }
 

@@ -4,9 +4,17 @@ package typealias Goal = Condition
 /// The judging of a condition, such as `max <= 500`, over runs with several seeds. It takes two
 /// steps:
 ///
-///  1. `Quantity.estimate(in:)` sums up the runs in one *typical value* for each side: a mean, a
-///     median or a percentile. A `MeanEstimate` holds it, often with a confidence interval.
-///  2. `limitRatio` says how near those estimates are to meeting the goal.
+/// 1. `Quantity.estimate(in:)` sums up the runs in one *typical value* for each side of the
+///    condition: a mean, a median or a percentile. A `MeanEstimate` holds it, often with a
+///    confidence interval.
+/// 2. `limitRatio` says how near those estimates are to meeting the goal.
+///
+/// An estimate is in one of three states:
+///
+///     count     mean       typicalValue   meaning
+///     0         nil        not used       not measured, which fails the goal
+///     above 0   nil        infinity       for example, the time for a value that never arrives
+///     above 0   a number   that number    an ordinary result
 extension Condition {
     /// The metric on the left side.
     package var metric: Metric { quantity.metric }
@@ -36,6 +44,7 @@ extension Condition {
         -> Double
     {
         let left = estimate(quantity)
+        // A fixed limit such as 500 becomes an estimate too: the mean of that one number.
         let right =
             switch bound {
             case .number(let number): MeanEstimate(meanAllowingInfinity: [number])
@@ -110,21 +119,20 @@ extension Quantity {
             // `judged` picks a variant of a latency in which a missing delivery is infinitely late.
             run.value(of: run.judged(operand))
         }
+        // The method `Quantity.value(from:)` reads each operand with this closure, and combines
+        // them.
         return value { readOperand($0) }
     }
 }
 
-/// A goal reads an estimate in one of three states:
-///
-///     count     mean       meaning
-///     0         nil        not measured, which fails the goal
-///     above 0   nil        infinite, such as the time for a value that never arrives
-///     above 0   a number   that number
+/// The three states of an estimate, as in the table at the top of this file.
 extension MeanEstimate {
     /// Creates the 95th percentile of the times until all nodes knew of a crash.
     ///
-    /// Without a crash, nothing was detected late, so the result is 0 and meets an upper limit. The
-    /// percentile is stored as a sample of one number, and so counts as measured even then.
+    /// `times` is empty if a caller lists the crashes of runs that had none. Nothing was detected
+    /// late then, so the result is a measured 0, which meets an upper limit.
+    /// `Quantity.estimate(in:)` is stricter: if a run has no detection time, it returns "not
+    /// measured" without calling this.
     package init(detectionTimes times: [Double]) {
         let p95 = times.isEmpty ? 0 : times.sorted()[(times.count - 1) * 95 / 100]
         self.init(withoutInterval: p95, count: 1)

@@ -13,24 +13,33 @@
 /// The latencies come in families, with one metric for each quantile. In this file, `share` always
 /// means that quantile: 0.5 for the median, and 1 for the maximum.
 ///
-///     family           the time until                          a miss is         its variant
-///     untilAll         all live nodes have a value             infinitely late
-///     untilNearlyAll   99 % of them have it                    infinitely late
-///     latency          the same as for `untilAll`              left out          `untilAll`
-///     stable           clients' reads keep showing a value     left out          made below
-///     delivery         one node has a value                    left out          made below
+/// Two families count a miss as infinitely late, and so need no variant:
 ///
-/// Two single metrics also leave misses out, and get variants below: `deliveryMean`, and `rounds`,
-/// the gossip rounds until convergence.
+///     untilAll         the time until all live nodes have a value
+///     untilNearlyAll   the time until 99 % of them have it
+///
+/// Three families leave misses out, so `variantsWithMisses` has a variant for each:
+///
+///     latency          like `untilAll`, but only over the values that reached all live nodes
+///     stable           the time until clients' reads keep showing a value
+///     delivery         the time until one node has a value
+///
+/// Two single metrics also leave misses out and have variants: `deliveryMean`, and `rounds`, the
+/// gossip rounds until convergence.
 extension Metric {
     /// Returns true if two reaches differ by at most 1 % of the larger.
     package static func isSameReach(_ one: Double, _ other: Double) -> Bool {
         min(one, other) >= 0.99 * max(one, other)
     }
 
-    /// True if a goal on this metric already demands some reach, so that the second defence is not
-    /// needed. This goes by the metric alone, whether the goal is for the end of a run or not.
+    /// True if a goal on this metric is taken to demand some reach, so that the second defence is
+    /// skipped.
+    ///
+    /// The time of the goal is not considered, although the first defence works only at the end of
+    /// a run. So a goal on `latency` at an earlier instant has neither defence.
     package var boundsReach: Bool {
+        // `ofReach` has counts of nodes and values, such as `reached`. `coverageColumns` has the
+        // time, the rounds and the messages until 90 % or 95 % of the live nodes have a value.
         if Self.ofReach.contains(self) || Self.coverageColumns.contains(self) { return true }
 
         // These metrics leave misses out, but a goal on them does not: at the end of a run with
