@@ -2,12 +2,20 @@ import Engine
 
 /// The line below the map that explains the colours, digits or marks of the arrival times.
 ///
-/// Arrivals on time have six blue colours, which divide the time from 0 to `blueSpan`, by when the
-/// value should have reached all nodes. Arrivals that a fault has made late have four orange
-/// colours. A terminal with too few colours (the `form` says which kind it is) shows text instead:
+/// Arrivals on time have six blue colours. These cover the time from 0 to `blueSpan`, by when the
+/// value should have reached all nodes. Their ranges are unequal. With a `blueSpan` of 800 ms:
 ///
-/// - A node of one cell shows the index of its colour as a *digit*: 0 to 5, or 6 to 9 if late.
-/// - A larger node gets a *mark* such as `+4`, which counts eighths of `blueSpan` (`markUnit`).
+/// ```
+/// colour   0      1        2         3         4         5
+/// ms       0-50   50-150   150-250   250-350   350-550   550-850
+/// ```
+///
+/// Arrivals that a fault has made late have four orange colours, 6 to 9. A terminal with too few
+/// colours shows text instead. The parameter `form` chooses between colours and text.
+///
+/// - A node of one cell shows the number of its colour as a *digit*.
+/// - A larger node gets a *mark*, which gives its time in steps of `markUnit`, an eighth of
+///   `blueSpan`. Above, that is 100 ms, so the mark `+4` means about 400 ms.
 ///
 /// Each legend comes in several versions, longest first, and the caller takes one that fits. A
 /// version has a part for the arrivals on time, and perhaps a part for the late ones.
@@ -136,8 +144,8 @@ extension ArrivalMap {
             withoutHeading: [.joining([shortest, briefLate]), shortest])
     }
 
-    /// Returns `latency digits: 3 = 1.0 s, 4-5 more`. In a large tree, it returns `digit: hop`
-    /// instead, whatever the heading.
+    /// Returns `latency digits: 3 = 1.0 s, 4-5 more`, where "4-5 more" says that the digits 4 and
+    /// 5 mean more time than that. In a large tree, returns `digit: hop`, whatever the heading.
     private func onTimeDigits(_ heading: String, _ form: ArrivalScale) -> StyledText {
         if let hops {
             // From hop 10 on, letters take the place of digits.
@@ -145,8 +153,8 @@ extension ArrivalMap {
             return .faint(lastHop < 10 ? "digit: hop" : "digit: hop (A = 10)")
         }
 
-        // With a `markUnit` of 100 ms, the digits 1, 2 and 3 mean about 100, 200 and 300 ms, so one
-        // example explains them. "4-5 more" says that the digits 4 and 5 mean later than that.
+        // The range of colour 3 is centred on three times `markUnit`: in the table at the top,
+        // 250-350 ms is centred on 300 ms. The wider ranges of 4 and 5 follow no such rule.
         return .faint(heading) + Self.digitEntry(3, "\((markUnit * 3).brief), 4-5 more", form)
     }
 
@@ -216,8 +224,9 @@ extension ArrivalMap {
     /// The times at which the first and the last orange colour begin; nil if no arrival was late.
     private var lateTimes: ClosedRange<TimeSpan>? {
         guard let start = firstLateTime, let lastBound = Self.orangeBounds.last else { return nil }
-        // A bound counts sixteenths of `blueSpan` from the first late arrival. With a span of
-        // 800 ms, the last bound, 14, lies 700 ms after that arrival.
+        // The last orange colour begins 14/16 of `blueSpan` after the first: `lastBound` is 14, and
+        // `partsPerSpan` is 16. With a span of 2.6 s, that is just over 2.2 s after `start`. A
+        // `start` of 4.8 s then gives the legend `late: 4.8 s ████ over 7.0 s`.
         let offset = TimeSpan.microseconds(blueSpan.microseconds * lastBound / Self.partsPerSpan)
         return start...(start + offset)
     }

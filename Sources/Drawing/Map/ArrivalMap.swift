@@ -6,8 +6,17 @@ package import Engine
 /// values take the expected time.
 ///
 /// A colour is given as its `colorIndex` into `Style.heard`, the styles with those backgrounds: 0
-/// to 5 are blue, and 6 to 9 orange. Each stands for a range of times; see `blueBounds`. Terminals
-/// with few or no colours show the index as a digit. The parameters called `form` say which.
+/// to 5 are blue, and 6 to 9 orange. Each stands for a range of times; see `blueBounds`.
+///
+/// Not every terminal has ten such colours. So a cell can show its index in three *forms*, which
+/// are the cases of `ArrivalScale`:
+///
+/// ```
+/// form              terminal       text        background if on time   if late
+/// .colors           many colours   none        its own blue            its own orange
+/// .digitsOnColors   few colours    the index   the first blue          the first orange
+/// .digits           no colours     the index   none                    reverse video
+/// ```
 ///
 /// The finished map shows the value's whole history: where it started, where a partition delayed
 /// it, and where a *repair* delivered it. A repair is an exchange that brings nodes the values
@@ -148,8 +157,8 @@ package struct ArrivalMap: Hashable, Sendable {
 
     // MARK: The colours, digits and marks of nodes
 
-    /// Returns the arrival time at a node as an index into `ArrivalColor.all`; nil if the value has
-    /// not arrived.
+    /// Returns the arrival time at a node as an index into `Style.heard`; nil if the value has not
+    /// arrived.
     func colorIndex(at node: Int) -> Int? {
         guard let time = times[node] else { return nil }
 
@@ -195,7 +204,8 @@ package struct ArrivalMap: Hashable, Sendable {
         return cell
     }
 
-    /// The unit in which `mark(at:)` counts. In the example at `blueBounds`, it is one hop.
+    /// The unit in which `mark(at:)` counts. In a small cluster, `blueSpan` allows for 8 hops, so
+    /// an eighth of it is about one hop: 100 ms of a span of 800 ms.
     var markUnit: TimeSpan { .microseconds(max(1, blueSpan.microseconds / 8)) }
 
     /// Returns the arrival time at a node as a short text to write beside it: `+3` after about
@@ -213,12 +223,12 @@ package struct ArrivalMap: Hashable, Sendable {
 
     // MARK: Cells
 
-    /// Returns a cell with the colour or digit for `colorIndex`.
+    /// Returns the cell for `colorIndex`, as in the table of forms at the top.
     static func cell(colorIndex: Int, _ form: ArrivalScale) -> Cell {
         if form == .colors { return Cell(glyph: " ", style: Style.heard[colorIndex]) }
 
-        // A terminal without colours shows all `heard` styles in reverse video. Only late cells get
-        // such a style there, so that they stand out as a region.
+        // A digit on time has no background in the form `.digits`, so it gets the plain `.label`
+        // style. A late digit gets a `heard` style, which such a terminal shows in reverse video.
         let isPlainDigit = form == .digits && colorIndex < blueCount
         let style = isPlainDigit ? .label : ground(colorIndex: colorIndex, form)
         return Cell(glyph: GlyphSet.digits[colorIndex], style: style)

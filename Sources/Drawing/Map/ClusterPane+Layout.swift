@@ -63,17 +63,22 @@ extension ClusterPane {
         input.added = overlay.addedArcs
     }
 
+    /// True if the nodes choose their own peers, and have too many links to draw them all. The map
+    /// then shows one *mesh*: the links between the selected node and its peers.
     private var drawsOnlyLinksOfSelectedNode: Bool { snapshot.showsOneMesh }
 
-    /// Returns each node's place in the tree, counted level by level; empty to use its index.
+    /// Returns each node's *rank*, which is its place in the tree, counted level by level. An empty
+    /// result means that each node's index serves as its rank.
     ///
-    /// The two differ once the user has removed a node. Without node 1 of four, the others have the
-    /// indices 0, 1 and 2, but keep the places 0, 2 and 3. Edits to the topology refer to nodes by
-    /// these original numbers, hence the name `editNumber`.
+    /// Rank and index differ once the user has removed a node. Without node 1 of four, the others
+    /// have the indices 0, 1 and 2, but keep the ranks 0, 2 and 3. `editNumber` returns that rank.
     private func treePlaces(in overlay: Overlay, nodeCount: Int) -> [Int] {
-        // A topology from which a node was removed is made for one number of nodes, its
-        // `fixedNodeCount`. If that is nil, no node was removed. If it is another number, as may
-        // happen with a cluster of real processes, the edits are not about these nodes.
+        // Removing a node fixes the size of a topology. So `fixedNodeCount` tells three cases
+        // apart:
+        // - Nil: no node was removed, and the indices are the ranks.
+        // - `nodeCount`: the ranks come from the topology.
+        // - Another number: the topology does not describe these nodes, so the indices must do.
+        //   This can happen with real processes, whose number the topology does not control.
         guard overlay.fixedNodeCount == nodeCount else { return [] }
         return (0..<nodeCount).map { overlay.editNumber(of: NodeID($0)) }
     }

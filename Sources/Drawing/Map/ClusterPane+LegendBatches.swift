@@ -28,6 +28,16 @@ extension ClusterPane {
     }
 
     /// Returns the entries for batches that are not empty, and for the values queued at a node.
+    ///
+    /// A batch that carries the value in focus is in colour, and other batches are grey. Below,
+    /// `[3]*` stands for a sample in colour. The first case that applies gives the best entry:
+    ///
+    /// ```
+    /// no focus              [3] batch of 3
+    /// one value at a time   [3]* batch of 3  (3) queued
+    /// no queues to show     [3] batch  [3]* with value 5
+    /// otherwise             [3] batch  [3]* with value 5  (3) queued
+    /// ```
     private func loadedBatchEntries(in layout: ClusterLayout) -> [StyledText] {
         let look = expectedBatchLook(in: layout)
         let sample = StyledText.label(
@@ -36,17 +46,16 @@ extension ClusterPane {
         // The square `■` shows no size, so the words then name none either.
         let long = look.mayShrinkToSquare ? short : sample + .faint(" batch of 3")
 
-        // Without a focus: `[3] batch of 3`, or else `[3] batch`.
         guard let value = focus?.value else { return [long, short] }
         if hasOneValueAtATime { return Self.entriesForOneValue(shortest: short) }
 
-        // With a focus, the best entry shows both styles: `[3] batch  [3] with value 5`.
+        // `bothStyles` has the grey sample and the one in colour. `long` and `short` are grey.
         let bothStyles = StyledText.joining(
             [short, Self.focusSample + .faint(" with value \(value)")])
         let entries = [bothStyles, long, short]
         guard mayShowQueues(in: layout) else { return entries }
 
-        // The same three, followed by `(3) queued`, and then the shorter two without it.
+        // Try each wording with `(3) queued` first, and then `long` and `short` alone.
         return entries.map { .joining([$0, Self.queueEntry]) } + [long, short]
     }
 
@@ -104,15 +113,15 @@ extension ClusterPane {
         let bare = "3\(smallRightArrow)"
         let topology = snapshot.drawnOverlay.base
 
-        // The `heap` topology is the only tree with links from the leaves back up. With nodes of
-        // three columns (`n10`), it is special-cased to get brackets and no square. With any other
-        // width, it follows the general rules below.
+        // A shortcut for the `heap` topology, a tree of one-way links, when its nodes are just wide
+        // enough for a name such as `n10`. The general rules below give the same result.
         let isHeap = topology.hasLinksOutsideTree
         let nameColumns = 3
         if isHeap && layout.size.columns == nameColumns { return BatchLook(sized: bracketed) }
 
-        // Nodes that are only one row high suggest a crowded picture, in which links are short. But
-        // if nodes are grouped in frames, such as data centres, lines join only the frames.
+        // Nodes that are only one row high suggest a crowded picture, in which links are short.
+        // Nodes in frames, such as data centres, are an exception. Their lines run between the
+        // frames, so the size of a node says nothing about the length of a line.
         let hasShortLinks = layout.size.rows == 1 && snapshot.showsLinks && !layout.isGrouped
         guard hasShortLinks else { return BatchLook(sized: bracketed) }
 

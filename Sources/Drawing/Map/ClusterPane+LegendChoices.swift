@@ -33,8 +33,9 @@ extension ClusterPane {
         //     -8 lacks 8 values  [3] batch of 3  ◆ gossip
         //     -8 lacks 8  [3] batch of 3  ◆ gossip
         //
-        // The sign is not worth shortening both numbers to their tersest wording, or to one as
-        // narrow. (`tersestColumns` includes the gap even if there are no counts.)
+        // Readable numbers matter more than the sign. So the sign is added only to choices that are
+        // wider than `tersestColumns`: the shortest count, a gap, and the shortest batch entry. The
+        // same formula serves if there are no counts, whose width is then 0.
         let tersestColumns = shortCount.columns + LegendRow.gapColumns + shortBatch.columns
         let allButTersest = choices.filter { $0.columns > tersestColumns }
         let withAntiEntropy = allButTersest.each(followedBy: antiEntropyEntries)
@@ -48,14 +49,15 @@ extension ClusterPane {
         return values.legends
     }
 
-    /// Returns true unless the picture is one of two kinds that need no entry for batches.
+    /// Returns false for the two kinds of picture that hide batches. The protocol is not checked
+    /// here, because `batchEntries` is empty for a protocol that sends no batches.
     private func explainsBatches(in layout: ClusterLayout) -> Bool {
         // In a territory, the nodes are patches of colour without links.
         if layout.isTerritory { return false }
 
-        // Without latency, a batch is never in flight. If the pane `hasFastLinks`, it shows trails,
-        // the paths of messages that have already arrived, and the legend explains those. Any other
-        // pane keeps the entry, whatever the latency.
+        // Without latency, a batch arrives at once, and can be seen only as a *trail*, the path
+        // that it took. A pane with `hasFastLinks` explains trails in place of batches. A pane
+        // without that flag has no such replacement, so it keeps the entry for batches.
         let hasNoLatency = snapshot.scenario.network.meanLatencies.upperBound == .zero
         let leavesOnlyTrails = hasFastLinks && hasNoLatency
         return !leavesOnlyTrails
@@ -90,8 +92,10 @@ extension ClusterPane {
         let meshParts: [StyledText] = mesh.isEmpty ? [.empty] : mesh
         let starts = meshParts.each(followedBy: [markedNodes])
 
-        // Only the two best wordings of the start are tried with an ending. If none of those
-        // fits, the messages go unexplained, and then the mesh too.
+        // The choices, best first:
+        // 1. `withEndings`: mesh, marked nodes and an ending. Only the two best starts are tried.
+        // 2. `starts`: mesh and marked nodes.
+        // 3. The marked nodes alone.
         let allEndings = endings(messages: messages, repair: repair, in: layout)
         let withEndings = starts.prefix(2).each(followedBy: allEndings)
         return withEndings + starts + [markedNodes]

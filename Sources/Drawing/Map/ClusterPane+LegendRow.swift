@@ -45,8 +45,9 @@ extension ClusterPane {
 
     /// Returns a scale with as many entries as fit; empty if nothing has room.
     func scaleWithEntries(of layout: ClusterLayout, in row: LegendRow) -> StyledText {
-        // The best wording for the numbers may include `◆ gossip`, the sign of a repair, which is
-        // recognized by its style. The symbols must not explain that sign a second time.
+        // The sign of a repair, `◆ gossip`, must not be explained twice. If the best wording for
+        // the numbers has that sign, which its style reveals, the symbols leave it out. If only a
+        // wording without the sign then fits, no entry explains the sign.
         let numbers = numberChoices(in: layout)
         let numbersExplainRepair = numbers.first?.spans.contains { $0.style == .repair } ?? false
         let symbols = symbolChoices(in: layout, includingRepair: !numbersExplainRepair)
@@ -69,13 +70,15 @@ extension ClusterPane {
         }
         let choices = row.fittingBesideHeading(withSets) + symbols
 
-        // A row picks its entry first, and leaves room only for the shortest scale that it has. So
-        // taking the short scales away protects the longer ones from being crowded out.
+        // `text(withFirstOf:)` lets the entry take all the room but that of the shortest scale. A
+        // long entry could thus force a very short scale. To prevent that, remove the scales that
+        // are too short to be acceptable.
         var scales = row.scales
         let hasValueCrossedHealedPartition = crossing != nil
         if hasValueCrossedHealedPartition {
             // The symbols explain the repair that brought the value across, which is worth more
-            // than the heading. So the scales without a heading stay, except for the tersest.
+            // than the heading. So only the very shortest scale is removed. That is one such as
+            // `████ late`, which explains just some of the colours.
             scales.withoutHeading = Array(scales.withoutHeading.dropLast())
         } else {
             // Ordinary symbols get only the room that a scale with a heading leaves.

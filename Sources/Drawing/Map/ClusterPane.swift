@@ -219,9 +219,9 @@ package struct ClusterPane {
 
     /// Returns the way in which `layout` shows arrival times: `scale`, with one exception.
     ///
-    /// A territory uses `colors` even on a terminal with few colours, whose `scale` is
-    /// `digitsOnColors`. Such a terminal shows darker shades as patterns of dots. These look patchy
-    /// around a name, but a territory has no names.
+    /// A terminal with few colours draws the darker shades of `.colors` as patterns of dots. The
+    /// dots look patchy around a node's name, so such a terminal has the `scale` `.digitsOnColors`,
+    /// which needs no shades. A territory has no names, so it can use `.colors` after all.
     func scale(in layout: ClusterLayout) -> ArrivalScale {
         scale == .digitsOnColors && layout.isTerritory ? .colors : scale
     }
@@ -230,13 +230,15 @@ package struct ClusterPane {
     /// link. Without it, a repair would be easy to miss.
     private static let repairLingerHops: Int64 = 4
 
-    /// The anti-entropy messages to draw: those that are bringing the value in focus to a node that
-    /// lacks it, and those that have recently done so.
+    /// The *repairs* that get a dotted path. A repair is a message that brings a node values which
+    /// it has missed. Listed are those that are bringing the value in focus to a node that lacks
+    /// it, and those that have recently done so.
     var repairPaths: [(source: NodeID, destination: NodeID)] {
         guard let focus else { return [] }
-        // A protocol may repair only some values, such as the recent ones. Those messages follow
-        // the links, and are drawn like any others. If the protocol has anti-entropy as well, the
-        // scope of its `repair` is `.allValues`, so its paths are drawn.
+        // Anti-entropy may send between any two nodes, so it needs paths. A partial repair, such as
+        // retries, sends over links that already have lines. The `scope` tells the two apart: only
+        // a protocol with anti-entropy has `.allValues`. If a protocol has both, every message that
+        // counts as a repair gets a path, even along a link.
         if let repair = snapshot.scenario.broadcastProtocol.repair, repair.scope != .allValues {
             return []
         }

@@ -2,11 +2,27 @@ package import Engine
 
 /// The links that the map draws for a snapshot.
 ///
-/// An `Overlay` is a topology. The user sets one in the scenario, and the snapshot's `overlay` is
-/// usually that one. But a "protocol file", a protocol that the user has written, may send wherever
-/// it likes, and so may real nodes. The engine therefore watches the links that they use. If these
-/// form another topology that it knows, such as a star, that is the `observedOverlay`, and it takes
-/// the place of the user's in `overlay`.
+/// An `Overlay` is a topology. The user sets one in the scenario. But a "protocol file", a protocol
+/// that the user has written, may send wherever it likes. So may real nodes, which are external
+/// programs. The engine therefore watches the links that they use. If these form another topology
+/// that it knows, such as a star, that is the `observedOverlay`.
+///
+/// ```
+/// topology       its adjacency lists   meaning
+/// overlay        neighbors             the observed topology, or else the user's
+/// drawnOverlay   drawnLinks            the same, unless the protocol reports a hub or links
+/// ```
+///
+/// The flags with similar names answer different questions:
+///
+/// ```
+/// hasChosenLinks     Does a protocol file report its own links?
+/// hasVolatileLinks   Does it report links that form no known topology?
+/// ignoresTopology    Do the nodes disregard the neighbours that they were given?
+/// ignoresLinks       Would the links of `overlay` mislead, if the map drew them?
+/// showsLinks         Does the map draw any links?
+/// isTopologyUnused   Is the topology in the settings without effect?
+/// ```
 extension ClusterSnapshot {
     /// True if the topology is a complete graph so large that `neighbors` has only empty lists.
     package var hasImplicitLinks: Bool {
@@ -23,11 +39,13 @@ extension ClusterSnapshot {
     /// that still lists it as a peer then has a dead link.
     func isStalePeer(_ node: NodeID) -> Bool { hasChosenLinks && nodeStates[node.index] == .down }
 
-    /// True if values do not follow the links of `overlay`, so that drawing those would mislead.
+    /// True if the map must leave out the links of `overlay`, because values do not follow them.
+    /// False if reported or observed links of a protocol file replace them anyway.
     package var ignoresLinks: Bool {
         switch scenario.broadcastProtocol.routing {
         case .given:
-            // The protocol is given the user's topology, and a built-in protocol follows it.
+            // The protocol is given the user's topology, and a built-in protocol follows it. Real
+            // nodes may not, but their `neighbors` then hold the links that they do use.
             guard runsProtocolFile else { return false }
 
             // A file may never read the neighbours that it is given. That misleads only if the map

@@ -23,10 +23,11 @@ extension ClusterLayout {
     /// edges. A lower picture gives those cells to the links (see `Region.hasMargins`).
     private static let minRowsForMargins = 24
 
-    /// The most columns of a node with a value set that may have short links in a small cluster.
-    /// A wider node shows more of its set, but fits only if its links have room for messages.
+    /// A wider node shows more of its value set, but leaves shorter links. Two limits settle that
+    /// trade-off. Up to these widths, in columns, a node may have a narrow gap around it. A wider
+    /// node needs a gap with room for messages. The first limit is for small clusters.
     private static let widestWithShortLinks = 9
-    /// The most columns of a node with a value set that may be close to the next leaf of a star.
+    /// The second limit is for the star of a larger cluster.
     private static let widestCloseLeaf = 7
 
     /// Returns the layout of a topology with a fixed outline; nil if nodes of this size do not fit.
@@ -91,17 +92,24 @@ extension ClusterLayout {
     }
 
     /// Returns the gap for nodes with value sets. As a rule, they are worth their size only if the
-    /// links stay long enough to watch messages move. The exceptions accept a narrow gap.
+    /// links stay long enough to watch messages move. The first case that applies decides:
+    ///
+    /// ```
+    /// small cluster   a narrow gap for nodes of up to 9 columns, else room for messages
+    /// tree            a narrow gap at the sides, and room for messages above and below
+    /// star            a narrow gap for nodes of up to 7 columns, else room for messages
+    /// any other       room for messages
+    /// ```
     private func requiredGapOfValueSets(in outline: Overlay.Outline) -> NodeGap {
         let roomForMessages: NodeGap = (columns: Self.messageColumns, rows: 2)
         let narrowGap: NodeGap = (columns: 1, rows: 1)
 
-        // A small cluster shows its value sets even at the price of short links.
         if positions.count <= Self.largestSmallCluster {
             return size.columns <= Self.widestWithShortLinks ? narrowGap : roomForMessages
         }
 
-        // No link runs between the nodes of a tree's layer, or between the leaves of a star.
+        // The nodes of a tree's layer, and the leaves of a star, have no links between them. A
+        // narrow gap there costs no room for messages.
         if case .tree = outline { return (columns: narrowGap.columns, rows: roomForMessages.rows) }
         if outline == .star, size.columns <= Self.widestCloseLeaf { return narrowGap }
         return roomForMessages
@@ -133,9 +141,11 @@ extension ClusterLayout {
     private func isLegible(as outline: Overlay.Outline, hasLabels: Bool, in area: Rect) -> Bool {
         switch outline {
         case .tree(let arity):
+            // Only the heap topology has labels, so `hasLabels` identifies it.
             if hasLabels { return isLegibleHeap(arity: arity, in: area) }
 
-            // Give up the value sets rather than squeeze a tree until its parents are off centre.
+            // An ordinary tree has just one demand. With value sets, its parents must be centred
+            // above their children. Otherwise the caller goes on to a smaller node size.
             return !size.hasValueSet || hasCenteredParents(arity: arity)
         case .line:
             return isLegibleLine
@@ -152,8 +162,9 @@ extension ClusterLayout {
         }
     }
 
-    /// Returns true if the heap, the tree whose leaves have labels, has room for its lines and for
-    /// those labels. Its parents may be off centre.
+    /// Returns true if the lines from each parent of the heap to its children have room of their
+    /// own, and if tall nodes leave room for the labels. `isLegibleTree` tests both. Despite its
+    /// name, it serves the heap, and not ordinary trees.
     private func isLegibleHeap(arity: Int, in area: Rect) -> Bool {
         isLegibleTree(arity: arity, in: area)
     }

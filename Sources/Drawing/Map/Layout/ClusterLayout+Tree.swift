@@ -11,6 +11,9 @@
 ///
 /// A `Region` is the room for nodes of one `size`. A node is placed by its top left cell, which may
 /// lie anywhere from (0, 0) to (`lastColumn`, `lastRow`).
+///
+/// The code here always returns positions, even if the nodes then overlap. The caller checks the
+/// result, and tries a smaller node size if the nodes are too close.
 extension ClusterLayout.Region {
     private var lastColumn: Int { columns - 1 }
     private var lastRow: Int { rows - 1 }
@@ -68,9 +71,9 @@ extension ClusterLayout.Region {
         let spareRows = max(0, lastRow - highestStartOfLastLayer)
         var gaps = LayerGaps(count: gapCount, spare: spareRows)
 
-        // 1. The forks, from the bottom up. In a deep tree, the root's fork waits for step 4: the
-        // root's links can leave at its sides, and so can do without a free row. Tall nodes get two
-        // rows, because `withFixedOutline` rejects most of them if they are any closer.
+        // 1. The forks, from the bottom up. A fork gets one row, or two between tall nodes, which
+        // the caller usually wants two rows apart. In a deep tree, the root's fork waits for step
+        // 4: the root's links can leave at its sides, and so can do without a free row.
         let forkRows = size.rows > 1 ? 2 : 1
         let isDeep = layers.count > 3
         for index in (0..<gapCount).dropFirst(isDeep ? 1 : 0).reversed() {
@@ -81,8 +84,8 @@ extension ClusterLayout.Region {
         gaps.setAside(LinkLabel.rows)
 
         // 3. If the last layer is not full, the nodes at the right end of the layer above lack
-        // children, and have labels too. The last gap must hold these, and a row for the forks.
-        // Its rows from step 1 count towards that, so its forks may have just one row until step 4.
+        // children, and have labels too. So the last gap needs `labelRows`, and one row for its
+        // forks. `widen` never shrinks a gap, so the layers stay as far apart as step 1 put them.
         let nodeCountIfFull = arity * layers[layers.count - 1].lowerBound + 1
         let isLastLayerFull = nodeCount == nodeCountIfFull
         let labelRows = isLastLayerFull ? 0 : LinkLabel.rows
@@ -117,8 +120,8 @@ extension ClusterLayout.Region {
         let fitsTidily = Double(lastColumn) >= tree.width * Double(separation)
 
         // If they do not, squeezing helps, provided that the widest layer fits side by side. If not
-        // even that fits, no placement keeps the nodes apart. `withFixedOutline` then rejects this
-        // node size, unless the nodes are single cells that merely touch.
+        // even that fits, no placement keeps the nodes apart. The scaled tidy tree is then returned
+        // with its nodes too close, for the caller to judge.
         let widestLayerFits = lastColumn >= (widestCount - 1) * separation
         let squeezingHelps = !fitsTidily && widestCount > 1 && widestLayerFits
         return squeezingHelps ? squeezed(tree, layers, arity: arity) : tree.columns(over: columns)
@@ -127,7 +130,9 @@ extension ClusterLayout.Region {
     /// Packs the widest layer from the left, and moves nodes of the others inwards where they
     /// would leave the picture; parents stay above their children as far as possible.
     private func squeezed(_ tree: TidyTree, _ layers: [Range<Int>], arity: Int) -> [Int] {
-        // Scale the tidy positions so that the widest layer starts at column 0 and fits.
+        // Give each node a first column: scale the tidy positions so that the widest layer starts
+        // at column 0 and fits. Only nodes without children start from this column in the loop
+        // below. A parent gets a new column from its children.
         let widest = layers.max { $0.count < $1.count } ?? 0..<1
         let first = tree.positions[widest.lowerBound]
         let span = tree.positions[widest.upperBound - 1] - first

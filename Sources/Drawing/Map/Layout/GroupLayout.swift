@@ -16,6 +16,9 @@ import Text
 ///
 /// The groups are those of the scenario's latency map. `ClusterLayout` prefers this layout to that
 /// of the topology. The frames are placed first, then the nodes within them, and last the links.
+///
+/// Nodes show their names if those fit. Otherwise each node is a *patch*: a rectangle of colour
+/// without a name. The patches of a group fill its frame.
 struct GroupLayout: Hashable {
     typealias NodeSize = ClusterLayout.NodeSize
 
@@ -33,8 +36,7 @@ struct GroupLayout: Hashable {
     let groups: [Group]
     /// Entry i is the index in `groups` of node i's group.
     let groupOfNode: [Int]
-    /// The size of named nodes; nil if names do not fit, in which case nodes share their group's
-    /// area.
+    /// The size of named nodes; nil if names do not fit, so that the nodes are patches.
     let nodeSize: NodeSize?
     /// Entry i has the cells of node i.
     let nodeAreas: [Rect]
@@ -81,7 +83,8 @@ struct GroupLayout: Hashable {
         var areas = [Rect](repeating: picture, count: nodeCount)
         for (index, group) in placed.enumerated() {
             let count = group.nodes.count
-            // Names keep a blank column from the frame; patches without names reach up to it.
+            // `frame.inner` is all the room within the border, and patches fill it. Names get
+            // `PaneFrame.inside`, which also leaves a blank column at the left and the right.
             let cells =
                 if let size {
                     Self.areas(of: count, size, in: PaneFrame.inside(of: group.frame))
@@ -172,6 +175,7 @@ struct GroupLayout: Hashable {
     /// Returns the ways to divide `count` groups into rows, the best first. Each lists the number
     /// of groups in each row: for five groups, `[3, 2]` comes first.
     private static func rowLengths(of count: Int, isLinked: Bool) -> [[Int]] {
+        // Many groups go into a square grid: nine groups take √9 = 3 rows.
         let bestRowCount =
             if count <= 2 {
                 1
@@ -234,8 +238,11 @@ struct GroupLayout: Hashable {
 
     /// Divides `area` among `count` nodes without names. Nodes share cells if cells are too few.
     private static func patches(of count: Int, in area: Rect) -> [Rect] {
-        // Choose the number of rows at which the patches are about square. A cell is twice as high
-        // as wide, so that means: area.columns / (count / rows) = 2 * area.rows / rows.
+        // Choose the number of rows, r, at which the patches look square. A row has count / r
+        // patches. So a patch is area.columns * r / count cells wide, and area.rows / r cells high.
+        // A cell is twice as high as wide, so the width must be twice the height. That gives r² = 2
+        // * area.rows * count / area.columns. For 18 nodes in 24 columns and 6 rows, r is 3, and a
+        // patch is 4 cells wide and 2 high.
         let ideal = (2 * Double(area.rows * count) / Double(area.columns)).squareRoot()
         let rowCount = min(max(1, Int(ideal.rounded())), area.rows, count)
 

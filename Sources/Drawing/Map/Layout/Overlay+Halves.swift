@@ -18,10 +18,12 @@ extension Overlay {
     }
 
     private func firstHalf(nodeCount: Int) -> NodeSet {
-        // Any unedited line, star or tree counts as built in, whether or not `all` lists it.
+        // `all` lists the standard topologies. `isTree` adds any other topology that is a line, a
+        // star or a tree. `isTree` is false for a topology that the user has edited.
         let isBuiltIn = Self.all.contains(self) || isTree
         // A graph may be made for a fixed number of nodes, while a real cluster has another number.
-        // The graph then says nothing about that cluster.
+        // Such a graph says nothing about the cluster, so it is not bisected. Its outline is
+        // `.free`, for which the `switch` below simply divides the nodes by their indices.
         let matchesCluster = (fixedNodeCount ?? nodeCount) == nodeCount
         if !isBuiltIn && matchesCluster {
             let isInSecond = LayoutGraph(graph(nodeCount: nodeCount)).bisection()

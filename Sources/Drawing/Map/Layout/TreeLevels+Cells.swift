@@ -1,16 +1,24 @@
 /// The mapping between the nodes of a large tree and the cells that show them as patches of colour.
 ///
-/// Each level of the tree lies in a *band*, a block of rows. A *slot* is a place in a level,
-/// counted from the left. The slots are spread evenly over the band's columns, so that children are
-/// below their parents. If there are more slots than columns, they fill it column by column:
+/// Each level of the tree lies in a *band*, a block of rows. A *slot* is a place for a node in a
+/// level, counted from the left. Only the last level can have empty slots, at its right end. The
+/// slots are spread evenly over the band's columns, so that children are below their parents. If
+/// there are more slots than columns, they fill the band column by column:
 ///
 /// ```
 /// 0 2 4 6    eight slots in a band of four columns and two rows
 /// 1 3 5 7
 /// ```
 ///
-/// The top levels (`forkedLevelCount` of them) are drawn as single cells with lines between them.
-/// Lower levels may have to share a band, and a cell then stands for nodes of several levels.
+/// The top levels (`forkedLevelCount` of them) are *forked*: their nodes are single cells, with
+/// lines between them. Lower levels may have to share a band, and then lie on top of each other.
+/// The lowest level of the band paints the whole width of its slots. A node of a higher level takes
+/// just the middle column of its slot. Here, two levels share one row of eight cells:
+///
+/// ```
+/// . . A . . . B .    the higher level, with the nodes A and B
+/// c c d d e e f f    the lowest level; the third cell stands for both A and d
+/// ```
 extension TreeLevels: Territory {
     func middle(of node: Int) -> Point {
         let level = levels.firstIndex { node < $0.upperBound } ?? levels.count - 1
@@ -33,15 +41,16 @@ extension TreeLevels: Territory {
         else { return [] }
 
         return band.levels.compactMap { level in
+            // The candidates are the nodes of this level whose slots cover the cell.
             let candidates = nodes(of: level, at: cell, in: band)
             guard let first = candidates.first else { return nil }
 
-            // Below the forks, the lowest level of a band is spread over the band's whole width.
+            // The lowest level of a band paints its whole slots, unless that level is forked.
             let fillsBand = level >= forkedLevelCount && level == band.levels.upperBound - 1
             if fillsBand { return candidates }
 
-            // In any other level, a node takes only its middle column, however wide its slot is.
-            // All candidates of a cell have the same middle column, so the first decides.
+            // In any other level, a node takes only its middle column. Testing the first candidate
+            // is enough: a cell has several only if they are stacked in this very column.
             return middle(of: first).column == cell.column ? candidates : nil
         }
     }
@@ -64,6 +73,7 @@ extension TreeLevels: Territory {
         let rowInBand = max(0, cell.row - area.row)
         let withinColumn = Self.part(rowInBand, of: area.rows, in: slotsOfColumn.count)
         let first = levels[level].lowerBound + slotsOfColumn.lowerBound + withinColumn.lowerBound
+        // `levels[level]` has the nodes that exist, so clamping drops the empty slots.
         return (first..<first + withinColumn.count).clamped(to: levels[level])
     }
 

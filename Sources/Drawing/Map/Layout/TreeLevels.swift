@@ -52,6 +52,7 @@ struct TreeLevels: Hashable, Sendable {
         let field = area.droppingColumns(Self.labelColumns)
         let narrowLevelCount = levels.dropLast().count { 2 * $0.count <= field.columns }
         // Forked levels get at most half of the rows, and take two each: for nodes and for forks.
+        // The smallest area, of 7 rows, has room for 2 forked levels, and 4 rows remain for bands.
         let halfOfRows = (area.rows + 1) / 2
         forkedLevelCount = min(narrowLevelCount, halfOfRows / 2)
 
@@ -66,6 +67,7 @@ struct TreeLevels: Hashable, Sendable {
     private mutating func addBands(in area: Rect) {
         // A band needs two rows: the empty row and a row of nodes. A tall area allows four rows per
         // band, to make the larger levels taller. A low area gets up to three bands, as they fit.
+        // `bandCount` is at least 1: `area` has 4 rows or more, and the last level is not forked.
         let isTall = area.rows >= 12
         let maxBandCount = isTall ? area.rows / 4 : min(3, area.rows / 2)
         let bandCount = min(levels.count - forkedLevelCount, maxBandCount)
@@ -89,10 +91,14 @@ struct TreeLevels: Hashable, Sendable {
 
     /// Returns the weight for the height of a band whose lowest level is `level`.
     ///
-    /// A band's width is divided among all slots, even empty ones. Weighing by slots thus gives the
-    /// nodes of all bands about the same area. But a last level with 10 nodes in 512 slots would
-    /// then take half of the spare rows, and leave them blank. So a level counts in full only if
-    /// it is at least half full. The level with 10 nodes weighs 20.
+    /// The weight is the number of slots, so that a node has about the same area in every band. But
+    /// a nearly empty last level would then get many rows, and leave them blank. So the weight is
+    /// limited to twice the number of nodes:
+    ///
+    /// ```
+    /// 512 slots, 300 nodes: weight 512
+    /// 512 slots,  10 nodes: weight  20
+    /// ```
     private func heightWeight(of level: Int) -> Int {
         min(slotCount(of: level), 2 * levels[level].count)
     }

@@ -3,8 +3,9 @@ import Engine
 /// The first step of a `LinkPlan`: deciding which arcs (the directions of links) get a line, and
 /// which get a label such as `→n6`. The plan then routes the lines and places the labels.
 ///
-/// A branch is an arc from a parent to its child in a tree. An added arc is one that the user has
-/// added by editing the topology.
+/// A *tree* here is any graph that is drawn in the shape of a tree (`isTree`), even if its links
+/// form cycles. A *branch* is an arc from a parent to its child in that shape. An *added* arc is
+/// one that the user has added by editing the topology.
 ///
 /// A directed tree can have other arcs too. The heap topology is drawn as a tree, but its leaves
 /// send to nodes further up. Lines for those arcs would cross the whole tree, so they get labels.
@@ -32,9 +33,17 @@ extension LinkPlan {
     /// The number of cells above which a picture has room for more examples of hidden links.
     private static let largePictureCellCount = 1_500
 
-    /// Returns the pairs of nodes that get a line, and the arcs that get a label. Labels are for
-    /// self-loops, and for those arcs of a directed tree that are neither branches nor added by an
-    /// edit.
+    /// Returns the pairs of nodes that get a line, and the arcs that get a label. The first row
+    /// that applies to an arc decides:
+    ///
+    /// ```
+    /// graph           arc       shown as
+    /// any             to self   a label
+    /// directed tree   added     a line, shared with the reverse arc if that is added too
+    /// directed tree   branch    a one-way line
+    /// directed tree   other     a label
+    /// any other       any       a line, shared with the reverse arc if there is one
+    /// ```
     func classifyArcs() -> ClassifiedArcs {
         let nodeCount = input.neighbors.count
         /// Returns a number that identifies an arc.
@@ -68,9 +77,7 @@ extension LinkPlan {
                 continue
             }
 
-            // An arc usually shares a line with its reverse. In a directed tree, a branch keeps a
-            // one-way line, and its reverse gets a label or, if added, a line of its own. So only
-            // two added arcs share a line there.
+            // The arc gets a line. In a directed tree, only two added arcs may share one.
             let mayShareLine =
                 !isDirectedTree || (isAdded && input.added.contains(Arc(destination, source)))
             let isMutual = mayShareLine && hasReverse(arc)
@@ -86,9 +93,11 @@ extension LinkPlan {
     /// True if the arc leads from a parent to its child in the tree that the boxes form.
     func isBranch(_ source: Int, _ destination: Int) -> Bool {
         guard let arity = input.arity else { return false }
+        // A node's *rank* is its place in the tree, counted level by level from the root, 0. The
+        // rank equals the index unless the user has removed a node. Empty `ranks` mean: use
+        // indices.
         let parent = input.ranks.isEmpty ? source : input.ranks[source]
         let child = input.ranks.isEmpty ? destination : input.ranks[destination]
-        // Both are places in heap order, where the root is 0.
         return child > 0 && (child - 1) / arity == parent
     }
 
@@ -119,7 +128,8 @@ extension LinkPlan {
         let coveredDots = 2 * (input.boxes.first?.columns ?? 0)
         let visibleDots = pairs.reduce(0) { $0 + max(0, length(of: $1) - coveredDots) }
 
-        // A graph with about two links per node, such as a grid, keeps its lines however long.
+        // A graph with about two links per node, such as a grid, keeps its lines however long. The
+        // 4 is slack on top of that: 25 nodes may have 54 lines.
         let maxSparseCount = 2 * input.boxes.count + 4
         let hasManyLinks = pairs.count > maxSparseCount
         return hasManyLinks

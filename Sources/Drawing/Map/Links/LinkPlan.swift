@@ -29,7 +29,7 @@ struct LinkPlan: Sendable {
     /// True if some arc has no reverse arc.
     private(set) var isDirected = false
     /// True if every end that receives has an arrowhead. In most undirected graphs they would be
-    /// clutter.
+    /// clutter. If false, arrowheads mark just the path of a value that the user follows.
     private(set) var hasAllArrowheads = false
     /// The router, with the cells of all boxes, lines and labels.
     var router: LinkRouter
@@ -37,7 +37,12 @@ struct LinkPlan: Sendable {
     private(set) var canvas: Canvas
     /// Entry i lists the arcs from node i that have a route, with their indices in `links`.
     private var routedArcs: [[(destination: NodeID, link: Int)]]
-    /// The arcs that are meant to have a label instead of a line.
+    /// The arcs that are shown by a label instead of a line. There are two kinds:
+    ///
+    /// - An arc that step 1 chose for a label is always listed, even if its label finds no room.
+    ///   Its messages must not cross the picture in any case.
+    /// - An arc whose line found no room falls back on a label. It is listed only once that label
+    ///   is placed. Without a label, it is an ordinary hidden link.
     private var labelStates: [Arc: LabelState] = [:]
 
     private enum LabelState {
@@ -107,7 +112,7 @@ struct LinkPlan: Sendable {
     }
 
     /// True if a message must not fly across the picture, but is shown at the label of its link and
-    /// at its receiver. That holds for the arcs that are meant to have a label.
+    /// at its receiver. That holds for the arcs in `labelStates`.
     ///
     /// The heap topology is drawn as a tree, although many of its links lead from the leaves back
     /// up. To keep that tree readable, no message flies across it: there, this holds for any two
@@ -144,6 +149,7 @@ struct LinkPlan: Sendable {
         guard !isTree, nodeCount <= Self.largestWithAllArrowheads else { return false }
         return links.allSatisfy { link in
             guard link.route.steps.count >= Self.shortestWithArrowheads else { return false }
+            // A `.box` stroke is a box-drawing character such as `─`, so this line is not slanted.
             if case .box = link.route.steps[0].stroke { return true }
             // Slanted and curved lines qualify only in a graph as sparse as a ring.
             return links.count <= nodeCount
@@ -182,8 +188,10 @@ struct LinkPlan: Sendable {
 
     // MARK: Adding lines
 
-    /// Adds a link, and returns true, unless `route` is nil. Lines with the same `bundle` may join;
-    /// by default, a line has a bundle of its own.
+    /// Adds a link, and returns true, unless `route` is nil.
+    ///
+    /// A *bundle* is a number for lines that belong together. Where lines of one bundle meet, their
+    /// characters merge into a junction such as `┬`. By default, a line has a bundle of its own.
     mutating func tryToAdd(_ pair: Pair, _ route: LinkRoute?, bundle: Int? = nil) -> Bool {
         guard let route else { return false }
 

@@ -29,8 +29,12 @@ extension ClusterPicture {
             }
         }
 
-        // Some protocols let a node choose its own peers, to which the plan may have no lines.
+        // The selected node and the followed value may use links that have no line in the plan.
+        // Such links get a line now. They occur in two cases:
+        // - The plan has left out links, because they were too many or found no room.
+        // - The protocol lets each node choose its own peers, outside the planned links.
         // If nodes are drawn in groups, the plan knows only the groups, and cannot route to a node.
+        // Such a plan was given no links, so it omits none, and only the second case needs a test.
         let hasChosenPeers = pane.chosenLinks != nil
         if plan.omitsLinks || (hasChosenPeers && !layout.isGrouped) { drawOmittedLinks() }
 
@@ -39,7 +43,8 @@ extension ClusterPicture {
         }
         for link in plan.links where link.isAdded { drawAdded(link) }
         for link in plan.links where isTravelled(link) { restyle(link, .tree) }
-        // A link to a chosen peer that has crashed looks like a cut link, but has no gaps.
+        // A node may still list a peer that has crashed. That link looks cut, but has no gaps. A
+        // crashed node lists no peers itself, so it is normally the `destination` of the link.
         for link in plan.links where snapshot.isStalePeer(link.destination) { restyle(link, .cut) }
         for link in plan.links where isCut(link, by: snapshot.blockedLinks) { drawCut(link) }
         for link in plan.links { drawArrowheads(of: link) }
@@ -117,8 +122,13 @@ extension ClusterPicture {
             return step.stroke.glyph
         }
 
-        // The added line usually hides the other line in this cell. They form a junction instead if
-        // they run along each other, or if this cell is all there is of the other line.
+        // The added line usually hides the other line in this cell, so that a crossing does not
+        // look like a junction. In two cases, hiding would lose too much, and both are drawn:
+        //
+        //     case                                      added   other   result
+        //     they cross                                ─       │       ─
+        //     they share a side (`runsAlong`)           ─       ┐       ┬
+        //     the other line is only this cell long     ─       │       ┼
         let runsAlong = own & other != 0
         let isOtherOneCellLong = Direction.all.allSatisfy { side in
             let leadsThere = other & side.bit != 0

@@ -1,9 +1,11 @@
 import Engine
 
 /// The messages in flight. Each has a head, a tail and, if there is room, the number of its value.
-/// Only the value in focus, which the picture is about, is in colour. A *batch*, which forwards
-/// several values at once, is drawn as its size instead. Functions name a message by its `index` in
-/// `messages`. Its `Rank` is its importance, and decides on its head.
+/// Only the value in focus, which the picture is about, is in colour. Functions name a message by
+/// its `index` in `messages`. Its `Rank` is its importance, and decides on its head.
+///
+/// A *batch* forwards several values at once, and is drawn as its size, such as `[3]`. Some
+/// protocols send a batch on schedule even if they have no values. Such an *empty batch* is a dot.
 ///
 /// ```
 /// ──·7▶───   the value in focus       ──·8•───   another value
@@ -21,8 +23,10 @@ extension ClusterPicture {
             // A message that still waits for its sender's bandwidth is not on its link yet.
             messages.removeAll { $0.departure > snapshot.now && $0.number != pane.selectedMessage }
         }
-        // If the nodes choose their peers and the links are too dense, the map draws only those of
-        // the selected node (its "mesh"), and leaves out most messages of other nodes.
+        // If the nodes choose their peers and the links are too dense, the map draws only the links
+        // of the selected node (its "mesh"). `messagesBesideMesh` picks the messages to show
+        // together with that mesh: chiefly those from and to the node. That picture has no calls to
+        // services.
         if snapshot.showsOneMesh { return pane.messagesBesideMesh(messages) }
 
         let calls = snapshot.serviceMessages.filter { $0.arrivesAt >= snapshot.now }
@@ -34,12 +38,14 @@ extension ClusterPicture {
         guard !messages.isEmpty else { return }
         let duplicated = duplicatedNumbers
         let ranks = messages.map(classify)
+        // Empty batches wait for step 3, except for one that the user has selected.
         let nonempty = ranks.indices.filter { !isUnselectedEmptyBatch(messages[$0]) }
         let mostImportantFirst = Rank.allCases.flatMap { rank in
             nonempty.filter { ranks[$0] == rank }
         }
 
-        // 1. The batches, and then a head for each message that `drawBatches` has handed back.
+        // 1. The batches, and then the heads. `drawBatches` returns the messages that need a head:
+        // those that are not batches, and the batches that had no room for their size.
         let needingHeads = drawBatches(among: mostImportantFirst, ranks: ranks)
         var tails: [(index: Int, place: MessagePlace, style: Style, rank: Rank)] = []
         for index in needingHeads {
@@ -48,8 +54,8 @@ extension ClusterPicture {
             let isQuiet = self.isQuiet(message, rank)
 
             // If the link is shown as a label, such as `→n6`, the message lights up that label.
-            // Unless it is quiet, its head also appears on a side of the receiver that has room, so
-            // it is offered in all directions.
+            // Unless the message is quiet, its head also appears on a free side of the receiver.
+            // `lightLabel` chooses that side, so it needs a head for each of the four directions.
             if plan.isShownAtEnds(from: message.source, to: message.destination) {
                 let heads = Direction.all.map { headCell(of: message, rank, heading: $0) }
                 lightLabel(for: index, heads: heads, isQuiet: isQuiet)
@@ -65,7 +71,8 @@ extension ClusterPicture {
             if !isQuiet { tails.append((index, place, look.style, rank)) }
         }
 
-        // 2. The tails, which come after all heads so that they take no cell from one.
+        // 2. The tails, which come after all heads so that they take no cell from one. A batch such
+        // as `[3]` is wider than a head. A busy picture with batches is thus too crowded for tails.
         let isCrowdedWithBatches = isBusy && sendsBatches
         if !isCrowdedWithBatches {
             for tail in tails {

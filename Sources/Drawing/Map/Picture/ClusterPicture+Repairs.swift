@@ -15,6 +15,9 @@ import Text
 ///       gossip          ◆
 /// n4 ━━━━━━━━━━━▶ n5    n6
 /// ```
+///
+/// If no route is found for a heavy line, the words "from" and "to" mark its two nodes instead. If
+/// nodes are drawn in the frames of groups, such as data centres, there are no routes at all.
 extension ClusterPicture {
     private struct RouteKey: Equatable {
         let arc: LinkPlan.Arc
@@ -40,7 +43,8 @@ extension ClusterPicture {
     }
 
     /// Draws a `◆` beside each repaired node that still holds the value in focus. The receiver of
-    /// the crossing needs none: it gets the arrowhead of the heavy line, or the word "to".
+    /// the crossing is left to `drawHeavyLines`, which gives it an arrowhead or the word "to".
+    /// While the nodes glide to a new layout, that receiver therefore has no mark.
     private mutating func markRepairedNodes() {
         guard let repaired = pane.arrivalMap?.repairedNodes, let holders = pane.focus?.holders
         else {
@@ -61,15 +65,14 @@ extension ClusterPicture {
         let name: String?
     }
 
-    /// The arcs that get a heavy line: first the crossing, then the trails.
+    /// The arcs to show by a heavy line or by "from" and "to": the crossing, and then the trails.
     private var heavyArcs: [HeavyArc] {
         var arcs: [HeavyArc] = []
         if let crossing = pane.crossing, let source = crossing.source {
             let name = crossing.isByAntiEntropy ? pane.repairName : nil
             arcs.append(HeavyArc(arc: LinkPlan.Arc(from: source, to: crossing.node), name: name))
         }
-        // If the nodes are drawn in the frames of groups, such as data centres, no line is heavy.
-        // The crossing stays in the list to get the words "from" and "to"; the trails are left out.
+        // Among groups, only the crossing is shown. It will find no route, and so gets the words.
         guard !layout.isGrouped else { return arcs }
 
         for trail in pane.repairs {
@@ -126,8 +129,10 @@ extension ClusterPicture {
     }
 
     private mutating func drawHeavy(_ route: LinkRoute) {
-        // The wall of a partition is a heavy line too, and only colour would tell the two apart.
-        // On a terminal without colours, where nodes show times as `.digits`, the line is double.
+        // `weight` is a table of line characters. `strongLines` has the heavy ones (`━`), or double
+        // ones (`═`) if the terminal lacks those. The wall of a partition is a heavy line too, and
+        // only colour tells the two apart. So a terminal without colours always gets double lines.
+        // Such a terminal is known by its `scale`: it shows arrival times as plain `.digits`.
         let isColorless = scale == .digits
         let weight = isColorless ? LineWeight.double : strongLines
         for step in route.steps {

@@ -9,9 +9,11 @@ import Text
 /// ⠒⠒⠒⠒▸   outside the links, as gossip is    ━━━━▶    a repair after a fault
 /// ```
 ///
-/// *Gossip* is any message of anti-entropy, whether or not it brings something new. A *repair* is a
-/// message, of gossip or not, that did bring values which its receiver had missed. The largest
-/// repairs get heavy lines from `drawRepairs`, and are left out here.
+/// - *Gossip* is any message of anti-entropy, whether or not it brings something new. Its trail has
+///   the colour that is named `.repair`, even if it repairs nothing.
+/// - A *repair* is a message, of gossip or not, that did bring values which its receiver had
+///   missed. `pane.repairs` lists the largest few. `drawRepairs` gives those heavy lines, so they
+///   are left out here.
 ///
 /// A *cut* is a set of blocked links, and the *wall* is the line that is drawn between its sides.
 extension ClusterPicture {
@@ -35,8 +37,8 @@ extension ClusterPicture {
     /// Draws the trails. Returns the cells at which a cut has stopped one, which must be marked
     /// after the wall is drawn.
     ///
-    /// The form of a trail depends on how its link is drawn. Gossip is treated as having no link,
-    /// so that it is not taken for a message on one.
+    /// The form of a trail depends on how its link is drawn. Gossip must not be taken for a message
+    /// on a link. So gossip skips forms 1 and 2, and its extra line curves away from any link.
     ///
     /// 1. The link is a label at the sender, such as `→6`: the label lights up.
     /// 2. The link is a line: it becomes dashed. If a message or an earlier trail is already on
@@ -76,7 +78,7 @@ extension ClusterPicture {
                 continue
             }
 
-            // 3. An extra line.
+            // 3. An extra line. The limit counts attempts, including those that find no route.
             if extraLinesLeft > 0, mayCrossPicture(trail) {
                 extraLinesLeft -= 1
                 if let route = extraRoute(of: trail, isBesideLink: link != nil) {
@@ -150,7 +152,8 @@ extension ClusterPicture {
 
     /// Makes the line of a trail's link dashed. Returns the part of `route` that it has drawn.
     private mutating func drawDashed(_ trail: MessageTrail, along route: LinkRoute) -> LinkRoute {
-        // Dim the link's own arrowhead beyond a cut, which would look like an arrival.
+        // The link may have an arrowhead of its own at the receiver. Behind a stopped trail, a
+        // bright arrowhead would suggest that the message had arrived. So dim that cell.
         if trail.result == .stopped { canvas[route.lastStep.cell].style = .link }
 
         let travelled = travelledPart(of: route, by: trail)
@@ -195,8 +198,11 @@ extension ClusterPicture {
     }
 
     /// Draws an arrowhead for a useful trail without a line. It goes into the receiver's `port`, a
-    /// free cell next to the node. Gossip in the heap topology gets an arrowhead even if it was not
-    /// useful, because it gets no line there.
+    /// free cell next to the node.
+    ///
+    /// In other topologies, the first few gossip trails get extra lines, which show that gossip is
+    /// going on. In the heap topology, gossip that arrives never gets one. So there, it gets an
+    /// arrowhead even if it was not useful.
     private mutating func markReceiver(of trail: MessageTrail) {
         let isNotable = trail.result == .useful || (plan.input.isHeap && isAntiEntropy(trail.kind))
         guard isNotable, trail.result != .stopped, trail.destination.index < layout.positions.count,
@@ -222,6 +228,7 @@ extension ClusterPane {
     /// The style of a trail of gossip. A terminal without colours shows the style `.repair` as an
     /// underline, which would run below each dot of the trail, so there the trail is plain.
     var gossipTrailStyle: Style {
+        // `scale` is the way to show arrival times. Only a terminal without colours uses `.digits`.
         let isColorless = scale == .digits
         return isColorless ? .label : .repair
     }
