@@ -25,10 +25,11 @@ extension ShownValue {
     /// which it got the value; nil where its arrivals are unknown.
     ///
     /// The colours divide a span of time among them. A map begins with the span in which a value
-    /// usually spreads, and doubles it until it covers the latest arrival. A time must have the
-    /// same colour in all maps. So all maps get the same usual span, and the same list of arrivals
-    /// as `rivals`. That list includes a map's own arrivals, which does no harm: the map takes only
-    /// the earliest and latest times from it.
+    /// usually spreads, and doubles it until it covers the arrivals that no fault has delayed.
+    ///
+    /// A time must have the same colour in all maps. So all maps get the same usual span, and the
+    /// same list of arrivals as `rivals`. That list includes a map's own arrivals, which does no
+    /// harm: the map takes only a minimum and a maximum from it.
     var arrivalMaps: [ArrivalMap?] {
         let arrivalsBySide = arrivals
         let hasRivals = arrivalsBySide.count > 1

@@ -31,7 +31,8 @@ enum ShrinkState: Hashable {
 /// A line's `instant` is the time of its event, in microseconds. The line prints that time in whole
 /// milliseconds, so times less than a millisecond apart count here as the same moment. For a line
 /// at 12 ms, that moment lasts from 11.001 ms to 12.999 ms. The screen shows the line as reached
-/// from the start of the moment. Playback stops at its end, when the event has happened.
+/// from the start of the moment. Playback stops at its end, when the event has happened. A line at
+/// 13 ms is then shown as reached too, just before its event.
 extension MinimalRun {
     /// The longest time that is less than a millisecond, since the clock counts microseconds.
     private static let tolerance = TimeSpan.microseconds(999)

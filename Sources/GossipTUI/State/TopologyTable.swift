@@ -48,7 +48,8 @@ struct TopologyTable: Hashable {
     private(set) var rows: [Row] = []
     /// The index of the present topology's row.
     private(set) var current: Int?
-    /// The latest graph that the user has loaded or edited; nil if there is none.
+    /// The latest graph that the user has loaded or edited, or its base if the user has gone back
+    /// to that; nil if there is none.
     ///
     /// The key `t` steps through the standard topologies and this graph, so that the user can
     /// return to it. The rows do not use it. It is kept here because `update` sees each topology.

@@ -140,7 +140,7 @@ extension TypedCommand {
     ///
     ///     case                                                name
     ///     1. a rival is a built-in protocol                   the present protocol
-    ///     2. a rival is a preset; `present` has no topology   the present protocol
+    ///     2. a rival is a preset; `present` uses no topology  the present protocol
     ///     3. `present` runs a file that some rival does not   that protocol file
     ///     4. a rival is a preset                              nil
     ///     5. `present` spreads values by gossip alone         its kind of gossip, such as "push"

@@ -16,7 +16,7 @@ import Engine
 ///
 ///     the user   the rest is computed for the user's speed, so that the result can be read
 ///     the race   the rest is computed for slow motion (`automaticRest`); in later heats,
-///                that same rest just plays faster
+///                that same rest just plays faster, so the speed-up moves no value's start
 extension RaceMode {
     // MARK: The speed
 

@@ -2,7 +2,7 @@ import Engine
 import Formats
 
 /// The user's choices that last through *variations* of a cluster. A variation is a new run that
-/// continues the user's experiment: with a new seed, topology or typed setting, or as a race.
+/// continues the user's experiment, for example with a new seed or topology, or as a race.
 ///
 /// This is a part of `RunState`. The dashboard changes two settings by itself, until the user makes
 /// a choice about them:
@@ -11,8 +11,8 @@ import Formats
 ///   it is off at first, and the first fault that loses values switches it on. If it were on from
 ///   the start, its short cuts between random nodes would hide how the topologies differ.
 /// * The *pace* is the timing with which clients send values. Batches pay only if values keep
-///   coming. So when the user chooses a new batch interval, clients that pause between small groups
-///   of values change to a steady flow (`SteadyLoad`).
+///   coming. So when the user chooses a new batch interval, the load with which the dashboard opens
+///   changes to a steady flow, if the cluster suits that (`SteadyLoad`).
 ///
 /// The `words` of a typed command, such as `["gossip-mode", "push"]`, show whether the user has
 /// made such a choice.

@@ -98,7 +98,7 @@ extension ClusterCommands {
     /// True if links are cut, and the cut key now means "heal". Otherwise that key makes a cut.
     ///
     /// The scenario can also schedule cuts, which the user cannot heal. For a scheduled partition
-    /// this is still true, and the key explains why it cannot heal it.
+    /// this is still true, although the key leaves that partition in place.
     fileprivate var hasCutToHeal: Bool { toggleHeals }
 
     /// The user's next step towards a comparison, which needs a new value that meets no fault: end

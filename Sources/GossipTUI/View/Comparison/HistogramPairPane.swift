@@ -28,8 +28,8 @@ struct HistogramPairPane: Pane {
         guard let comparison = cluster.comparison, let sides = comparison.sides else { return nil }
 
         // After a rewind and a change, the run as it went before the rewind is a second possible
-        // baseline. For a changed setting, this pane keeps its own, fairer baseline: the earlier
-        // run had other values. For a cut or its healing, `LatencyPane` shows the earlier run.
+        // baseline. For a changed setting, this pane keeps its own baseline. For a cut or its
+        // healing, `LatencyPane` shows the earlier run.
         let hasRunBeforeRewind = cluster.details.earlierRun != nil
         if hasRunBeforeRewind && comparison.change.isAboutPartition { return nil }
 

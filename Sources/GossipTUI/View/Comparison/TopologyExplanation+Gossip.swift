@@ -16,7 +16,7 @@ import Text
 /// take no time, its hops. `slowestFlood` picks the longest flood from the nodes at which the
 /// measured values began. It is nil if no flood from those nodes was computed.
 ///
-/// The prediction holds (`graphsPredictResult`) if the nodes really flood, and the sides differ
+/// The prediction applies (`graphsPredictResult`) if the nodes really flood, and the sides differ
 /// only in their links.
 extension TopologyExplanation {
     /// A pair of records, one for each side, of how gossip has affected the measured values. They
