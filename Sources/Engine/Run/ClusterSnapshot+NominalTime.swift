@@ -2,8 +2,8 @@
 /// one value agrees with a histogram that contains that value.
 ///
 /// The network adds jitter, so six hops of 100 ms may be measured as 603 ms. The *nominal* time is
-/// a whole number of hops, here 600 ms. `Scenario.nominalTime` rounds a time only if the difference
-/// is within a tolerance for jitter. That tolerance grows with each hop.
+/// a whole number of hops, here 600 ms. `Scenario.nominalTime` rounds a time only if all hops take
+/// equally long, and the difference is within a tolerance for jitter, which grows with each hop.
 ///
 /// On a short path the tolerance is small, so rounding can hide very little. On a long path it
 /// could hide a real wait, such as for a repair. So this file decides as follows:

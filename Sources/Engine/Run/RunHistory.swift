@@ -20,7 +20,7 @@
 ///     advance(to: Instant)   forward     those at the instant or before
 ///     seek(to: Instant)      either      the same; it never passes the instant of `end`
 ///     go(to: Moment)         either      those before the moment
-///     advance(to: Moment)    forward     none is repeated within the moment's instant
+///     advance(to: Moment)    forward     those before the moment's instant
 ///
 /// Real nodes, which are programs under test, cannot be simulated again. Their history replays the
 /// events of a `Recording`.

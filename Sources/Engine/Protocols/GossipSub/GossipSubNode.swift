@@ -85,8 +85,7 @@ struct GossipSubNode: DisseminationStrategy {
         var gossip = PlannedSend(gossipedValues, awaiting: AwaitedEvent(noun: "the next heartbeat"))
 
         // The explanation must not claim that a peer is waiting for gossip that would skip it.
-        // Gossip skips the mesh. If the settings give it no receivers, it skips the other peers
-        // too.
+        // Gossip skips the mesh. If the settings give it no receivers, it skips all peers.
         // The test of `lazyDegree` is only a shortcut, which saves listing the outsiders.
         let hasReceivers =
             parameters.lazyDegree > 0 || gossipDegree(among: mesh.outsiders().count) > 0

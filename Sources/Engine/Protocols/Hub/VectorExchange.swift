@@ -138,7 +138,7 @@ struct VectorExchange: Sendable {
         // any of them: all count as offered.
         //
         // The budget may withhold the entries, if earlier answers seem not to have arrived. The
-        // count is set then too, because it keeps pushes over that doubtful link small.
+        // count is set then too, which keeps pushes over that doubtful link small.
         self[budgetOf: peer].offeredCount = arrivals.count
 
         let missing = serveRequest(vector, of: peer, log: log, on: &host)
