@@ -90,8 +90,8 @@ extension Scenario {
     /// True if the script starts faults, and the run may treat them as permanent after the last
     /// command.
     ///
-    /// Only a run that `judgesLiveNodes` asks this. Such a run broadcasts one value, and ignores
-    /// the nodes that are down. It ends when each other node has the value or can never get it.
+    /// This is false unless the run `judgesLiveNodes`. Such a run broadcasts one value, and ignores
+    /// the nodes that are down. It can end once each other node has the value or can never get it.
     /// After `kill 30%@0s`, it need not wait for a restart.
     package var hasFinalScriptedFaults: Bool {
         guard judgesLiveNodes, let script else { return false }

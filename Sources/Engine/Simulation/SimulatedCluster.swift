@@ -38,9 +38,9 @@ struct SimulatedCluster: Sendable {
         let nodeCount = simulation.scenario.nodeCount
         simulation.measurements.deliveryLog = DeliveryLog(nodeCount: nodeCount)
 
-        // The log judges whether a delivery is late. The measurements collect the latencies of the
-        // other deliveries in one list for each value, which begins when a node accepts the value.
-        // `init` may already have broadcast a value, so begin its list here.
+        // The log judges whether a delivery is late. The measurements keep a list of latencies for
+        // each value, from its acceptance on, and discard it at the first late delivery. `init` may
+        // already have broadcast a value, so begin its list here.
         for spread in simulation.measurements.ledger.incompleteSpreads() {
             simulation.measurements.undisturbedLatencies.begin(spread.value, nodeCount: nodeCount)
         }
@@ -131,7 +131,7 @@ struct SimulatedCluster: Sendable {
     /// There are three ways to handle events. Each takes the events that the previous way has left.
     mutating func run(until instant: Instant) {
         // 1. A protocol file looks ahead. This handles all due events, and leaves none for 2 and 3.
-        //    It is not done on the dashboard, where a command may come at any time.
+        //    An observed run skips this, because on the dashboard a command may come at any time.
         if !simulation.isObserved,
             let runner = simulation.current.broadcastProtocol.traits.file?.runner
         {

@@ -95,11 +95,10 @@ final class ValueEvidence {
         let mayBringAnyValue = content.kind == .request || isFileMessageWithoutValues
 
         // The survey declares a value stopped if no message, plan or repair can spread it. This
-        // reply might spread it, but is not in flight yet, so the flag stands in for the reply. The
-        // flag only withholds that verdict, and is set even if the message is blocked. A protocol
-        // that repairs losses needs no flag, because the survey considers its repair anyway. (A
-        // request can be in flight without a repair, if the user has just switched anti-entropy
-        // off.)
+        // reply might spread it, but is not in flight yet, so the flag stands in for the reply. It
+        // is set even if the message is blocked. A protocol that repairs losses needs no flag,
+        // because the survey considers its repair anyway. (A request can be in flight without a
+        // repair, if the user has just switched anti-entropy off.)
         let isCoveredByRepair = protocolInUse.repairsLosses
         if mayBringAnyValue && !isCoveredByRepair { hasUnforeseeableSends = true }
     }

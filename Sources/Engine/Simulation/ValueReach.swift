@@ -7,7 +7,7 @@
 /// - The *test of parts* is quick. The live nodes (those that are not down) fall into `parts`, and
 ///   a value can spread if some part has both holders and other nodes. Its no is certain, but its
 ///   yes can be wrong if there is both a *cut* (a fault that blocks links) and a stopped node. It
-///   is of no use if a link works in one direction only.
+///   also ignores the direction of links.
 /// - The *test of pairs* examines the pairs of nodes one by one, and has neither weakness. In a
 ///   large cluster it is skipped, and answers unknown.
 ///

@@ -91,7 +91,8 @@ extension ChangeDetector {
     ///
     /// This is the opening of the dashboard. Playback pauses on the finished flood, because the
     /// user's next topology will be compared with this grid. Such a comparison floods both
-    /// topologies from the worse one's slowest origin, which in a grid is a corner.
+    /// topologies from the worse one's slowest origin. If the grid is worse, that is its corner,
+    /// so the control run of the comparison is the flood that the user has just watched.
     private var openingDemonstration: Demonstration? {
         let scenario = run.scenario
         let isSlowMotion = !state.clock.speed.isAtLeastRealTime
