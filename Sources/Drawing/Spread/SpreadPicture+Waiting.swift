@@ -18,7 +18,7 @@ import Text
 ///     a node outside the tree that      listed   counted
 ///     lacks the value, and is not down  yes      yes
 ///     is down                           yes      no
-///     has the value, sender unknown     yes      no
+///     has the value, path unknown       yes      no
 ///
 /// The last case occurs with real programs: a client's read can show the value at a node although
 /// no message was seen. `tree.hasReached` is true for such a node, but `tree.contains` is false.

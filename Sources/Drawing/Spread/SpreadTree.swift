@@ -120,8 +120,8 @@ extension ClusterSnapshot {
     /// jitter of delivery. Six hops of 100 ms may take 603 ms, which the screen shows as 600.
     fileprivate func withoutJitter(_ measured: TimeSpan, atHop hop: Int) -> TimeSpan {
         // First ask whether to round at all. `nominalTime` rounds to the nearest multiple of a
-        // hop's time, as all panes do. It returns `measured` if that is a multiple already, or must
-        // not be rounded, as in a test with limits on the latency.
+        // hop's time, as in the other panes. It returns `measured` if that is a multiple already,
+        // or must not be rounded, as in a test with limits on the latency.
         let nearestMultiple = self.nominalTime(measured)
         guard nearestMultiple != measured else { return measured }
 

@@ -26,7 +26,7 @@ extension DeliveryLog {
         /// The nodes that were blocked, and have lost time by it.
         var expectedLate = NodeSet()
         /// The nodes that were blocked, but have lost no time by it. A crash blocks a node too, and
-        /// `DeliveryLog.deliver` counts a delivery to a restarted node as late unless it is here.
+        /// a node that has restarted since the value began gets it late unless it is in this set.
         var spared = NodeSet()
         /// The nodes that have got the value, and got it late.
         var arrivedLate = NodeSet()

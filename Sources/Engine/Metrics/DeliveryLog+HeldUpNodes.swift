@@ -11,7 +11,8 @@
 /// The time limits are for faults whose victims the log cannot list, such as a random loss. Once a
 /// limit has passed, the fault is blamed for every node that still lacks the value. There are two
 /// independent limits. `deadline` is the time by which values usually have reached every node.
-/// `repairsAreLateAfter` applies only to deliveries by a *repair*, such as anti-entropy.
+/// `repairsAreLateAfter` counts only for a stranded value, which needs a *repair* such as
+/// anti-entropy.
 ///
 /// A `ValueSpread` has a value's *holders*, the nodes that have it. A value is *stranded* if it has
 /// stopped, is blocked, or waits for a repair.

@@ -13,7 +13,7 @@
 /// * `droppedCopyDueTimes` is for the receiver of a dropped copy. It is the time by which that copy
 ///   would have arrived.
 /// * `deadline` is for all nodes, after an untraced fault. It is the time by which values usually
-///   have reached every node.
+///   have reached every node. `accept` also sets it while the cluster recovers from a fault.
 /// * `repairsAreLateAfter` is for all nodes too, after an untraced fault, but only if a *repair*
 ///   such as anti-entropy brings the value. It is the earliest time passed to `countRepairsAsLate`.
 ///   `recordDrop` passes a copy's due time; `markBlockedNodes` the time at which the faults change.

@@ -16,9 +16,9 @@
 /// latency: none of its deliveries was late, and it did not become complete through a crash. Its
 /// *stable latency* is Maelstrom's measure: it lasts until the last client read that lacked it.
 ///
-/// The *outcome* of a message says what it has achieved, such as being useful or redundant. Names
-/// with *delivered* are about the arrival of a message, and names with *delivery* about that of a
-/// value. Names with *server* are about messages between nodes, as opposed to those of clients.
+/// The *outcome* of a message says what it has achieved, such as being useful or redundant. The
+/// event `delivered` and `countDelivered` are about the arrival of a message, not of a value. Names
+/// with *server* are about messages between nodes, as opposed to those of clients.
 ///
 /// For speed, the simulation also calls methods such as `countSent` and `learn` directly, without
 /// an event. They run for every message. The queries are in `Measurements+Statistics.swift`.

@@ -5,7 +5,7 @@
 ///          ├─────────────────────┼──────────────┼──────────▶ values, in order
 ///          ├─ periods.baseline ──┼─ periods.changed ───────▶
 ///                   ├─ caught ───┤
-///     ◀──── the first `countAtHealing` values ───┤
+///     ◀─── the first `countAtHealing` values ───┤
 ///
 /// A value is *caught* if it may still have been spreading when the partition began, and *complete*
 /// once every live node holds it. A *delivery* is the arrival of a value at one node; `DeliveryLog`

@@ -26,7 +26,7 @@ struct PeriodLog: Sendable {
         /// The change that ended it.
         let change: LiveChange
         /// The messages that belong to the period by `indexOfEndedPeriod(ofMessage:with:)`. They
-        /// include later messages that carry its values.
+        /// include later messages whose newest value is from this period.
         var traffic: TrafficCounts
         /// The number of messages sent in each quarter of a second, oldest first, for up to 30 s
         /// before `end`.
@@ -148,9 +148,9 @@ struct PeriodLog: Sendable {
     ) {
         recordInPeriodsOfBroadcast(completion, stableLatency, timelyLatencies)
 
-        // The call above has put a value from before the partition into the baseline of `recovery`.
-        // If a fault has delayed that value, this call adds it to the period since the partition
-        // too, as a cost. So no period gets it twice. This call also tracks the end of the repair.
+        // A value that was spreading when the partition began is not in the period since the
+        // partition. If a fault has affected it, this call adds it there too, as a cost. This call
+        // also tracks the end of the repair.
         let isTimely = timelyLatencies != nil
         updateRecovery {
             $0?.record(completion, stableLatency: stableLatency, isTimely: isTimely, at: instant)

@@ -18,7 +18,7 @@ package struct DisseminationRule: Hashable, Sendable {
         case all
     }
 
-    /// A setting that only one rule has. `value` encodes any type as an integer: a time in
+    /// A setting that only one rule has. `value` encodes it as an integer: a time in
     /// microseconds, a fraction in millionths, a flag as 0 or 1. Its `SettingKey` converts it.
     struct OwnSetting: Hashable, Sendable {
         let name: String
@@ -60,8 +60,8 @@ package struct DisseminationRule: Hashable, Sendable {
     /// repair of losses to anti-entropy ("gossip").
     ///
     /// The `explain` command asks this to decide if a delivery by anti-entropy was a *repair*: a
-    /// sign that forwarding missed the node. If a rule forwards nothing, anti-entropy is the normal
-    /// route and no repair, so this is false.
+    /// sign that forwarding missed the node. It is false if a strategy does the sending, or if
+    /// values spread by anti-entropy alone.
     package var repairsOnlyByGossip: Bool { receivers != .nobody }
 
     /// True if the rule itself sends nothing, so that values spread by anti-entropy alone.
