@@ -114,8 +114,8 @@ extension DashboardModel {
         return preparation
     }
 
-    /// Switches `antiEntropy` on. Usually that happens at once, so that anti-entropy already
-    /// repairs losses during a drain.
+    /// Switches `antiEntropy` on. That happens at once, before any drain, unless the user's
+    /// commands change the protocol too.
     ///
     /// Anti-entropy is a part of the protocol, so `antiEntropy.command` sets the whole protocol
     /// that the user wants, with anti-entropy added.

@@ -56,7 +56,7 @@ extension DashboardModel {
         }
 
         // Any other new setting gets a value too. Newly added anti-entropy needs its own test,
-        // `addsRepair`. The dashboard adds anti-entropy by itself at the first fault, so
+        // `addsRepair`. The dashboard adds anti-entropy by itself when it is needed, so
         // `ScenarioDifference` does not count it as a difference to compare.
         let changesSettings = !difference.isEmpty || difference.addsRepair
         if changesSettings { demonstrateSetting(after: previous, in: present) }

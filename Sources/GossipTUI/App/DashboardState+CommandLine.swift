@@ -10,9 +10,9 @@ import Formats
 /// `CommandCorrection` tries similar lines on a copy of the state, to suggest one that works.
 ///
 /// The dashboard changes two settings by itself, unless the user has chosen them. It switches on
-/// *anti-entropy*, the periodic repair of losses, at the first fault. It also adapts the *pace*,
-/// the rule by which clients send new values, to batching. `run.exploration` remembers whether the
-/// user has made those choices.
+/// *anti-entropy*, the periodic repair of losses, once a fault or a setting needs it. It also
+/// adapts the *pace*, the rule by which clients send new values, to batching. `run.exploration`
+/// remembers whether the user has made those choices.
 extension DashboardState {
     mutating func takeInput(_ action: InputAction) -> ActionResult {
         switch action {

@@ -34,8 +34,8 @@ extension ChangeDetector {
         }
 
         // The pause must fall into the clients' rest between two values, so `settlingTime` is 4/5
-        // of that rest. If the clients take no rest, there is no pause to plan, and the repair is
-        // over.
+        // of that rest. If the clients are stopped or take no rest, there is no pause to plan, and
+        // the repair is over.
         guard let repairEnd = healing.latestCompletion, let settlingTime = snapshot.settlingTime
         else {
             return shown
@@ -43,7 +43,7 @@ extension ChangeDetector {
 
         // The cutoff is the earliest time at which playback could pause. A value that begins by
         // then would be on the paused map, so the pause waits for it. Values after the cutoff are
-        // ignored. Otherwise each new value would postpone the pause again.
+        // ignored, because the clients keep sending and the wait might never end.
         let earliestPause = repairEnd + settlingTime
         let laterValues = snapshot.recentValues.filter {
             $0.acceptedAt >= start && $0.acceptedAt <= earliestPause

@@ -148,8 +148,8 @@ struct ChangeDetector {
 
         // While the clock is paused, a setting and a cut get the same time, so the order of the
         // commands must decide. The cut came first if no fault has begun since the setting. This
-        // test could not replace the one above: it fails for `partition`, a setting, and then a
-        // crash.
+        // test could not replace the one above: it fails for `partition`, a setting, a crash, and
+        // `heal`.
         return !survey.hasFaultSinceSetting
     }
 

@@ -21,8 +21,8 @@ extension WatchedRun {
     /// Returns the values before and since a `change` of settings, which real nodes and very large
     /// clusters have in place of a control run.
     ///
-    /// A *period* is a part of the run. A new period begins at most changes of the settings or the
-    /// load. The periods before and since the change are comparable in two cases:
+    /// A *period* is a part of the run. Most changes of the settings or the load begin a new
+    /// one. The periods before and since the change are comparable in two cases:
     ///
     /// * Both have the steady load with which the run began.
     /// * Each has a single value, and the two values have the same origin.
@@ -33,9 +33,9 @@ extension WatchedRun {
     {
         guard let earlier = latestSettingsChange?.before else { return nil }
 
-        // Three events affect the latencies, but begin no new period: a crash, a restart, and the
-        // start of anti-entropy (the periodic repair of losses). If one has happened since the
-        // earlier period began, its effect would be mistaken for that of the change.
+        // A crash, a restart, and the start of anti-entropy (the periodic repair of losses) affect
+        // the latencies, but begin no new period. If one has happened since the earlier period
+        // began, its effect would be mistaken for that of the change.
         // `antiEntropyStart` is zero if no command has started anti-entropy.
         let hasAntiEntropyStartedSince = change.antiEntropyStart > earlier.start
         guard !hasAntiEntropyStartedSince, !faultLog.hasCrashOrRestart(after: earlier.start)
