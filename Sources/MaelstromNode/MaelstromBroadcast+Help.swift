@@ -13,7 +13,7 @@ import Formats
 ///
 ///     --gossip-mode vectors                         the default node
 ///     another --gossip-mode, or --topology          a flood
-///     an option that a plain flood cannot run,
+///     a change that a plain flood cannot run,
 ///       such as --gossip-interval                   the default node
 ///     another change, such as --batch-interval      a flood
 ///     no change to the protocol                     the default node
@@ -58,9 +58,7 @@ extension MaelstromBroadcast {
     /// that differ from those of the simulator, with which the node shares its options.
     ///
     /// In "(default: hub; flood with --topology)", the part before the semicolon is the value in
-    /// the default node. The part after it is the value if one of the named options is given. Those
-    /// options come from one list: `--protocol`, `--topology`, `--batch-interval` and
-    /// `--gossip-mode push`. Each text names the three other than the option that it describes.
+    /// the default node. The part after it is the value if one of the named options is given.
     static let shortHelp = ShortHelp(
         [
             "maelstrom-broadcast", "maelstrom-broadcast blog-heap-batched",

@@ -15,9 +15,9 @@ import Formats
 ///   pushes alone reach every node in time, so they can be added to the user's *design*, which is
 ///   the preset, protocol or topology that the user has named.
 ///
-/// Options without a design run either the default node or a plain flood. They run the flood if
-/// they change the protocol in a way that a flood accepts, as `--batch-interval 200ms` and
-/// `--gossip-mode push` do. Otherwise, as with `--gossip-interval 2s`, they run the default node.
+/// Options without a design run either the default node or a flood, by the table in `NodeOptions`.
+/// For example, `--batch-interval 200ms` alone runs a flood. `--gossip-interval 2s` alone runs the
+/// default node, because a plain flood has no gossip.
 ///
 /// An option is *refused* if the chosen protocol has no use for it, which is an error. It is
 /// *ignored* if the node accepts it but warns that it has no effect.
@@ -51,6 +51,7 @@ extension NodeOptions {
         guard let scenario = try? scenario(skipsRefused: true) else { return nil }
 
         // A topology that has no effect would only cause a warning, so the suggestion drops it.
+        // `--gossip-peers neighbors` could give it an effect, but that is not a tested repair.
         let isTopologyUnused = scenario.unusedTopologyRemark != nil
         if namesTopology, isTopologyUnused {
             return removing(["topology"]).withTestedRepair

@@ -58,8 +58,8 @@ struct MapHeadline {
 
     /// The time that one value took to reach every live node; nil if there is no such value.
     ///
-    /// It is the value that the map follows. While that is still spreading, the latest finished
-    /// value before it stands in. `finishedArrivals` has the arrivals of whichever applies.
+    /// It is the value that the map follows. While that is still spreading, an earlier finished
+    /// value may stand in. `finishedArrivals` has the arrivals of whichever applies.
     private var valueHeadline: ProtocolState.Headline? {
         // Under load, values finish so often that this time would change too fast to be read. It
         // stays still if the user has chosen one value to follow.

@@ -127,8 +127,7 @@ extension ScreenLayout {
     //
     // These functions make their claims on a `RowBudget` in the order of importance. Each claim
     // names the height that a pane should reach, and gets as many of those rows as are still spare.
-    // A pane adapts its content to any height. The heights below are only stages, at which one pane
-    // stops growing so that the next gets its turn.
+    // The heights below are stages, at which one pane stops growing so that the next gets its turn.
 
     /// Returns the statistics, the path, the values and the latency, as far as they fit.
     private func panesWithPath(height: Int) -> [PaneHeight] {

@@ -118,7 +118,7 @@ enum NodesView: DashboardView {
                 isMoving: state.run.clock.playback == .playing && !state.run.cluster.isOver)
         case .logs(let logs):
             return LogsPane(snapshot: state.run.cluster.snapshot, logs: logs, glyphs: state.glyphs)
-        // This view gives the pane no rows in this case, but the map view may ask for it.
+        // This view gives the pane no rows in this case.
         case .nothing: return nodePane(of: state)
         }
     }

@@ -144,7 +144,7 @@ struct UplinkCopyList {
 
     /// Returns the forms for a copy that its receiver has tried to decline with a notice.
     ///
-    /// A notice can keep a copy from being queued, but the copy is already in the queue. So the
+    /// A notice can keep a copy from being queued, but this copy was queued before it. So the
     /// notice is late by its `delay`, the time from queueing the copy until the notice came in.
     private func lateNoticeForms(long: String, brief: String, with notice: Uplink.Notice)
         -> [String]

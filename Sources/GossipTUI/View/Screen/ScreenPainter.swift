@@ -13,8 +13,8 @@ import Engine
 /// `ClusterSnapshot.movingMessages` may leave out messages sent since the last full redraw:
 ///
 /// - If the messages are few enough to count by eye, it leaves out all new messages.
-/// - Otherwise, if the shown value has reached more nodes, it leaves out at least the new messages
-///   with that value. They might come from a node that is not lit yet.
+/// - Otherwise, if the number of nodes with the shown value has changed, it leaves out at least the
+///   new messages with that value. They might come from a node that is not lit yet.
 struct ScreenPainter {
     /// The wall-clock seconds between full redraws: just under 0.1, to allow for jitter.
     private static let fullRedrawInterval = 0.09

@@ -95,7 +95,7 @@ struct PathCause {
 
     /// The second sentence; nil if there is nothing to add. It has one subject. A repair on the
     /// path comes first. Without one, it is about the runner-up that `text` leaves out. So a repair
-    /// may leave that runner-up unnamed, although `slowHop` still highlights its hop.
+    /// may leave that runner-up unnamed, although `slowHop` may still highlight its hop.
     var remark: String? {
         if let hop = repairWorthRemark { return "\(causeOfWait(before: hop))." }
         guard case .mostlyFlight(let runnerUp) = blame else { return nil }

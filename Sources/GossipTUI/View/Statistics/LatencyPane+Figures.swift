@@ -83,8 +83,8 @@ extension LatencyPane {
             return StyledText(words(heldUp, firstValues.heldUpWord), .lagging)
         }
 
-        // Having *finished* is weaker than having reached every node: it is enough that the backlog
-        // no longer counts the value as spreading. Once a value has finished, quantiles are shown.
+        // A value can finish without reaching every node, by dying out. `firstValues` then stays,
+        // but the quantiles are shown.
         let isSpreading = pending.deliveries > 0 && !firstValues.hasFinishedValue
         return isSpreading ? .label(words(pending, "pending")) : nil
     }
