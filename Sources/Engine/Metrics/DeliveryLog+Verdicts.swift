@@ -1,7 +1,7 @@
 /// Deciding whether a fault has made a *delivery*, the arrival of a value at a node, late.
 ///
-/// A value has *met a fault* once the log has noted a blocked node, a dropped copy or a time limit
-/// for it. Those notes are the value's `Entry`. A delivery is late for any of these reasons:
+/// A value has *met a fault* once the log has noted anything for it, such as a blocked node or a
+/// dropped copy. Those notes are the value's `Entry`. A delivery is late for any of these reasons:
 ///
 /// 1. The node has lost or missed the value in a crash.
 /// 2. The node was *waiting*. Either an active fault leaves no route to it (`blocked`), or it was
