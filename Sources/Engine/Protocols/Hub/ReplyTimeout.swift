@@ -12,8 +12,8 @@
 /// chance picks other peers: an old reply then arrives while none is awaited. So a series must last
 /// at least 60 rounds, and at least twice the time-out.
 ///
-/// A peer that gets a comparison in every round, as in a cluster of two, escapes this test. If its
-/// time-out becomes too short, the next late reply doubles it again.
+/// A peer that gets a comparison in every round, as in a cluster of two, escapes this test. Nor
+/// does its time-out double, because a new comparison replaces the overdue one at once.
 ///
 /// The exchange calls `expectReply` when it sends a comparison, and `recordReply` when a reply
 /// arrives. It calls `expire` at the start of a round, if the latest comparison has had its time.

@@ -94,9 +94,9 @@ struct VectorExchange: Sendable {
         outstanding.removeAll { [round] in $0.deadline <= round }
 
         for peer in silentPeers {
-            // After a miss, the next reply counts as late, and doubles the peer's time-out. That
-            // would be wrong while a later comparison is still open, because the reply may answer
-            // that one in time. `isLatest` tells the budget that none is open.
+            // A reply between a miss and the next comparison counts as late, and doubles the peer's
+            // time-out. That would be wrong while a later comparison is still open, because the
+            // reply may answer that one in time. `isLatest` tells the budget that none is open.
             let isLatest = !outstanding.contains { $0.peer == peer }
             self[budgetOf: peer].recordMiss(isLatest: isLatest)
         }
