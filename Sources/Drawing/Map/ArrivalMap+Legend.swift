@@ -225,8 +225,7 @@ extension ArrivalMap {
     private var lateTimes: ClosedRange<TimeSpan>? {
         guard let start = firstLateTime, let lastBound = Self.orangeBounds.last else { return nil }
         // The last orange colour begins 14/16 of `blueSpan` after the first: `lastBound` is 14, and
-        // `partsPerSpan` is 16. With a span of 2.6 s, that is just over 2.2 s after `start`. A
-        // `start` of 4.8 s then gives the legend `late: 4.8 s ████ over 7.0 s`.
+        // `partsPerSpan` is 16. With a span of 800 ms, that is 700 ms after `start`.
         let offset = TimeSpan.microseconds(blueSpan.microseconds * lastBound / Self.partsPerSpan)
         return start...(start + offset)
     }

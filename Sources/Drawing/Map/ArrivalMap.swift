@@ -204,8 +204,8 @@ package struct ArrivalMap: Hashable, Sendable {
         return cell
     }
 
-    /// The unit in which `mark(at:)` counts. In a small cluster, `blueSpan` allows for 8 hops, so
-    /// an eighth of it is about one hop: 100 ms of a span of 800 ms.
+    /// The unit in which `mark(at:)` counts. In a small cluster, `blueSpan` usually allows for 8
+    /// hops, so an eighth of it is about one hop: 100 ms of a span of 800 ms.
     var markUnit: TimeSpan { .microseconds(max(1, blueSpan.microseconds / 8)) }
 
     /// Returns the arrival time at a node as a short text to write beside it: `+3` after about

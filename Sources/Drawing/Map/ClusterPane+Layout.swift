@@ -73,8 +73,7 @@ extension ClusterPane {
     /// Rank and index differ once the user has removed a node. Without node 1 of four, the others
     /// have the indices 0, 1 and 2, but keep the ranks 0, 2 and 3. `editNumber` returns that rank.
     private func treePlaces(in overlay: Overlay, nodeCount: Int) -> [Int] {
-        // Removing a node fixes the size of a topology. So `fixedNodeCount` tells three cases
-        // apart:
+        // Removing a node fixes the size of a topology, so `fixedNodeCount` has three cases:
         // - Nil: no node was removed, and the indices are the ranks.
         // - `nodeCount`: the ranks come from the topology.
         // - Another number: the topology does not describe these nodes, so the indices must do.

@@ -235,10 +235,9 @@ package struct ClusterPane {
     /// it, and those that have recently done so.
     var repairPaths: [(source: NodeID, destination: NodeID)] {
         guard let focus else { return [] }
-        // Anti-entropy may send between any two nodes, so it needs paths. A partial repair, such as
-        // retries, sends over links that already have lines. The `scope` tells the two apart: only
-        // a protocol with anti-entropy has `.allValues`. If a protocol has both, every message that
-        // counts as a repair gets a path, even along a link.
+        // The messages of a partial repair, such as retries, follow the links, and need no paths. A
+        // protocol that also has a full repair, such as anti-entropy, has the scope `.allValues`.
+        // It gets paths for both kinds of repair.
         if let repair = snapshot.scenario.broadcastProtocol.repair, repair.scope != .allValues {
             return []
         }

@@ -66,8 +66,9 @@ extension Scenario {
     /// A guess of the hops from the topology: about its diameter, but at most the side of a square
     /// grid with as many nodes.
     ///
-    /// The cap lets long topologies share the grid's scale of colours. For 100 nodes, both a grid
-    /// and a line get 10 hops, although the line has a diameter of 99.
+    /// The cap lets long topologies share the grid's scale of colours, unless `knownHops` is
+    /// larger. For 100 nodes, both a grid and a line get 10 hops, although the line has a diameter
+    /// of 99.
     private var guessedHops: Int {
         // A protocol may bring a topology of its own.
         var topology = overlay

@@ -47,9 +47,9 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
             roundSpan = Self.roundNumber(after: roundSpan)
         }
 
-        // 2. Choose the final span. With a constant hop, the latencies are multiples of the hop, so
-        // other multiples of `hopSpan` suit them too. If `roundSpan` puts several hops into one
-        // bar, look among those multiples for a span that fills the columns well.
+        // 2. Choose the final span. If the hop is constant and the span had to grow, a bar may mix
+        // several hops. Then look for a multiple of `hopSpan`, round or not, that fills the columns
+        // well.
         var span = roundSpan
         if hasConstantHop, roundSpan > hopSpan {
             span = Self.spanForHops(of: hopSpan, near: roundSpan, upTo: maximum, columns: columns)

@@ -108,8 +108,7 @@ extension ClusterLayout {
             return size.columns <= Self.widestWithShortLinks ? narrowGap : roomForMessages
         }
 
-        // The nodes of a tree's layer, and the leaves of a star, have no links between them. A
-        // narrow gap there costs no room for messages.
+        // The nodes of a tree's layer, and the leaves of a star, have no links between them.
         if case .tree = outline { return (columns: narrowGap.columns, rows: roomForMessages.rows) }
         if outline == .star, size.columns <= Self.widestCloseLeaf { return narrowGap }
         return roomForMessages

@@ -240,9 +240,9 @@ struct GroupLayout: Hashable {
     private static func patches(of count: Int, in area: Rect) -> [Rect] {
         // Choose the number of rows, r, at which the patches look square. A row has count / r
         // patches. So a patch is area.columns * r / count cells wide, and area.rows / r cells high.
-        // A cell is twice as high as wide, so the width must be twice the height. That gives r² = 2
-        // * area.rows * count / area.columns. For 18 nodes in 24 columns and 6 rows, r is 3, and a
-        // patch is 4 cells wide and 2 high.
+        // A cell is twice as high as wide, so the width must be twice the height. That gives
+        // r² = 2 * area.rows * count / area.columns. For 18 nodes in 24 columns and 6 rows, r is 3,
+        // and a patch is 4 cells wide and 2 high.
         let ideal = (2 * Double(area.rows * count) / Double(area.columns)).squareRoot()
         let rowCount = min(max(1, Int(ideal.rounded())), area.rows, count)
 

@@ -93,9 +93,8 @@ extension LinkPlan {
     /// True if the arc leads from a parent to its child in the tree that the boxes form.
     func isBranch(_ source: Int, _ destination: Int) -> Bool {
         guard let arity = input.arity else { return false }
-        // A node's *rank* is its place in the tree, counted level by level from the root, 0. The
-        // rank equals the index unless the user has removed a node. Empty `ranks` mean: use
-        // indices.
+        // A node's *rank* is its place in the tree, counted level by level from the root, 0. If
+        // `ranks` is empty, each node's index is its rank.
         let parent = input.ranks.isEmpty ? source : input.ranks[source]
         let child = input.ranks.isEmpty ? destination : input.ranks[destination]
         return child > 0 && (child - 1) / arity == parent

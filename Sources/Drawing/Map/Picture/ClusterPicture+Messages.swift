@@ -45,7 +45,7 @@ extension ClusterPicture {
         }
 
         // 1. The batches, and then the heads. `drawBatches` returns the messages that need a head:
-        // those that are not batches, and the batches that had no room for their size.
+        // those that are not batches, and the batches that found no room or that a cut will stop.
         let needingHeads = drawBatches(among: mostImportantFirst, ranks: ranks)
         var tails: [(index: Int, place: MessagePlace, style: Style, rank: Rank)] = []
         for index in needingHeads {
@@ -71,8 +71,8 @@ extension ClusterPicture {
             if !isQuiet { tails.append((index, place, look.style, rank)) }
         }
 
-        // 2. The tails, which come after all heads so that they take no cell from one. A batch such
-        // as `[3]` is wider than a head. A busy picture with batches is thus too crowded for tails.
+        // 2. The tails, which come after all heads so that they take no cell from one. A busy
+        // picture with batches gets no tails.
         let isCrowdedWithBatches = isBusy && sendsBatches
         if !isCrowdedWithBatches {
             for tail in tails {

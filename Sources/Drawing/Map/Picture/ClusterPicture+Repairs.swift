@@ -16,8 +16,8 @@ import Text
 /// n4 ━━━━━━━━━━━▶ n5    n6
 /// ```
 ///
-/// If no route is found for a heavy line, the words "from" and "to" mark its two nodes instead. If
-/// nodes are drawn in the frames of groups, such as data centres, there are no routes at all.
+/// The first heavy line that finds no route is replaced by the words "from" and "to" at its nodes.
+/// If nodes are drawn in the frames of groups, such as data centres, there are no routes at all.
 extension ClusterPicture {
     private struct RouteKey: Equatable {
         let arc: LinkPlan.Arc

@@ -38,7 +38,7 @@ extension ClusterPicture {
     /// after the wall is drawn.
     ///
     /// The form of a trail depends on how its link is drawn. Gossip must not be taken for a message
-    /// on a link. So gossip skips forms 1 and 2, and its extra line curves away from any link.
+    /// on a link. So gossip skips forms 1 and 2, and curves away from its link if there is room.
     ///
     /// 1. The link is a label at the sender, such as `→6`: the label lights up.
     /// 2. The link is a line: it becomes dashed. If a message or an earlier trail is already on
@@ -200,8 +200,7 @@ extension ClusterPicture {
     /// Draws an arrowhead for a useful trail without a line. It goes into the receiver's `port`, a
     /// free cell next to the node.
     ///
-    /// In other topologies, the first few gossip trails get extra lines, which show that gossip is
-    /// going on. In the heap topology, gossip that arrives never gets one. So there, it gets an
+    /// Gossip that arrives never gets an extra line in the heap topology. So there, it gets an
     /// arrowhead even if it was not useful.
     private mutating func markReceiver(of trail: MessageTrail) {
         let isNotable = trail.result == .useful || (plan.input.isHeap && isAntiEntropy(trail.kind))

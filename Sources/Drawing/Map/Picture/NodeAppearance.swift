@@ -28,8 +28,8 @@ struct NodeAppearance {
     /// The style of a filled node that shows an arrival time, and of a filled tile in general. A
     /// dot without a `colorIndex` is drawn in `lineStyle` instead.
     var fillStyle = Style.holder
-    /// The style of marks that are drawn like lines, on the plain background of the map: a `sign`
-    /// beside its tile, and a dot that is not filled or has no `colorIndex`.
+    /// The style of glyphs on the plain background of the map, such as a `sign` beside its tile, or
+    /// a dot that is not filled or has no `colorIndex`.
     var lineStyle: Style
     /// The style of the name in a tile that is not filled.
     var textStyle = Style.label
@@ -106,10 +106,10 @@ struct NodeAppearance {
     /// Shows the node's part in a repair, where `ClusterPicture.drawRepairs` cannot.
     ///
     /// That method puts a symbol beside each repaired tile. It also draws a heavy line for a few
-    /// notable repairs, such as the *crossing*: the first message across a healed partition.
+    /// notable repairs, such as the *crossing*, which brought the value across a healed partition.
     private mutating func showRepair(at node: NodeID, in picture: ClusterPicture) {
-        // If the heavy line of a repair found no room, its sender and receiver are stored as
-        // `crossingEnds`. They get a colour of their own, which stands in for the line.
+        // `crossingEnds` has the sender and receiver of the first heavy line that found no room.
+        // They get a colour of their own, which stands in for the line.
         let isEndOfMissingLine = picture.crossingEnds.contains(node)
         if isEndOfMissingLine { fillStyle = .crossingEnd }
 
