@@ -43,8 +43,7 @@ extension ClusterPicture {
         }
         for link in plan.links where link.isAdded { drawAdded(link) }
         for link in plan.links where isTravelled(link) { restyle(link, .tree) }
-        // A node may still list a peer that has crashed. That link looks cut, but has no gaps. A
-        // crashed node lists no peers itself, so it is normally the `destination` of the link.
+        // A link looks cut, but has no gaps, if its `destination` is a chosen peer that is down.
         for link in plan.links where snapshot.isStalePeer(link.destination) { restyle(link, .cut) }
         for link in plan.links where isCut(link, by: snapshot.blockedLinks) { drawCut(link) }
         for link in plan.links { drawArrowheads(of: link) }
