@@ -98,7 +98,8 @@ extension CellPlacement {
 
     /// The width and height over which the centres may spread: the area less the size of one box,
     /// because half a box sticks out beyond the outermost centres on each side. That box has the
-    /// greatest height, and the upper quartile of the widths, which disregards the widest boxes.
+    /// greatest height, and the upper quartile of the widths, so that a few wide boxes among many
+    /// do not count.
     private var roomForCenters: LayoutPoint {
         let widths = sizes.map { Double($0.columns) }
         let width = widths[sortedIndices(by: widths)[widths.count * 3 / 4]]

@@ -149,8 +149,8 @@ struct SetFullChecker: Sendable {
             unread.recordLearning(of: value, at: node, historyCount: historyCount)
 
             // `readCompletion` is the history index at which `latest` completed. If that was before
-            // the broadcast began, the read says nothing about the value. This is the usual case,
-            // so testing it first saves fetching `latest`.
+            // the broadcast began, the read says nothing about the value. Testing that first
+            // saves fetching `latest` in that case.
             if values[value.index].wasBroadcast(before: readCompletion),
                 let latest = nodeReads[node.index].latest
             {

@@ -24,7 +24,8 @@ enum LatencyMeasure: String, CaseIterable, Hashable {
         let short: String
         switch self {
         case .delivery, .lastNode:
-            // The slowest delivery is the one to the last node, so these have the same maximum.
+            // Once a value is complete, its slowest delivery is the one to the last node, so these
+            // share a heading.
             long = "max time to the last node"
             short = "time to the last node"
         case .stable:

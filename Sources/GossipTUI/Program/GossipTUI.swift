@@ -66,7 +66,8 @@ struct GossipTUI: ParsableCommand {
           gossip-tui test --challenge 3b --bin docs/examples/node.py
         """
 
-    /// Runs the `FirstWordCommand` that the first argument names, or else this command.
+    /// Runs the `FirstWordCommand` that the first argument names, or else this command. `test`
+    /// alone only prints an introduction.
     static func main() {
         var words = Swift.CommandLine.arguments.dropFirst()
         // `help race` means `race --help`.

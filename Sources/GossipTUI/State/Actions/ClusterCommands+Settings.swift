@@ -5,7 +5,8 @@ import Formats
 /// The commands and notices for the keys that step through topologies and batch intervals.
 ///
 /// These methods only return commands. `DashboardModel.chooseRun` alone decides whether the
-/// commands change the present run, or start a new run. It usually starts a new run in two cases:
+/// commands change the present run, or start a new run. The two usual reasons for a new run are
+/// these; `chooseRunForTopology` has more:
 ///
 /// * For either setting, if the run is *judged* (`hasOutcome`). It gets a verdict at its end, which
 ///   is valid for only one setting.

@@ -40,8 +40,8 @@ extension HelpOverlay {
         }
     }
 
-    /// Returns the name of a group. The keys of the partition menu work only while it is open, so
-    /// their heading also says how to get there.
+    /// Returns the name of a group. The partition digits work only in the partition menu, or while
+    /// the cut key's notice is shown, so their heading names both keys.
     private func heading(of group: KeyBinding.Group) -> String {
         guard group == .partition else { return group.rawValue }
         let menuKey = keys.label(for: .cluster(.openPartitionMenu))
