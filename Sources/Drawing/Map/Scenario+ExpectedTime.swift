@@ -10,7 +10,8 @@ extension Scenario {
 
     /// Returns the time within which a value should reach every node.
     ///
-    /// - Parameter knownHops: The hops, or steps, to the farthest node; 0 if they are not known.
+    /// - Parameter knownHops: The number of hops to the farthest node; 0 if it is not known. The
+    ///   label `stepCount` means the same: a step is a hop.
     package func expectedTime(stepCount knownHops: Int = 0) -> TimeSpan {
         let hopCount = Int64(expectedHops(knownHops: knownHops))
         let latencies = network.meanLatencies
@@ -53,10 +54,12 @@ extension Scenario {
             return max(Self.leastHopCount, doublings + roundsForLastNodes)
         }
 
-        // `guessedHops` can exceed the hops that a value needs: it rests on the longest distance in
-        // the graph, and the value may start in the middle. *Slow senders* have a bandwidth limit
-        // or a validation time, which makes each surplus hop costly. The rule is to drop the guess
-        // then if the graph is drawn without a regular shape (`.free`), as a random one is.
+        // `guessedHops` can be too high, since it rests on the longest distance in the graph. *Slow
+        // senders* have a bandwidth limit or a validation time, so each surplus hop adds much time.
+        // With slow senders, the guess is therefore dropped for an irregular graph, such as a
+        // random one. A regular graph keeps it: a grid's guess is only the way from its middle to a
+        // corner. The `outline`, the shape in which a graph is drawn, serves to tell the two kinds
+        // apart: `.free` counts as irregular.
         let isGuessRisky = hasSlowSenders && overlay.outline == .free
         if isGuessRisky { return max(Self.leastHopCount, knownHops) }
 
@@ -76,8 +79,9 @@ extension Scenario {
 
         // The way from the middle of a grid to a corner is about as long as one side.
         let gridHops = Overlay.gridSide(nodeCount: nodeCount)
-        // The result is at most `gridHops`, and the caller raises it to `leastHopCount`. So for a
-        // small cluster, measuring the diameter would change nothing.
+        // Skip the search for the diameter where it is of no use. A grid needs none. Nor does a
+        // small cluster: 25 nodes get a guess of at most 5 hops, whatever their diameter, and
+        // `expectedHops` raises any such guess to `leastHopCount`, 8.
         if gridHops <= Self.leastHopCount || topology == .grid { return gridHops }
         if topology.isImplicitCompleteGraph(nodeCount: nodeCount) { return 1 }
 

@@ -72,6 +72,9 @@ struct LimitLines {
         }
 
         for (index, column) in columns.enumerated() {
+            // Find the column before which this line's label should end. The `- 1` leaves a blank
+            // column before the next line. If the two lines are very close, `end` is not beyond
+            // this line; the `+ 1` then keeps the line's own column in the area.
             let isLastLine = index == columns.count - 1
             let end = isLastLine ? plot.endColumn : columns[index + 1] - 1
             let areas = labelAreas(endingBefore: max(column + 1, end))
@@ -127,8 +130,12 @@ struct LimitLines {
     private func label(from names: [String], at column: Int, in area: Rect, on canvas: Canvas)
         -> Label?
     {
-        // The label of another limit may cross this column; its cells are known by their style. The
-        // line must start below such a label, or it would run through it.
+        // A line runs from its label down to the axis. If an earlier limit's label lies across this
+        // column, the new label must be lower, or its line would run through the earlier one. A
+        // label in the top row is no obstacle, because no line runs through that row.
+        //
+        // The canvas does not record what a cell belongs to. But the bars use none of the limits'
+        // `styles`, so a cell with such a style is taken to be part of an earlier limit.
         let lowestCrossedRow = plot.rowRange.last { Self.styles.contains(canvas[column, $0].style) }
         let firstFreeRow = lowestCrossedRow.map { $0 + 1 } ?? area.row
 

@@ -30,6 +30,13 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
 
     /// Creates an axis for latencies up to `maximum` in `columns` cells, 1 or more.
     ///
+    /// The span is found in three stages. The numbers are for hops of 150 ms, a `maximum` of 5,200
+    /// ms and 80 columns:
+    ///
+    ///     hopSpan     100   the hop, rounded down to a round number; 1 without a constant hop
+    ///     roundSpan   200   the least round span from `hopSpan` on at which the bars fit
+    ///     span        300   the final choice, which need not be round
+    ///
     /// - Parameters:
     ///   - hop: The time of a hop if that is constant, and otherwise zero.
     ///   - narrowestBar: The least number of columns that a bar should get. With a constant hop,
@@ -38,8 +45,7 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         self.hop = hop
         let hasConstantHop = hop > .zero
 
-        // 1. Find `roundSpan`, the least round span at which the bars fit. Start at `hopSpan`: the
-        // hop rounded down to a round number, or 1 ms without a constant hop.
+        // 1. Find `hopSpan` and `roundSpan`.
         let hopSpan = Self.roundedDown(hop)
         let maxBarCount = max(1, columns / narrowestBar)
         var roundSpan = hopSpan
@@ -47,9 +53,9 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
             roundSpan = Self.roundNumber(after: roundSpan)
         }
 
-        // 2. Choose the final span. If the hop is constant and the span had to grow, a bar may mix
-        // several hops. Then look for a multiple of `hopSpan`, round or not, that fills the columns
-        // well.
+        // 2. Choose the final span. Bars of `hopSpan` keep the hops apart, so they stay if they
+        // fit. If they do not, `spanForHops` looks for the finest multiple of `hopSpan` that leaves
+        // little of the width unused. Without a constant hop, `roundSpan` is final.
         var span = roundSpan
         if hasConstantHop, roundSpan > hopSpan {
             span = Self.spanForHops(of: hopSpan, near: roundSpan, upTo: maximum, columns: columns)
@@ -117,12 +123,15 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
     }
 
     /// Tries some multiples of `hopSpan`, from fine to coarse, and returns the first whose bars
-    /// fill the axis well; `roundSpan` if none does. The bars may be only one column wide.
+    /// fill at least three quarters of the columns; `roundSpan` if none does.
     ///
-    /// For example, 50 bars of one 100 ms hop each fill 60 columns well, and keep the hops apart.
+    /// All bars have the same whole number of columns, which may be just one. So fewer bars can
+    /// fill more columns. For latencies up to 5,200 ms in 80 columns, 60 must be filled:
     ///
-    /// The result can also be coarser than `roundSpan`, because all bars have the same whole number
-    /// of columns. In 80 columns, 27 bars get 2 each and fill only 54, but 26 get 3 and fill 78.
+    ///     span   bars   columns each   filled
+    ///      100     53              1       53
+    ///      200     27              2       54   `roundSpan`
+    ///      300     18              4       72   the result
     private static func spanForHops(
         of hopSpan: Int, near roundSpan: Int, upTo maximum: TimeSpan, columns: Int
     ) -> Int {

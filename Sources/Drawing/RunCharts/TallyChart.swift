@@ -36,9 +36,11 @@ package struct TallyChart {
     private static let marginColumns = 2
     /// The least height of a plot that gives up its lowest row for the line of the axis.
     private static let minRowsForAxisLine = 5
-    /// If a bar has at least this many rows to grow in, a block is normally a whole row high.
+    /// The least height of an area in which a block can be a whole row high. The *area* of a bar is
+    /// the rows in which it can grow. An area with fewer rows is *low*.
     private static let minRowsForFullBlocks = 4
-    /// If a bar has fewer than `minRowsForFullBlocks` rows, this many blocks normally share them.
+    /// The number of blocks that fill a low area. If some bar has more blocks than this, all blocks
+    /// shrink so that this bar fits.
     private static let blocksPerLowArea = 8
     /// The characters `▁` to `█` draw heights in eighths of a row.
     private static let eighthsPerRow = 8
@@ -116,8 +118,12 @@ package struct TallyChart {
         }
 
         // 3. Highlight the top row for the newest block. A cell has only one colour, so skip this
-        // if an older block reaches into that row. With two blocks per row, the third block has the
-        // second row to itself and is highlighted. The fourth shares that row, and is not.
+        // unless all older blocks fit below that row.
+        //
+        // Each row holds `capacity / bar.rows` blocks. With 4 rows and a capacity of 8, a bar of 3
+        // or 4 blocks has one row below its top, which holds 8 * 1 / 4 = 2 blocks. So the third
+        // block is highlighted, and the fourth is not. The rounding in step 2 does not affect this
+        // test: it goes to the next eighth, and so never past the edge of a row.
         let olderBlockCount = count - 1
         let rowsBelowTop = bar.endRow - 1 - topRow
         let capacityBelowTop = capacity * rowsBelowTop / bar.rows

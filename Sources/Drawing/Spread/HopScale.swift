@@ -7,7 +7,8 @@ import Text
 ///
 /// A *line* is a line of the terminal. A *row* is a line with nodes: those of one hop or, if the
 /// tree is deeper than the picture is high, of several hops. The labels of a row give its hops, the
-/// time until its last node had the value, and the number of its nodes.
+/// time until its last node had the value, and the number of its nodes. *Branches* are the strokes
+/// that join nodes to their children. They use the free lines between the rows, if there are any.
 ///
 /// Below, a tree with room for two lines per hop is on the left, and a deep tree on the right:
 ///
@@ -55,7 +56,8 @@ package struct HopScale {
 
         // 1. Choose the pitch. `depth` is what the trees need. `reservedDepth` adds room that is
         // only nice to have: for `otherDepth`, and for `usualDepth` if the cluster has enough
-        // nodes. `spacing` plans for one of the two, and returns that one as `plannedDepth`.
+        // nodes. `spacing.plannedDepth` is `reservedDepth` if that many rows fit with free lines
+        // between them, and otherwise `depth`.
         let deepestPossible = nodeCount - 1
         let reservedDepth = max(1, depth, otherDepth, min(Self.usualDepth, deepestPossible))
         let hasBars = trees.contains(where: Self.isDrawnAsBars)
@@ -72,11 +74,11 @@ package struct HopScale {
 
         // 3. Decide whether the heading gets a line.
         if sharesRows {
-            // Shared rows can absorb the loss of a line, and step 2 has set one aside.
+            // `hopsPerSharedRow` has left a line for the heading.
             hasHeadingLine = true
         } else if pitch == 1 {
-            // Each hop needs its own line, and step 2 has given any spare lines to the branches of
-            // the first hops, as `extraLines`. So the heading overwrites the origin's labels.
+            // Lines are scarce, and the branches come first: any spare lines have become
+            // `extraLines`. None is left for the heading, so it overwrites the origin's labels.
             hasHeadingLine = false
         } else {
             // The heading gets a line if the rows leave one over.
@@ -102,9 +104,9 @@ package struct HopScale {
     private static func hopsPerSharedRow(depth: Int, lines: Int) -> Int {
         // The heading and the origin take a line each.
         let rowCount = max(1, lines - 2)
-        // A result of 1 would tell `SpreadPicture` that each hop has a row, and it might draw
-        // branches to rows that do not fit. So return at least 2. In a picture of under three
-        // lines, the rows that still do not fit are cut off.
+        // In a picture of a single line, a tree of depth 1 is too deep, yet gets 1 hop per row
+        // here. `SpreadPicture` would take that to mean that each hop has a row of its own, and
+        // might draw branches to a row that does not fit. So return at least 2.
         return max(2, roundHopsPerRow(toFit: depth, into: rowCount))
     }
 

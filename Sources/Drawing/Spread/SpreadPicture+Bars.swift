@@ -2,15 +2,27 @@ import Engine
 import Text
 
 /// The rows of a spread that is too wide or too deep to be drawn as a tree. A row stands for one or
-/// more hops. It lists its nodes by name if they fit (left), and is otherwise a bar (right).
+/// more hops. Its labels give the hops, the time in milliseconds and the number of new nodes.
 ///
-/// Names stand in *chains*: a line joins a node to its first child, if both are in the same row.
-/// The labels before them are the hops, the time in milliseconds and the number of nodes.
+/// If the names of the nodes fit, they stand in *chains*: a line joins a node to its first child,
+/// if both are in the same row.
 ///
 /// ```
-///  1-2 200   2  n1──n2          3 300 301 ████████
-///  3-4 400   2  n3──n4          4 400 591 ████████████████
+/// hop  ms new
+/// 1-2 200   2  n1──n2
+/// 3-4 400   2  n3──n4
 /// ```
+///
+/// Otherwise each row is a bar:
+///
+/// ```
+/// hop  ms new
+///   3 300 120  ████████
+///   4 400 240  ████████████████
+/// ```
+///
+/// A tree keeps hop i at index i of an array. A row's `hops` is a slice of that array, and a slice
+/// keeps the array's indices. So `row.hops.startIndex` is the number of the row's first hop.
 extension SpreadPicture {
     /// The cells after a name: one for a mark, and one for a line.
     private static let columnsAfterName = 2

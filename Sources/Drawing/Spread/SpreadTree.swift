@@ -13,8 +13,8 @@ package struct SpreadTree: Equatable, Sendable {
     package struct Hop: Equatable, Sendable {
         /// The nodes, in the order of arrival.
         package var nodes: [NodeID] = []
-        /// The time until the first of them had the value. Like `latency`, it is a nominal time;
-        /// see `withoutJitter(_:atHop:)` below.
+        /// The time until the first of them had the value. Like `latency`, it has passed through
+        /// `withoutJitter(_:atHop:)`, which may round it to a whole number of hops.
         var earliest: TimeSpan
         /// The time until the last of them had the value.
         package var latency = TimeSpan.zero
@@ -118,24 +118,29 @@ package struct SpreadTree: Equatable, Sendable {
 extension ClusterSnapshot {
     /// Returns the *nominal* time of an arrival after `hop` hops: the `measured` time without the
     /// jitter of delivery. Six hops of 100 ms may take 603 ms, which the screen shows as 600.
+    ///
+    /// This takes two functions of the same name. Each returns its input if it does not round:
+    ///
+    /// * The snapshot's `nominalTime` rounds to the nearest multiple of a hop's time. It knows when
+    ///   the screen must show measured times, as in a test with limits on the latency.
+    /// * The scenario's `nominalTime` does not know that, but can round to a given number of hops.
     fileprivate func withoutJitter(_ measured: TimeSpan, atHop hop: Int) -> TimeSpan {
-        // First ask whether to round at all. `nominalTime` rounds to the nearest multiple of a
-        // hop's time, as in the other panes. It returns `measured` if that is a multiple already,
-        // or must not be rounded, as in a test with limits on the latency.
+        // The snapshot decides whether to round. An unchanged time either must stay as measured or
+        // is a multiple already. In both cases, there is nothing to do.
         let nearestMultiple = self.nominalTime(measured)
         guard nearestMultiple != measured else { return measured }
 
-        // Then choose the multiple. On a long path, the jitter can add up to a whole hop, so that
-        // the nearest multiple is one too many. So prefer the time of exactly `hop` hops. If that
-        // is too far off to be jitter, keep the nearest multiple, which the other panes show.
+        // The scenario chooses the multiple. On a long path, the jitter can add up to a whole hop,
+        // so that the nearest multiple is one too many. So prefer the time of exactly `hop` hops.
+        // If that is too far off to be jitter, keep the nearest multiple.
         return rounded(measured, toHops: hop) ?? nearestMultiple
     }
 
     /// Returns the time of exactly `hops` hops; nil if `measured` is too far from that time for the
-    /// difference to be jitter.
+    /// difference to be jitter. `measured` must not be a multiple of a hop's time.
     private func rounded(_ measured: TimeSpan, toHops hops: Int) -> TimeSpan? {
-        // The scenario returns `measured` unchanged if it is too far off. It would do the same for
-        // a time that is exact already, but the caller has ruled that out.
+        // `measured` is no multiple, so rounding would change it. An unchanged time thus means that
+        // the scenario has found it too far off.
         let rounded = scenario.nominalTime(measured, hops: hops)
         return rounded == measured ? nil : rounded
     }

@@ -1,5 +1,8 @@
 /// Finding the nodes that faults keep waiting for a value.
 ///
+/// The arrival of a value at a node is *late* if a fault has held it up. The statistics count late
+/// arrivals separately, so that the dashboard can tell a fault's delay from a slow protocol.
+///
 /// Suppose that a value travels along n0 → n1 → n2 → n3, and the link from n2 to n3 is cut. The
 /// value's `Entry` then moves n3 through these sets:
 ///
@@ -7,6 +10,9 @@
 ///     spared         It has healed before the value reached n2, so it does not make n3 late.
 ///     expectedLate   It has healed, but the value has had to wait at n2.
 ///     arrivedLate    n3 has got the value late, and so will any node that gets it from n3.
+///
+/// A crash of n3 blocks it in the same way, and its restart is like the healing of the cut: n3 is
+/// `spared` if it is back before the value has had to wait for it.
 ///
 /// A `ValueSpread` has a value's *origin*, the node where it began, and its *holders*, the nodes
 /// that have it. The `routes` are the paths that values take without faults. They are *exact* if
@@ -23,10 +29,12 @@ extension DeliveryLog {
     mutating func markBlockedNodes(of spread: ValueSpread, at instant: Instant) {
         guard !obstacles.isEmpty else { return }
 
-        // The candidates are the nodes whose verdict is still open. That leaves out the holders,
-        // the `expectedLate` nodes, and `restarted`. A crashed node is judged at its restart:
-        // either it is spared, or it has missed the value and will be late. `crashedNodes` omits
-        // the spared nodes, so `restarted` has just those that have missed the value.
+        // The candidates for `blocked` are all nodes, live or down, except for three groups:
+        //
+        // * the holders, which have the value already;
+        // * the `expectedLate` nodes, which have lost time already;
+        // * `restarted`, the nodes that are back from a crash since the value began, and are not in
+        //   `spared`. They have lost or missed the value, and so will be late anyway.
         let entry = self[spread.value] ?? Entry()
         let restarted = crashedNodes(for: spread).subtracting(downNodes)
         let candidates = spread.holders.union(entry.expectedLate).union(restarted)
@@ -48,8 +56,11 @@ extension DeliveryLog {
         }
     }
 
-    /// Makes up for inexact routes, with which `blocked` may miss nodes that a fault delays. Any
-    /// node then counts as late if it gets the value after one of the times that are set here.
+    /// Makes up for inexact routes, with which `blocked` may miss nodes that a fault delays. It
+    /// sets up to two time limits, which apply to every node. Missing either makes an arrival late:
+    ///
+    /// * the deadline, for an arrival by any message;
+    /// * the limit for repairs, for an arrival by a repair only.
     private mutating func setTimeLimits(of spread: ValueSpread, at instant: Instant) {
         // The deadline is the time by which values usually have reached all nodes.
         setDeadline(of: spread)

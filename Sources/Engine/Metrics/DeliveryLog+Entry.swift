@@ -1,6 +1,7 @@
 extension DeliveryLog {
-    /// The effects of faults on one value. The log uses them to decide which *deliveries*, the
-    /// arrivals of the value at single nodes, are late because of a fault. There are two means.
+    /// The effects of faults on one value. `DeliveryLog.deliver` uses them to decide which
+    /// *deliveries*, the arrivals of the value at single nodes, are late because of a fault. An
+    /// entry holds sets of nodes and time limits.
     ///
     /// **Sets of nodes.** Suppose that the value travels along n0 → n1 → n2 → n3, and the link from
     /// n2 to n3 is cut. Now n3 is `blocked`. If the cut heals while the value is at n1, it has
@@ -10,6 +11,11 @@ extension DeliveryLog {
     ///     blocked ─ fault ends ──┤
     ///                            └─▶ spared
     ///
+    /// A crash of n3 blocks it too, until its restart. But a crash can also erase a value that a
+    /// node had, and a value that has reached all live nodes gets no new `blocked` nodes. So
+    /// `deliver` does not rely on `expectedLate` here: a node that has restarted since the value
+    /// began is late unless it is `spared`.
+    ///
     /// **Time limits.** A delivery is also late if it comes after any of these times:
     ///
     /// * `droppedCopyDueTimes`, for a node whose copy of the value was dropped;
@@ -17,7 +23,10 @@ extension DeliveryLog {
     /// * `repairsAreLateAfter`, for every node, but only if a *repair* such as anti-entropy brings
     ///   the value.
     ///
-    /// The last two are set if the log cannot tell which nodes a fault delays.
+    /// The last two are for faults whose victims the log cannot list, as with random losses or
+    /// random peers. Such a fault sets both if it drops a copy, or begins while the value spreads.
+    /// A value that merely begins during the fault gets just the `deadline`, because repairs also
+    /// deliver values when nothing is wrong.
     struct Entry: Sendable {
         // MARK: Sets of nodes
 
@@ -25,12 +34,13 @@ extension DeliveryLog {
         var blocked = NodeSet()
         /// The nodes that were blocked, and have lost time by it.
         var expectedLate = NodeSet()
-        /// The nodes that were blocked, but have lost no time by it. A crash blocks a node too, and
-        /// a node that has restarted since the value began gets it late unless it is in this set.
+        /// The nodes that were blocked, but have lost no time by it.
         var spared = NodeSet()
         /// The nodes that have got the value, and got it late.
         var arrivedLate = NodeSet()
-        /// The log's `routeVersion`, which counts changes of the routes, when `blocked` was set.
+        /// The log's `routeVersion`, which counts changes of the routes, when `blocked` was set. If
+        /// the log's count differs at the fault's end, the old routes are gone. The log then cannot
+        /// retrace them to find the nodes to spare.
         var routeVersion = 0
 
         /// The nodes for which a present or an earlier fault delays the value. A delivery does not

@@ -13,10 +13,13 @@
 /// Sometimes the log cannot tell which nodes a fault delays, as when a message is lost or peers are
 /// chosen at random. It then falls back on time limits, such as the `usualLatency`.
 ///
+/// A fault can also slow down values that begin after its end. Nodes with a *failure detector*
+/// declare silent peers dead, and keep avoiding those peers for a while. The log allows for this
+/// with `valueCountToRecover`. It tracks no other effect of an ended fault on new values.
+///
 /// This file has the log's state: the active faults, and an `Entry` for each value that has met a
 /// fault. `DeliveryLog+Faults.swift` records the faults, and `DeliveryLog+Verdicts.swift` judges
-/// the deliveries. The `delay` command for a single message does not count as a fault. A fault's
-/// aftereffects on values that begin after its end count only with a failure detector.
+/// the deliveries. The `delay` command for a single message does not count as a fault.
 ///
 /// The log searches the graph for each value that starts during a fault, and for each incomplete
 /// value when a fault begins or ends.
@@ -40,8 +43,10 @@ struct DeliveryLog: Sendable {
         }
     }
 
-    /// The message that was delivered last. The cluster sets it before it reports the values that
-    /// the message brought, so in `deliver` this is the message with the value.
+    /// The message that arrived last. The cluster sets it before it reports the values that the
+    /// message brought. The verdict on those deliveries needs two facts. `sentAt` tells whether the
+    /// message was under way before a fault began, and so may have escaped it. `kind` tells whether
+    /// it is a repair, such as anti-entropy, for which there is a separate time limit.
     var carrier = (sentAt: Instant.zero, kind: Message.Kind.dissemination)
 
     let nodeCount: Int
@@ -50,8 +55,10 @@ struct DeliveryLog: Sendable {
     var downNodes = NodeSet()
     /// The latest restart of each node that has had one, oldest first.
     var restarts: [Restart] = []
-    /// The number of values, from the first on, that must be complete before the cluster counts as
-    /// recovered from its last fault. It stays 0 unless the nodes have a failure detector.
+    /// The number of values that existed when a fault last ended or changed; `record` sets it.
+    /// Until all those values are complete, the cluster is *recovering*: a new value's deliveries
+    /// are late if they exceed the `usualLatency`, although no fault may be active. The count stays
+    /// 0 unless the nodes have a failure detector.
     var valueCountToRecover = 0
 
     /// The longest latency, with some tolerance, of the values under the present settings that have

@@ -35,9 +35,10 @@ extension Measurements {
     /// form, because the correction needs a ledger that knows the holders.
     ///
     /// A value's *stable latency* lasts until the last client read that lacked it. A period records
-    /// it when the value becomes complete. Maelstrom goes by the reads alone, so it also reports it
-    /// for an incomplete value that the last reads all showed. If the run is finished and had a
-    /// single period, Maelstrom's latencies are therefore used instead.
+    /// it when the value becomes complete, and so has none for a value that some live node never
+    /// gets. The test harness Maelstrom can have one. It goes by the reads alone, and a read asks a
+    /// single node: if the very last read asks a holder, the value counts as stable. So if the run
+    /// is finished and had a single period, Maelstrom's latencies are used instead.
     func statistics(at now: Instant, in phase: RunPhase) -> RunFigures {
         var statistics = statistics(at: now)
         let coversWholeRun = statistics.since == .zero
@@ -69,9 +70,8 @@ extension Measurements {
         statistics.nodeCount = participantCount
         statistics.slowestValue = period.slowest?.value
 
-        // This is for the metric `incompleteAtAnyNodeCount`. A node that is down lacks every value,
-        // so the metric is then the number of the period's accepted values. If no node is down, nil
-        // is stored, and the metric equals `incompleteCount`.
+        // Count the period's values that a node which is down lacks. A crash erases everything, so
+        // these are all of its accepted values. The count is nil if no node is down.
         statistics.countIfAnyNodeIsDown = ledger.countIfAnyNodeIsDown(among: period.values)
 
         // Add the incomplete values.
@@ -110,8 +110,10 @@ extension Measurements {
         }
 
         // A node that was down at the acceptance may *catch up* after its restart. Such a delivery
-        // was not due. So take the count of all deliveries, from the periods' histogram, and
-        // subtract the count of catch-ups.
+        // was not due, so it is subtracted. Two properties of the same name give the numbers:
+        //
+        // * `periods.deliveries` is a histogram with one sample for each delivery of the run;
+        // * `self.deliveries` is the `DeliveryLatencies`, which notices and counts the catch-ups.
         let deliveredCount = periods.deliveries.count - self.deliveries.catchUpCount
         return dueCount > 0 ? min(1, Double(deliveredCount) / Double(dueCount)) : nil
     }

@@ -12,13 +12,11 @@
 ///                   the latency of each *delivery*, the first arrival of a value at a node
 ///     deliveryLog   which deliveries a fault has made *late*
 ///
-/// A value is *complete* if every live node holds it. It is *timely* if no fault has affected its
-/// latency: none of its deliveries was late, and it did not become complete through a crash. Its
-/// *stable latency* is Maelstrom's measure: it lasts until the last client read that lacked it.
+/// A value is *complete* if every live node holds it. Names with *server* are about messages
+/// between nodes, as opposed to those of clients. Two similar words name different things:
 ///
-/// The *outcome* of a message says what it has achieved, such as being useful or redundant. The
-/// event `delivered` and `countDelivered` are about the arrival of a message, not of a value. Names
-/// with *server* are about messages between nodes, as opposed to those of clients.
+///     delivered   a message has arrived
+///     delivery    a value has arrived at a node for the first time
 ///
 /// For speed, the simulation also calls methods such as `countSent` and `learn` directly, without
 /// an event. They run for every message. The queries are in `Measurements+Statistics.swift`.
@@ -28,6 +26,7 @@ public struct Measurements: Sendable {
         let number: Int
         /// The index of the message's period; nil for the current period.
         let endedPeriod: Int?
+        /// The effect of the message, such as being useful or redundant.
         var outcome: MessageOutcome
     }
 
@@ -36,7 +35,7 @@ public struct Measurements: Sendable {
     /// The counts of messages and operations since the start.
     public private(set) var traffic = TrafficCounts()
 
-    /// The kinds of changes and faults that have occurred.
+    /// The kinds of changes and faults that have occurred in the run as a whole.
     package private(set) var disturbances = Disturbances()
 
     private(set) var faults = FaultLog()
@@ -46,8 +45,8 @@ public struct Measurements: Sendable {
     var periods: PeriodLog
     /// The record of late deliveries; nil unless the run is watched, as on the dashboard.
     var deliveryLog: DeliveryLog?
-    /// The delivery latencies of each incomplete value that may still turn out to be timely.
-    /// `judgeLearning` collects them, so there are none without a `deliveryLog`.
+    /// The delivery latencies of each incomplete value that is *undisturbed*: none of its
+    /// deliveries has been late so far. There are none without a `deliveryLog`.
     var undisturbedLatencies = UndisturbedLatencies()
 
     /// The payload size of a value in bytes, in addition to its number.
@@ -103,9 +102,12 @@ public struct Measurements: Sendable {
     // value, and then `record` once for all those messages. Neither tells the `deliveryLog`,
     // because nodes of a watched run do not learn by this path.
     //
-    // Until the first crash, each learning is a delivery, so `record` adds them all at once. After
-    // a crash, a node may learn a lost value again, which is no delivery. So from then on,
-    // `noteLearning` checks and adds the deliveries one by one.
+    // Normally, `deliveries.learn` checks each learning for two effects of crashes: the node may
+    // have held the value before, or may have been down when the value began. Before the first
+    // crash, neither can be so. The flood's deliveries are thus added in one of two places:
+    //
+    //     before the first crash   in `record`, all at once and unchecked
+    //     from then on             in `noteLearning`, one by one and checked
 
     /// Records many messages at once, each of which carries only `value`.
     @inline(__always)
@@ -170,7 +172,8 @@ public struct Measurements: Sendable {
         // A message that spreads a list of values is *charged* to the first, as part of its cost.
         ledger.countSent(1, towards: content.chargedValue, at: instant)
         let bytes = content.byteCount(from: source, to: destination, valueSize: valueSize)
-        // A message's number is the number of messages that were sent before it.
+        // A message with a value belongs to the period in which that value began, which may have
+        // ended by now. A message's number is the number of messages that were sent before it.
         let period = periods.indexOfEndedPeriod(ofMessage: traffic.serverSendCount, with: content)
         count(in: period) { $0.countSent(content, bytes: bytes) }
     }
@@ -212,7 +215,8 @@ public struct Measurements: Sendable {
         passToFaultLog(event, at: instant)
         apply(event, at: instant)
 
-        // The delivery log comes last, because it reads the ledger and the periods.
+        // The delivery log comes last, because it reads the ledger and the periods. This call skips
+        // a crash, which the method `crash` has passed on already.
         if deliveryLog != nil { passToDeliveryLog(event, at: instant) }
     }
 
@@ -342,9 +346,11 @@ public struct Measurements: Sendable {
             firstOpenInPeriod += 1
         }
 
+        // Maelstrom's measure, the *stable latency*, lasts until the last read without the value.
         let stable = checker.stableLatency(ofComplete: value)
 
-        // Without a delivery log, lateness is unknown, so no value counts as timely.
+        // A value is *timely* if it has stayed undisturbed to the end, and no crash has completed
+        // it. Without a delivery log, lateness is unknown, so no value counts as timely.
         let hasNoLateNodes = deliveryLog?.lateNodes(of: value).isEmpty ?? false
         let isTimely = hasNoLateNodes && !isByCrash
 
@@ -373,7 +379,8 @@ public struct Measurements: Sendable {
         if hasCrashedSince { return ledger.valueCount }
 
         // Otherwise, only the newest records are copied. The tables of records keep up to 1,024 of
-        // them in one array, which any change copies whole. Older records stay shared.
+        // them in one array, which any change copies whole. Older records stay shared. This is only
+        // an estimate, so a round 1,000 stands for that number.
         let newestRecordCount = 1_000
         return min(ledger.valueCount, newestRecordCount)
     }

@@ -13,6 +13,13 @@ import Engine
 /// 2. a mistake that the node has made, if it is a real program and not a simulated node;
 /// 3. isolation from most other nodes by a partition;
 /// 4. an outage, that is, a crash or a pause.
+///
+/// Tiles and dots take their colour from these styles:
+///
+///     tile, filled                        fillStyle
+///     tile, not filled                    textStyle
+///     dot, filled and with a colorIndex   fillStyle
+///     any other dot                       lineStyle
 struct NodeAppearance {
     /// True if the node has no outage, and holds the value in focus or, without a focus, is up to
     /// date.
@@ -25,11 +32,9 @@ struct NodeAppearance {
     var colorIndex: Int?
     /// The arrival time as a digit, in a terminal that has too few colours for it; otherwise nil.
     var digit: Unicode.Scalar?
-    /// The style of a filled node that shows an arrival time, and of a filled tile in general. A
-    /// dot without a `colorIndex` is drawn in `lineStyle` instead.
+    /// The style that marks a node as filled. An arrival time gives it its colour.
     var fillStyle = Style.holder
-    /// The style of glyphs on the plain background of the map, such as a `sign` beside its tile, or
-    /// a dot that is not filled or has no `colorIndex`.
+    /// The style of glyphs on the plain background of the map, such as a `sign` beside its tile.
     var lineStyle: Style
     /// The style of the name in a tile that is not filled.
     var textStyle = Style.label
@@ -66,9 +71,9 @@ struct NodeAppearance {
         // 1. The arrival time.
         if isHolder { showArrival(at: node, in: picture) }
 
-        // 2. A mistake, whose colour replaces that of the arrival time. A filled tile gets that
-        // colour from `fillStyle`, and a dot from the `lineStyle` that `markFault` sets. `digit`
-        // can stay, since a dot shows its sign in preference to its digit.
+        // 2. A mistake, whose colour replaces that of the arrival time. Tiles and dots use
+        // different styles, so both change: `fillStyle` here, and `lineStyle` in `markFault`.
+        // `digit` can stay, since a dot shows its sign in preference to its digit.
         if picture.pane.misbehaving.contains(node) {
             fillStyle = Self.mistakeFill
             colorIndex = nil
@@ -103,13 +108,15 @@ struct NodeAppearance {
         showRepair(at: node, in: picture)
     }
 
-    /// Shows the node's part in a repair, where `ClusterPicture.drawRepairs` cannot.
+    /// Shows the node's part in a repair, where `ClusterPicture.drawRepairs` has no room to do so.
+    /// A node without an arrival time does not get here, and so gets neither of the two marks.
     ///
-    /// That method puts a symbol beside each repaired tile. It also draws a heavy line for a few
+    /// `drawRepairs` puts a symbol beside each repaired tile. It also draws a heavy line for a few
     /// notable repairs, such as the *crossing*, which brought the value across a healed partition.
     private mutating func showRepair(at node: NodeID, in picture: ClusterPicture) {
-        // `crossingEnds` has the sender and receiver of the first heavy line that found no room.
-        // They get a colour of their own, which stands in for the line.
+        // If a heavy line has no room, its sender and receiver get a colour of their own instead.
+        // With several such pairs, nobody could tell which nodes belong together. So `crossingEnds`
+        // has just the first pair.
         let isEndOfMissingLine = picture.crossingEnds.contains(node)
         if isEndOfMissingLine { fillStyle = .crossingEnd }
 
