@@ -5,7 +5,9 @@ import Maelstrom
 
 /// The node's errors and warnings about its options.
 ///
-/// The node parses all of the simulator's options. An option that it has no use for is either
+/// `given` holds the options that the user has typed, and a *scenario* is the full set of settings
+/// that results. The node parses all of the simulator's options. An option that it has no use for
+/// is either
 ///
 /// - *refused*, with an error, as the simulator would refuse it for the chosen protocol; or
 /// - *ignored*, with a warning, such as `--latency`.
@@ -47,10 +49,13 @@ extension NodeOptions {
             return nil
         }
 
-        // `protocolSummary` names the protocol and its anti-entropy (the periodic repair of
-        // losses). Most refused options are left out of `scenario`, but the mode in `--protocol
-        // plumtree --gossip-mode vectors` stays in it. The summary would list that mode as if it
-        // ran, so name only the protocol.
+        // The error is about the first refused option, and describes the node by `protocolSummary`:
+        // the protocol and its anti-entropy (the periodic repair of losses).
+        //
+        // `skipsRefused` leaves most refused options out of `scenario`. But the conflict in
+        // `--protocol plumtree --gossip-mode vectors` is found by a check of the finished scenario,
+        // so the mode is already in it. An error about the mode should not list that mode as
+        // running, so it names only the protocol. An error about another option keeps the summary.
         let isModeRefused = first.name == "gossip-mode"
         let node = isModeRefused ? scenario.protocolName : scenario.protocolSummary
         return ValidationError(
@@ -68,7 +73,9 @@ extension NodeOptions {
 
     // MARK: Warnings
 
-    /// Returns the warnings about options that may not do what was meant.
+    /// Returns the warnings about options that may not do what was meant. The caller prints each
+    /// after the name of the program. It adds no "warning:", so only a text that has that word
+    /// shows it.
     func warnings(in scenario: Scenario) -> [String] {
         var warnings = ignoredOptions(in: scenario).map {
             "'\($0.option)' has no effect here: \($0.reason)"
@@ -83,9 +90,10 @@ extension NodeOptions {
     /// Returns the warnings about times without a unit, such as "'--gossip-interval 50' means 50
     /// ms, where 1 s is usual". They come from `ambiguities`, which the simulator uses too.
     private func ambiguousTimeWarnings(in scenario: Scenario) -> [String] {
-        // The usual time depends on the *preset*, a named set of settings from which the options
-        // start. The node may start from `default-node` although the user has not typed it.
-        // `ambiguities` knows nothing of that rule, so `withImpliedPreset` writes the preset out.
+        // `ambiguities` needs the usual time, and `scenario` has only the typed one. So it looks
+        // the usual time up in the *preset*, the named set of defaults among the options. But
+        // `--gossip-interval 50` alone runs the preset `default-node` without naming it.
+        // `withImpliedPreset` adds the name in such cases.
         let options = withImpliedPreset.given
 
         // `ambiguities` would also warn about an ambiguous topology. That is left to

@@ -15,9 +15,9 @@ import Formats
 ///   pushes alone reach every node in time, so they can be added to the user's *design*, which is
 ///   the preset, protocol or topology that the user has named.
 ///
-/// Options without a design run either the default node or a flood, by the table in `NodeOptions`.
-/// For example, `--batch-interval 200ms` alone runs a flood. `--gossip-interval 2s` alone runs the
-/// default node, because a plain flood has no gossip.
+/// Options without a design run either the default node or a *flood*, in which each node forwards
+/// values to its neighbours. For example, `--batch-interval 200ms` alone runs a flood.
+/// `--gossip-interval 2s` alone runs the default node, because a plain flood has no gossip.
 ///
 /// An option is *refused* if the chosen protocol has no use for it, which is an error. It is
 /// *ignored* if the node accepts it but warns that it has no effect.
@@ -46,6 +46,13 @@ extension NodeOptions {
     }
 
     /// The same design with a tested repair; nil if it cannot have one.
+    ///
+    /// It first tries to do without the push, and otherwise adds the push:
+    ///
+    ///     typed                    suggested
+    ///     --batch-interval 200ms   default-node --batch-interval 200ms
+    ///     --batch-interval 2s      a flood with these batches, plus the tested push
+    ///     --topology heap          a flood on the heap, plus the tested push
     private var withTestedRepair: NodeOptions? {
         // These options may be the subject of an error, so look past any that are refused.
         guard let scenario = try? scenario(skipsRefused: true) else { return nil }
@@ -60,18 +67,19 @@ extension NodeOptions {
         return withRepairButNoAddedPush ?? withAddedPush
     }
 
-    /// These options, if they have a tested repair as they are or on the default node; else nil.
+    /// The first attempt: a tested repair without adding the push; nil if there is none. Options
+    /// that name no design are tried on the default node.
     private var withRepairButNoAddedPush: NodeOptions? {
-        // `changesProtocol` is true if an option is about spreading or repair. Such an option may
-        // select a flood, although a user who names no design has not asked for one. So put the
-        // preset first: `--batch-interval 200ms` is tried as `default-node --batch-interval 200ms`.
+        // `changesProtocol` is true if an option is about spreading or repair. Such options may run
+        // a flood now, but without a design, the user has not asked for one. So this attempt is
+        // free to switch to the default node: `withDefaultPreset` adds that preset unconditionally.
         let leavesDesignOpen = changesProtocol && !namesDesign
         let options = leavesDesignOpen ? withDefaultPreset : self
         return options.hasTestedRepair ? options : nil
     }
 
-    /// The protocol that these options select, plus the tested push; nil if the node refuses that,
-    /// or if it does not count as a tested repair.
+    /// The second attempt: the protocol that these options run now, plus the tested push; nil if
+    /// the node refuses that, or if it does not count as a tested repair.
     private var withAddedPush: NodeOptions? {
         guard let pushing = try? withPush(), pushing.hasTestedRepair else { return nil }
         return pushing
@@ -79,9 +87,10 @@ extension NodeOptions {
 
     /// Returns these options with the tested push in place of their own anti-entropy.
     ///
-    /// Adding `--gossip-mode push` to options without a design selects a flood. If the options now
-    /// run the default node, they should go on doing so. In that case, and in no other,
-    /// `withImpliedPreset` first adds the name `default-node` to them.
+    /// Unlike the first attempt, this keeps the protocol that runs now. Without a design,
+    /// `--gossip-mode push` would turn the default node into a flood. So `withImpliedPreset` adds
+    /// the name `default-node` if the options run that node without naming it. A flood stays a
+    /// flood.
     private func withPush() throws -> NodeOptions {
         try withImpliedPreset.removing(Self.repairSettings).adding(Self.pushArguments)
     }
@@ -116,15 +125,16 @@ extension NodeOptions {
     /// Returns the options to suggest when the chosen protocol has no use for the `refused`
     /// settings.
     ///
-    /// These designs are tried in order, each with a tested repair:
+    /// The aim is a command with a tested repair in which the `refused` settings cause no
+    /// complaint. The first of these that achieves it is suggested:
     ///
-    /// 1. the user's own design;
-    /// 2. each built-in protocol, unless the user has named a protocol.
+    /// 1. The user's own design.
+    /// 2. Each built-in protocol in turn, unless the user has named a protocol.
+    /// 3. The options without the `refused` settings.
     ///
-    /// The first that works is suggested. It works if the node accepts it, and each of the
-    /// `refused` settings either has an effect now or has been replaced by the tested push. For
-    /// example, `--topology heap --gossip-interval 2s` becomes the heap with the tested push, whose
-    /// interval is 1 s. If no design works, the suggestion leaves the refused settings out.
+    /// Step 1 can succeed because the tested push replaces the user's settings of anti-entropy. For
+    /// example, the heap refuses `--gossip-interval 2s`, as it has no gossip. The suggestion is the
+    /// heap with the tested push, whose interval is 1 s.
     func correction(for refused: [GivenSetting]) -> NodeOptions? {
         let otherProtocols = namesProtocol ? [] : BareWord.protocolNames
         let designs = [self] + otherProtocols.compactMap { try? adding(["--protocol", $0]) }
@@ -145,6 +155,8 @@ extension NodeOptions {
     /// ignored. A setting that these options no longer have causes no such warning.
     private func runsWithoutIgnoring(_ settings: [GivenSetting]) -> Bool {
         guard let scenario = try? scenario() else { return false }
+        // `arguments` spells a setting as on the command line: `--latency`, `100ms`. Only the name
+        // can match an ignored `option`, so the value among the words does no harm.
         let words = settings.flatMap(\.arguments)
         return !ignoredOptions(in: scenario).contains { words.contains($0.option) }
     }

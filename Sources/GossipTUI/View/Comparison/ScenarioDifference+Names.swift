@@ -9,15 +9,8 @@ import Text
 /// Each label has a long form, and a short form for narrow places.
 ///
 /// One choice by the user can make several settings differ. Switching gossip on also gives it an
-/// interval, and choosing another rule brings that rule's own settings. Such a dependent setting is
-/// a *detail*.
-///
-/// A side's label leaves out a differing setting in four cases:
-///
-///     already named   the topology or the rule stands for it
-///     inactive        it has an effect only on the other side: an interval without gossip
-///     default detail  `push gossip` needs no interval if that is the default
-///     absent          it has no value, like an unlimited bandwidth, and is not the only part
+/// interval. A setting that differs as part of such a larger choice is a *detail*. To stay short, a
+/// label leaves out a detail that has its default: `push gossip`, without the interval.
 extension ScenarioDifference {
     private static let cache = Cache<ScenarioDifference, Pair<SettingName>>()
     /// The settings for which the rule's name stands in a label. `dissemination` selects a built-in
@@ -44,25 +37,26 @@ extension ScenarioDifference {
         }
     }
 
-    /// True if the sides have different dissemination rules.
+    /// True if the baseline's rule is not the same as the changed side's rule.
     private var hasOtherRule: Bool { scenarios.differs { $0.broadcastProtocol.rule.name } }
 
-    /// Returns true if `setting` is a detail. Only a setting of the protocol can be one.
+    /// Returns true if `setting` is a detail: a setting of the protocol that belongs to one of the
+    /// three larger choices below.
     private func isDetail(_ setting: Setting, among differing: [Setting]) -> Bool {
         guard setting.isOfProtocol else { return false }
 
-        // With another rule, all settings of the protocol are details of that one choice, even
-        // those that select the rule. `choiceCount` adds one for the rule itself.
+        // The choice of a different rule. The whole protocol then counts as that one choice.
         if hasOtherRule { return true }
-        // The interval of gossip, for example, has no effect on a side without gossip.
+        // The choice to switch a feature on or off. The interval of gossip, for example, is active
+        // only on the side with gossip.
         if scenarios.differs(in: setting.isActive) { return true }
-        // A setting's `leader` is another setting that determines its default. In GossipSub,
-        // setting the number of peers `d` also sets its lower bound `d-low`.
+        // The choice of a `leader`: a setting that determines this setting's default. In the
+        // protocol GossipSub, setting the number of peers `d` also sets its lower bound `d-low`.
         return differing.contains { $0.name == setting.leader }
     }
 
-    /// Returns the number of independent choices in which the sides differ: one for another rule,
-    /// and one for each setting that is not a detail.
+    /// Returns the number of independent choices in which the sides differ: one if the rules
+    /// differ, and one for each setting that is not a detail.
     private func choiceCount(among differing: [Setting]) -> Int {
         let settingCount = differing.count { !isDetail($0, among: differing) }
         return settingCount + (hasOtherRule ? 1 : 0)
@@ -76,7 +70,9 @@ extension ScenarioDifference {
         var alreadyNamed = ["topology"]
         if changesTopology { parts.append(topologyName(on: side)) }
 
-        // If the rules differ, describe the protocol by its rule, its batches and its gossip.
+        // If the rules differ, every setting of the protocol is a detail, and `settingsWorthNaming`
+        // drops those at their defaults. But the label should show batches and gossip even at their
+        // defaults. So they are added here, right after the rule.
         if hasOtherRule {
             // Nodes that only gossip have a rule that sends nothing, which is not worth naming.
             let rule = scenario.broadcastProtocol.rule
@@ -99,7 +95,8 @@ extension ScenarioDifference {
             return [SettingName(of: others[0], in: scenario, isOnlyPart: true)]
         }
 
-        // A list of several parts stays shorter by leaving out the absent settings.
+        // A list of several parts stays shorter by leaving out the settings without a value
+        // (`.absent`), such as an unlimited bandwidth.
         let withValues = others.filter { $0.value(scenario) != .absent }
         return parts + withValues.map { SettingName(of: $0, in: scenario, isOnlyPart: false) }
     }
@@ -134,8 +131,11 @@ extension ScenarioDifference {
         return names
     }
 
-    /// Returns the `differing` settings, without those that are `alreadyNamed`, those that have an
-    /// effect only on the other side, and the details that have their defaults.
+    /// Returns the `differing` settings for the label of `side`. It leaves out:
+    ///
+    /// - a setting that is `alreadyNamed` by an earlier part of the label;
+    /// - a setting that is active only on the other side, like an interval without gossip;
+    /// - a detail that has its default.
     private func settingsWorthNaming(
         among differing: [Setting], on side: ComparisonSide, except alreadyNamed: [String]
     ) -> [Setting] {

@@ -15,18 +15,14 @@ import Text
 /// Each sentence is a list of wordings, longest first, which is empty if the sentence does not
 /// apply. Those about gossip and faults are in extensions.
 ///
-/// The sentences draw on three sources:
-///
-///     ranking        theory: it orders the two `graphs` by a computed *flood*, in which each
-///                    node forwards a value to its neighbours; its `winner` has the shorter
-///                    paths, whatever the bars show
-///     graphVerdict   the same ranking, put into words
-///     comparison     measurement: the values behind the bars; its `controlResult` is the
-///                    record of simulating the same values on both topologies
-///
-/// An *origin* is the node at which a value starts.
+/// An *origin* is the node at which a value starts. In a *flood*, each node forwards the value to
+/// its neighbours. The sentences combine theory, the `ranking` of computed floods, with
+/// measurement, the `comparison` behind the bars.
 struct TopologyExplanation {
+    /// The theory: the two `graphs`, ordered by their computed floods. Its `winner` has the shorter
+    /// paths, whatever the bars show.
     private let ranking: TopologyComparison
+    /// The measurement: the user's `change`, and the times of the values on its two `sides`.
     let comparison: Comparison
     @Indirect var snapshot: ClusterSnapshot
 
@@ -38,7 +34,8 @@ struct TopologyExplanation {
 
     var scenario: Scenario { snapshot.scenario }
     var graphs: Pair<TopologyTable.Row> { ranking.graphs }
-    /// The ranking in words, from which some sentences are borrowed.
+    /// The `ranking` in words, from which some sentences are borrowed. The argument label
+    /// `comparison:` has nothing to do with the property of that name.
     var graphVerdict: TopologyVerdict { TopologyVerdict(comparison: ranking, snapshot: snapshot) }
     /// True if all links have the same latency, so that fewer hops mean less time.
     var hasEqualLinks: Bool { graphVerdict.countsHops }
@@ -52,8 +49,8 @@ struct TopologyExplanation {
 
     /// True if the sides differ in more than their links.
     private var hasOtherSettings: Bool {
-        // The code that labels the sides also counts the settings that differ. It stores the answer
-        // in both labels, so either will do.
+        // `difference.names` are the labels of the two sides. Both labels carry the same flag, so
+        // either will do.
         let labels = comparison.change.difference.names
         return labels.changed.differsInSeveralSettings
     }
@@ -88,9 +85,10 @@ struct TopologyExplanation {
         ]
     }
 
-    /// The only origin of the measured values, and the hops from there in each graph; nil if there
-    /// is no single origin, or if those hops do not explain the times.
+    /// The origin of the measured value, and the hops from there in each graph; nil unless exactly
+    /// one value was measured, and those hops explain its times.
     private var hopsFromOrigin: (name: String, hops: Pair<Int>)? {
+        // A side has an `origin` only if it has measured exactly one value.
         guard let origin = comparison.sides?.changed.origin else { return nil }
 
         // An undisturbed flood takes the fastest paths, and over equal links those have the fewest
@@ -98,8 +96,7 @@ struct TopologyExplanation {
         let takesFewestHops = hasEqualLinks && nodesFlood && !hasFault
         guard takesFewestHops else { return nil }
 
-        // `slowestFlood` chooses among the floods from the origins of the measured values. All
-        // those values began at `origin`, so it returns the flood from there.
+        // With one value, `slowestFlood` has at most one flood to choose from: that from `origin`.
         guard let hops = graphs.mapBoth({ slowestFlood(in: $0)?.hopCount }) else { return nil }
         return (snapshot.names[origin], hops)
     }
@@ -155,6 +152,9 @@ struct TopologyExplanation {
     // MARK: The second sentence
 
     /// The second sentence: the first of these facts that applies.
+    ///
+    /// `farthestPairHint` is for a user who has added or removed links by hand, without making the
+    /// graph faster. It names the two nodes that are farthest apart.
     var consequence: [String] {
         let facts = [
             graphVerdict.farthestPairHint,  // Where to add a link, if edits did not help.
@@ -209,9 +209,10 @@ struct TopologyExplanation {
     private var heapDoubling: [String] {
         let heapWins = ranking.winner.overlay == .heap && !ranking.isTie
 
-        // The heap may also win because it has fewer nodes, or because the other graph is
-        // disconnected. Its shape then deserves no credit. The ranking suggests a start node for a
-        // fair race, `ranking.origin`, and in these two cases it has none to suggest.
+        // The heap's shape deserves no credit if the heap wins by having fewer nodes, or because
+        // the other graph is disconnected. `ranking.origin` serves as the test. It is the loser's
+        // worst origin, and is nil if the node counts differ, or the loser is disconnected. It is
+        // also nil if none of the computed origins can start a value now.
         let areGraphsComparable = ranking.origin != nil
         guard heapWins, areGraphsComparable, hasEqualLinks else { return [] }
 
@@ -232,8 +233,11 @@ struct TopologyExplanation {
         ]
     }
 
-    /// Returns the slowest flood in `graph` from the origins of the measured values; nil if none
-    /// is known. In a large graph, floods are computed from only some origins.
+    /// Returns the slowest flood in `graph` from the origins of the measured values; nil if none is
+    /// known. In a large graph, floods are computed from only some origins.
+    ///
+    /// The origins come from `controlResult`, the record of simulating the same values on both
+    /// topologies.
     func slowestFlood(in graph: TopologyTable.Row) -> FloodProfile.Flood? {
         guard let origins = comparison.controlResult?.origins else { return nil }
         let floods = graph.profile.floods.filter { origins.contains($0.origin) }

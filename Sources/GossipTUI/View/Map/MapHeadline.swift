@@ -48,7 +48,7 @@ struct MapHeadline {
     }
 
     /// Returns true if the headline is the time that `value` took, so that the map's caption need
-    /// not repeat that time. The caller passes the value on the map, which is never nil.
+    /// not repeat that time. Do not pass nil: nil would match a missing `valueHeadline`.
     ///
     /// This assumes that there is no rumor. While there is one, the map shows the rumor in place of
     /// a value, with a caption of its own.
@@ -111,7 +111,7 @@ struct MapHeadline {
     /// those of a challenge. A stable latency is the time until no client's read misses a value.
     private var challengeHeadline: ProtocolState.Headline? {
         guard ChallengeLimits.areMeant(for: snapshot.scenario) else { return nil }
-        // The headings come longest first. `from` could name a node at which all values began.
+        // The heading names no origin, hence `from: nil`. The list then has a single heading.
         let heading = LatencyMeasure.stable.maximumHeadings(from: nil)[0]
         guard let stable = snapshot.stableLatencies, let maximum = stable.maximum,
             let median = stable.quantile(0.5)
@@ -119,8 +119,9 @@ struct MapHeadline {
             return ProtocolState.Headline(heading, notes: ["Shown once clients have read a value."])
         }
 
-        // During the run, the note warns if some values are stuck. After the run, it omits the
-        // warning.
+        // A value that some node lacks is *missing*. The note warns of missing values only while
+        // the run lasts. So `countsAllValues` just means "no warning": a finished run may still
+        // have missing values.
         let countsAllValues = snapshot.missingValues.isEmpty || snapshot.phase == .finished
         let note =
             "median \(median.wholeMilliseconds) ms"
@@ -148,9 +149,10 @@ struct MapHeadline {
                 heading, notes: ["Shown once a value has reached every node."])
         }
 
-        // If the histogram counts single deliveries to nodes, its maximum can exceed `toLastNode`,
-        // which counts only values that have reached all nodes. An example is a delivery to a node
-        // that was down. The headline then shows the histogram's maximum.
+        // The headline should agree with the histogram below it. A histogram of deliveries has a
+        // sample for each node that got a value, even if that value has not reached all nodes.
+        // `toLastNode` leaves such values out. So the two maxima can differ, and the headline then
+        // shows that of the histogram.
         if measure == .delivery, let toAnyNode = maximum(.delivery), toAnyNode != toLastNode {
             let deliveries = statistics.deliveries.count.grouped("delivery", plural: "deliveries")
             return ProtocolState.Headline(

@@ -3,8 +3,9 @@ import Engine
 
 /// The line of text below the map, such as `Value 5, new at n14: 23 of 25 nodes have it.`
 ///
-/// The caption is usually about the value in *focus*, whose spread the map shows. It leaves out a
-/// time that a pane beside the map already shows.
+/// The value in *focus* is the one whose spread the map shows. Its *latency* is the time that it
+/// took to reach all live nodes. The dashboard also has a *histogram* of the latencies of many
+/// values, and the caption avoids times that seem to contradict it.
 ///
 /// Two traits of the dashboard's mode matter here. A lesson `isNarrated`: it has its own text below
 /// the picture. While its question is open, it `withholdsAnswer`, and the caption must not say
@@ -61,8 +62,7 @@ extension MapView {
         return caption
     }
 
-    /// Returns true if the caption should state the time that the value in focus took to reach all
-    /// live nodes.
+    /// Returns true if the caption should state the latency of the value in focus.
     private static func statesLatency(
         of pane: ClusterPane, _ state: DashboardState, in layout: ScreenLayout
     ) -> Bool {
@@ -70,9 +70,9 @@ extension MapView {
             return false
         }
 
-        // The histogram may show stable latencies, which are estimated from the clients' reads. The
-        // true time of a value would seem to contradict them, so it is then stated only for a value
-        // that the user has chosen.
+        // The histogram may show *stable* latencies: estimates from the clients' reads, which can
+        // differ from the exact latency in the caption. The caption then does not volunteer its
+        // figure. A user who has chosen a value has asked about that value, and still gets it.
         let isChosenByUser = state.run.selection.followedValue != nil
         if !isChosenByUser, state.latencyMeasure == .stable { return false }
 
@@ -95,13 +95,17 @@ extension MapView {
         return path.value == value && leadsToLastNode
     }
 
-    /// Returns the time until the last arrival of the value in focus. Returns nil if that arrival
-    /// is at a node that lost the value in a crash and got it again. The histogram counts only
-    /// first arrivals, so such a time could exceed the histogram's maximum.
+    /// Returns the time until the last arrival of the value in focus; nil if that arrival is a
+    /// repeat.
+    ///
+    /// A node that loses the value in a crash may get it again much later. The histogram ignores
+    /// such repeats. The caption could then give a time above the histogram's maximum, and one of
+    /// the two would look wrong.
     private static func timeToLastNode(in pane: ClusterPane) -> TimeSpan? {
         // The log has an entry for each time that a node got the value, oldest first.
         guard let log = pane.arrivals else { return nil }
         let logWithoutRepeats = pane.snapshot.firstArrivals(among: log)
+        // The two logs end differently exactly if the last arrival is a repeat.
         guard logWithoutRepeats.arrivals.last == log.arrivals.last else { return nil }
 
         // The nominal time leaves out the jitter where it can: six hops of 100 ms show as 600 ms,

@@ -21,8 +21,8 @@ extension MapView {
     /// race or a lesson.
     static func map(of state: DashboardState, side: Int = 0) -> ClusterPane {
         var pane = basicMap(of: state, side: side)
-        // A map marks the snapshot's `outdatedNodes`, the nodes that lack a stuck value. That is a
-        // mark for a fault, so clear it.
+        // `outdatedNodes` are the nodes that lack a value which has stopped spreading, is blocked,
+        // or waits for a repair. A map would mark those nodes, but this plain map should not.
         pane.snapshot.outdatedNodes = NodeSet()
         return pane
     }
@@ -33,6 +33,7 @@ extension MapView {
         let shown = state.run.shownValue
         let snapshot = side == 0 ? cluster.snapshot : cluster.rivals[side - 1]
 
+        // `spread(in:)` returns the nodes that hold the value. It is unrelated to `SpreadPane`.
         let progressOfValue = shown.spread(in: snapshot)
         var pane = ClusterPane(snapshot: snapshot, glyphs: state.glyphs, focus: progressOfValue)
         pane.hasRivals = !cluster.rivals.isEmpty
@@ -81,11 +82,13 @@ extension MapView {
         let details = run.cluster.details
         var pane = basicMap(of: state, side: 0)
 
-        // The user may just have asked for a new value, which no node has accepted yet. The focus
-        // then moves to an empty stand-in for it, `awaitedValue`. The colours and `followed` are
-        // not affected: they always come from the `ShownValue`.
+        // The user may just have asked for a new value, which no node has accepted yet. During that
+        // wait, the focus is `awaitedValue`, a stand-in without holders. Only the focus is
+        // replaced: `arrivalMap` and `followed` still describe the `ShownValue`.
         pane.focus = run.cluster.awaitedValue ?? pane.focus
-        // The fetched log may still be that of another value. Use it only if it matches the focus.
+        // `details.arrivals` is the log that was last fetched from the run, and may be that of
+        // another value. `shown.arrivals` in `basicMap` checks that log against the `ShownValue`.
+        // Here the log must match the focus, which may be the stand-in.
         let areArrivalsOfFocus = details.arrivals?.value == pane.focus?.value
         pane.arrivals = areArrivalsOfFocus ? details.arrivals : nil
         pane.followed = run.shownValue.drawnPath

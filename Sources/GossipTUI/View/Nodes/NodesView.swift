@@ -50,8 +50,8 @@ enum NodesView: DashboardView {
 
     static func layOut(_ layout: inout ScreenLayout) {
         let content = layout.content
-        // This is the test of `StoredData.init`, made without a snapshot: the layout has
-        // `answerRows` exactly if the snapshot has `answers`, so if no values are broadcast.
+        // In a workload that broadcasts no values, the screen counts the nodes' replies to clients
+        // instead. `answerRows` is the room for those counts, and is nil in a broadcast workload.
         let broadcastsValues = content.answerRows == nil
         // Without values or keys, the pane of values would repeat the selected node.
         let hasValuesOrKeys = broadcastsValues || content.hasKeys
@@ -118,7 +118,8 @@ enum NodesView: DashboardView {
                 isMoving: state.run.clock.playback == .playing && !state.run.cluster.isOver)
         case .logs(let logs):
             return LogsPane(snapshot: state.run.cluster.snapshot, logs: logs, glyphs: state.glyphs)
-        // This view gives the pane no rows in this case.
+        // A fallback to complete the switch: in this case, neither `layOut` nor the map view gives
+        // the pane any rows.
         case .nothing: return nodePane(of: state)
         }
     }
@@ -131,13 +132,17 @@ enum NodesView: DashboardView {
         // acted on it. Beside the map, the pane agrees with the map.
         let node = state.run.views.current == .map ? selection.markedNode : selection.node
 
+        // The pane highlights one value: the user's choice (`followedValue`) or, without one, the
+        // dashboard's choice (`focus`).
         var pane = ValuesPane(
             snapshot: snapshot, glyphs: state.glyphs, ranges: state.run.cluster.details.heldRanges,
             scrollEnd: state.run.views.values.end, selected: selection.followedValue, node: node,
             automaticValue: selection.focus, area: layout.frame(of: .values).map(PaneFrame.inside))
         if !snapshot.blockedLinks.isEmpty {
-            // The pane shows a partition only if `sides.count`, the true number of its sides, is 2.
-            // `origin` does not affect how two sides are grouped, so any node will do.
+            // Cut links may split the cluster into *sides*. With three or more sides,
+            // `PartitionSides` sets the side of `origin` against all the others. But `ValuesPane`
+            // ignores a partition unless it has exactly two sides, and then any `origin` gives the
+            // same two groups.
             let anyNode = NodeID(0)
             pane.sides = PartitionSides(snapshot, map: layout.mapFrame, origin: anyNode)
         }

@@ -38,13 +38,19 @@ struct Cost {
         total = Double(totals.messageCount) / Double(totals.operationCount)
     }
 
-    /// Returns the number of *settled* values: those that have reached every node, and those that
-    /// are known to be missing somewhere.
+    /// Returns an estimate of the number of *settled* values since the latest change: those that
+    /// have reached every node, and those that are missing somewhere.
     private static func settledValueCount(in run: ClusterSnapshot) -> Int {
         let completeCount = run.statistics.propagation.count
 
-        // `missingValues` covers the whole run, but the statistics may start at the latest change
-        // of a setting. Only their incomplete values can count as missing.
+        // A value that a live node lacks is *incomplete*. It is also *missing* if it has got stuck,
+        // or if the run has ended. We want the missing values since the latest change, but have
+        // only two counts that may each be too high:
+        //
+        //     missingInWholeRun   includes values from before the change
+        //     incompleteCount     begins at the change, but includes values still on their way
+        //
+        // The smaller count serves as the estimate.
         let missingInWholeRun = run.missingValues.reduce(0) { sum, group in sum + group.count }
         let missingCount = min(missingInWholeRun, run.statistics.incompleteCount)
         return completeCount + missingCount

@@ -19,11 +19,12 @@ extension RaceLayout {
         let title: Rect
         /// The cluster's map, or its *spread*: the tree along which the current value travelled.
         let picture: Rect
-        /// The area for the picture's legend:
+        /// The area for the picture's legend. Nil means that the legend goes into the upper edge,
+        /// to the right of the status. An area without rows means that no legend is drawn.
         ///
         ///     tall          the row above the progress
-        ///     medium, low   nil: the legend is drawn in the upper edge, to the right of the status
-        ///     very low      the spare rows below the picture, which may be none
+        ///     medium, low   nil
+        ///     very low      any spare rows below the picture; not nil, as the edge is taken
         let legend: Rect?
         /// The line about the current value.
         let progress: Rect
@@ -43,9 +44,10 @@ extension RaceLayout {
                 } else if rows >= 10 {
                     self = .low
                 } else {
-                    // The low form spends four rows on the upper edge (1), the progress (1) and the
-                    // histogram (2). Below 10 rows, that leaves the picture fewer than six, and it
-                    // would lose its links. So the progress moves into the edge, if there is room.
+                    // Below 10 rows, the low form leaves the picture fewer than 6, too few to draw
+                    // its links. The very low form gains a row by moving the progress into the
+                    // upper edge. That takes 40 columns, so a narrower lane stays low despite its
+                    // small picture.
                     self = columns >= 40 ? .veryLow : .low
                 }
             }
@@ -81,13 +83,15 @@ extension RaceLayout {
                 let progressStart = progressEnd - Self.progressColumnsInEdge
                 progress = upperEdge.leftmost(progressEnd).droppingColumns(progressStart)
 
-                // The code that writes a title leaves the last `edgeEndColumns` of its area free.
-                // Add those columns, so that the title's text can end just where the progress
-                // begins.
+                // A title's area normally ends at the corner, so the last `edgeEndColumns` of the
+                // area get no text. Here those blank columns overlap the progress. In a frame of 40
+                // columns, the progress follows the first 21. The title gets 23, and its text stays
+                // within the 21.
                 title = upperEdge.leftmost(progressStart + Self.edgeEndColumns)
 
-                // The edge has one row, and the histogram has two. In a frame of `plannedRows`, the
-                // picture takes all other rows. Only a taller frame has rows left for the legend.
+                // The edge has one row, and the histogram has two. The picture takes the rest of
+                // `plannedRows`. If the frame has more rows than planned, the legend gets the
+                // surplus.
                 let rowsOfUpperEdgeAndHistogram = 1 + 2
                 picture = upperPart.highest(plannedRows - rowsOfUpperEdgeAndHistogram)
                 legend = upperPart.droppingRows(picture.rows).inset(columns: 1)

@@ -93,9 +93,13 @@ struct PathCause {
             + reason(for: runnerUp)
     }
 
-    /// The second sentence; nil if there is nothing to add. It has one subject. A repair on the
-    /// path comes first. Without one, it is about the runner-up that `text` leaves out. So a repair
-    /// may leave that runner-up unnamed, although `slowHop` may still highlight its hop.
+    /// The second sentence, by the first rule that applies:
+    ///
+    /// 1. If there is a `repairWorthRemark`, the sentence explains the wait for that repair.
+    /// 2. If the blame is `mostlyFlight`, the sentence names the runner-up.
+    /// 3. Otherwise there is no second sentence.
+    ///
+    /// The choice does not affect `slowHop`, which goes by the `culprit` alone.
     var remark: String? {
         if let hop = repairWorthRemark { return "\(causeOfWait(before: hop))." }
         guard case .mostlyFlight(let runnerUp) = blame else { return nil }
@@ -105,9 +109,8 @@ struct PathCause {
 
     /// The last hop that a repair made; nil if there is none, or if it needs no remark.
     private var repairWorthRemark: ValuePath.Hop? {
-        // The time until a repair counts as waiting. If waiting is the culprit, `reason(for:)`
-        // already explains the longest wait, in `text` or in the remark on the runner-up. No second
-        // wait is explained then, even if it was for a repair.
+        // The pane explains at most one wait, and the time until a repair is a wait. If waiting is
+        // the culprit, the sentence that names the culprit already explains the longest wait.
         if culprit == .waiting { return nil }
         // If gossip spreads all values, a hop without a push is nothing special.
         if spreadsByGossipAlone { return nil }

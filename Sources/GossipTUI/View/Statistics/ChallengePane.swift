@@ -112,29 +112,34 @@ struct ChallengePane: Pane {
         snapshot.valueStates.groups.first { $0.state.isUnderWay && !$0.state.isMoving }
     }
 
-    /// Returns why a run that exceeds no limit is not judged, or else how it stands so far.
+    /// Returns the text for a run that exceeds no limit. The first case that applies decides:
+    ///
+    /// 1. `textOnGaps` has a sentence on why the run cannot be judged.
+    /// 2. The challenge has no limits.
+    /// 3. A limited metric has no figure yet, and no value is on its way.
+    /// 4. The run is within the limits so far.
     private func textWithoutExcess(_ verdict: ChallengeVerdict) -> String {
         if let text = textOnGaps(in: verdict) { return text }
         guard hasLimits else {
             return "This challenge has no limits: every node must have every value in the end."
         }
 
-        // The gap `unmeasured` means that a metric with a limit has no figure yet. `textOnGaps` has
-        // handled it if some value is incomplete. Here no value is, as at the start of a run. The
-        // challenges measure latency by the clients' reads, and there have been too few.
+        // The gap `unmeasured` means that a limited metric has no figure yet. The challenges
+        // measure latency by the clients' reads, so the text tells the user to wait for those.
         if verdict.gaps.contains(.unmeasured) {
             return "Client reads will show how fast values spread."
         }
-        // "Both" is right: 3d or 3e is judged alone only if the run lacks their cluster or load,
-        // and `textOnGaps` reports that case.
+        // Only a run with the cluster and load of 3d and 3e gets here: case 1 has said that any
+        // other run is not judged. Such a run is judged by both challenges.
         return "Everything is below the limits of both challenges."
     }
 
     /// Returns a sentence on what keeps the run from being judged; nil if nothing is worth naming.
     private func textOnGaps(in verdict: ChallengeVerdict) -> String? {
-        // A metric with a limit has no figure yet, and some values are incomplete: `groups` lists
-        // those by state, largest first. The sentence takes the lack of a figure as the sign that
-        // the first values are still spreading. It does not count the complete values.
+        // `groups` lists the values that have not reached every node, by state, the largest group
+        // first. If there are such values and a limited metric has no figure yet, the code assumes
+        // that the first values are still spreading. That is a guess: the sentence is wrong if some
+        // value has reached every node without yielding a figure.
         if verdict.gaps.contains(.unmeasured), let largestGroup = snapshot.valueStates.groups.first
         {
             return "No value has reached every node yet; \(largestGroup.text)."

@@ -30,10 +30,12 @@ extension LatencyPane {
         return lines
     }
 
-    /// True if the stable latency and another measure are given side by side. That is done for runs
-    /// that are rated by the clients' reads: those with the load of Fly.io's challenges, and real
-    /// nodes (programs under test) that have got their verdict (`isJudged`). The pane in the map
-    /// view (`isBrief`) keeps to one measure.
+    /// True if the stable latency and another measure are given side by side. That needs:
+    ///
+    /// - a run that is rated by the clients' reads: it has the load of Fly.io's challenges
+    ///   (`isChallengeLoad`), or it tests real programs and has its verdict (`isJudged`);
+    /// - the full pane, and not the short one of the map view (`isBrief`);
+    /// - known times of arrival (`areTrueLatenciesKnown`).
     private var showsTwoMeasures: Bool {
         (isChallengeLoad || isJudged) && !isBrief && areTrueLatenciesKnown
     }
@@ -51,14 +53,16 @@ extension LatencyPane {
 
     // MARK: The histogram's own figures
 
-    /// Returns the histogram's quantiles, or `outstandingDeliveriesLine` in their place.
+    /// Returns the histogram's quantiles, or `outstandingDeliveriesLine` in their place; nil if the
+    /// warning makes that line redundant.
     private func ownLine(width: Int, hasWarning: Bool) -> StyledText? {
         guard measure == .delivery, let outstandingDeliveriesLine else {
             return quantilesAndLateCount(width: width)
         }
 
-        // The line on held-up deliveries and the warning both say that values are not getting
-        // through. One such line is enough, so the warning wins, whichever values it is about.
+        // A line on held-up deliveries says that values are not getting through. So does the
+        // warning, and one such line is enough. The quantiles do not take the free place, because
+        // they would still be too low.
         let heldUpCount = firstValues?.backlog.heldUp.deliveries ?? 0
         let isCoveredByWarning = hasWarning && heldUpCount > 0
         return isCoveredByWarning ? nil : outstandingDeliveriesLine
@@ -69,8 +73,12 @@ extension LatencyPane {
     ///
     /// It stands in for the quantiles at the start of a run and after a change of the settings.
     /// Only the quickest deliveries have happened then, so quantiles would be too low.
-    /// `firstValues` has the progress of the values sent under the present settings. It becomes nil
-    /// once one of them has reached every node. Its `backlog` counts the deliveries still due.
+    ///
+    /// `firstValues` describes the values sent under the present settings, and its `backlog` counts
+    /// their deliveries that are still due. A value *finishes* spreading in one of two ways:
+    ///
+    ///     it reaches every node   `firstValues` becomes nil
+    ///     it dies out earlier     `firstValues` stays, and `hasFinishedValue` becomes true
     var outstandingDeliveriesLine: StyledText? {
         guard let firstValues else { return nil }
         let pending = firstValues.backlog.pending
@@ -83,8 +91,7 @@ extension LatencyPane {
             return StyledText(words(heldUp, firstValues.heldUpWord), .lagging)
         }
 
-        // A value can finish without reaching every node, by dying out. `firstValues` then stays,
-        // but the quantiles are shown.
+        // Once a value has died out, the quantiles are shown despite pending deliveries.
         let isSpreading = pending.deliveries > 0 && !firstValues.hasFinishedValue
         return isSpreading ? .label(words(pending, "pending")) : nil
     }
@@ -116,6 +123,8 @@ extension LatencyPane {
     /// Returns the word before the histogram's quantiles; empty if they need none, or lack room.
     private func ownName(width: Int) -> String {
         if showsTwoMeasures && width >= Self.minColumnsForName { return Self.name(of: measure) }
+        // In a lesson's text, "median" means the true median. A stable median without its name
+        // would seem to contradict that text.
         return isInLesson && measure == .stable ? "stable " : ""
     }
 
@@ -156,9 +165,10 @@ extension LatencyPane {
         let groups = snapshot.missingValues
         guard let largest = groups.first else { return nil }
 
-        // The verdict on real nodes already counts the lost values, by the clients' reads. A second
-        // count here could differ, so this warning has no number. It only tells the user that those
-        // values are absent from the true latencies, and can show only in the stable ones.
+        // The verdict on real programs already counts the lost values. A second count here could
+        // differ, so this warning has no number. It explains why the two measures may disagree. A
+        // true latency needs an arrival at every node, which a lost value lacks. The stable
+        // latencies go by the clients' reads instead, so they alone can include such a value.
         if isJudged { return StyledText("lost values are only in stable", .fail) }
 
         let count = groups.reduce(0) { $0 + $1.count }

@@ -32,16 +32,16 @@ struct LatencyPane: Pane {
     /// The measure that the user has chosen; nil to let the scenario decide.
     var chosenMeasure: LatencyMeasure?
 
-    // The remaining inputs choose the figures below the chart and in the summary.
+    // The remaining inputs are for the figures below the chart and for the one-line form.
+    // `LatencyPane+Figures.swift` explains how they combine.
 
     /// True to show only the median and the maximum of the histogram's own measure.
     var isBrief = false
-    /// True beside a lesson's text, in which "median" means that of the time to the last node. To
-    /// avoid a seeming contradiction, the pane labels the stable median as such, and omits the
-    /// median of the deliveries.
+    /// True if the pane stands beside a lesson's text.
     var isNarrated = false
-    /// True while a lesson withholds the answer to its question, in a run without a steady load.
-    /// Such a run has few values, and their median would look like that answer.
+    /// True to give the histogram's maximum without its median, whatever the other flags say. A
+    /// lesson sets this while its question is open, if the run has no steady load. Such a run has
+    /// few values, and their median could pass for the answer.
     var omitsMedian = false
     /// True if the statistics count per delivery of a value to a node, and not per client
     /// operation. The figures of the deliveries then begin with their mean.
@@ -84,8 +84,9 @@ struct LatencyPane: Pane {
 
         let earlierLatencies = earlierLatencies
         let hasSamples = latencies.count > 0 || earlierLatencies != nil
-        // The other measures get a sample only when a value has spread, so a text says what they
-        // are waiting for. Deliveries begin with a value's first hop, and fill an empty chart.
+        // Without samples, a text says that no value has reached every node. That text does not fit
+        // the measure `delivery`, whose first sample needs just one hop. So that measure gets an
+        // empty chart instead.
         guard hasSamples || measure == .delivery else {
             return canvas.write(placeholder, wrappedIn: area)
         }
@@ -107,11 +108,15 @@ struct LatencyPane: Pane {
         canvas.write(shown, in: area.lowest(shown.count))
     }
 
-    /// The text in place of the chart if values of real nodes were not found in their messages.
+    /// The text in place of the chart if values are *hidden*: real nodes passed them on, but we
+    /// could not find them in the messages.
     private var hiddenValuesNotice: String {
-        // The snapshot has no count of such values, but `areOutcomesKnown` turns false with the
-        // second one. A single one is probably the value 0, which some JSON libraries omit. Several
-        // suggest that we look in the wrong fields, which the option `--value-keys` corrects.
+        // The snapshot has no count of hidden values, so a related flag stands in. An *outcome*
+        // says if a message was useful or redundant. Outcomes count as known with one hidden value,
+        // and as unknown with two or more.
+        //
+        // A single hidden value is probably 0, which some JSON libraries omit. Several suggest that
+        // we look in the wrong fields, which the option `--value-keys` corrects.
         let isSingleValueHidden = snapshot.areOutcomesKnown
         return isSingleValueHidden
             ? "Unknown: one value was not found in the messages. Is a 0 left out?"
