@@ -81,10 +81,11 @@ extension DashboardModel {
     {
         var preparation = Preparation(commands: requested)
 
-        // 1. A drain may stop the clients, and restart them with later commands. If the user has
-        //    rewound to a moment in between, a fork discards those later commands, and the clients
-        //    would stay silent. So begin the fork with copies of them. Usually the list is empty,
-        //    and this step does nothing.
+        // 1. Usually `clientRestarts` is empty. It is not if the user has rewound into an earlier
+        //    drain, which has stopped the clients. A fork would discard the commands that restart
+        //    them, so repeat those commands now. That must come first: `wanted` below starts from
+        //    the present load, and would otherwise keep the clients stopped. Step 3 may then stop
+        //    them for its own drain, and restores the load of `wanted`.
         let clientRestarts = clusters.first.history.pendingResumption
         preparation.isFork = applyToClusters(clientRestarts)
 
@@ -114,20 +115,20 @@ extension DashboardModel {
         return preparation
     }
 
-    /// Switches `antiEntropy` on. That happens at once, before any drain, unless the user's
-    /// commands change the protocol too.
+    /// Switches `antiEntropy` on.
     ///
-    /// Anti-entropy is a part of the protocol, so `antiEntropy.command` sets the whole protocol
-    /// that the user wants, with anti-entropy added.
+    /// Anti-entropy has no command of its own, because it is a part of the protocol. So
+    /// `antiEntropy.command` sets a whole protocol: the one that the user wants, plus anti-entropy.
+    /// If the user keeps the present protocol, that command is applied at once.
     private mutating func switchOn(
         _ antiEntropy: DeferredAntiEntropy, in preparation: inout Preparation
     ) {
         preparation.antiEntropy = antiEntropy
 
         if changesProtocol(preparation.commands) {
-            // The user changes the protocol too, and that change must wait for any drain.
-            // `antiEntropy.command` includes the change, so it cannot be applied now. It takes the
-            // place of the user's command, which would set a protocol without anti-entropy.
+            // The user wants another protocol, which must wait for any drain. So apply nothing yet.
+            // In the waiting commands, replace "set protocol P" by "set protocol P with
+            // anti-entropy".
             preparation.commands = antiEntropy.merged(into: preparation.commands)
         } else if applyToClusters([antiEntropy.command]) {
             preparation.isFork = true
@@ -140,6 +141,7 @@ extension DashboardModel {
         let cluster = state.run.cluster
         guard cluster.isSingleSimulation else { return false }
 
+        // A new topology that the nodes use decides alone, even if the batches change too.
         let usesTopology = !cluster.snapshot.isTopologyUnused
         if difference.changesTopology, usesTopology { return needsDrainForTopology(difference) }
         return difference.changesBatches && isDrainWorthwhileForBatches

@@ -13,8 +13,12 @@ import Search
 /// as an `Effect`, because that needs the clusters or files, which only the model has. One kind of
 /// effect is a list of *commands* for the running cluster, such as a new topology or a partition.
 ///
-/// The screen shows one notice at a time, and the latest wins. The state shows the action's own
-/// notice first. `prepare` or `execute` may then replace it with one that says more.
+/// The screen shows one notice at a time, and each replaces the one before. The user sees the last
+/// of these that exists:
+///
+/// 1. The action's own notice, `result.response`, which the state shows.
+/// 2. That notice with "a new run" added, which `prepare` shows if commands need a new run.
+/// 3. The notice that `execute` returns. `announce` shows it, and ignores nil.
 ///
 /// An effect that replaces the run usually pushes the old run on `runStack` first. The user's undo
 /// key pops it.
@@ -76,11 +80,12 @@ extension DashboardModel {
     /// An effect that is ready to be executed.
     private struct PreparedEffect {
         let effect: Effect
-        /// The notice so far. For commands, `execute` returns an extended version of it.
+        /// The action's notice, with any additions by `prepare`.
         let notice: Notice
-        /// Before some commands, the values in flight must arrive, which is called a *drain*. If
-        /// `chooseRun` has already tried that on a copy of the clusters, this is the copy.
-        /// `execute` continues from it, and so need not simulate the drain again.
+        /// A copy of the clusters after a *drain*, in which the values in flight have arrived. A
+        /// new topology may need a drain, and gets a new run if the drain fails. So `chooseRun`
+        /// tries the drain on a copy, and `execute` continues from that copy. Nil if there is no
+        /// such copy.
         var drainedCopy: DrainedClusters?
     }
 
@@ -97,7 +102,6 @@ extension DashboardModel {
         case .newRun:
             var notice = notice
             let scenario = prepareNewRun(for: commands, notice: &notice)
-            // Show the extended notice now, because `execute` returns no notice for `.restart`.
             announce(notice)
             return PreparedEffect(effect: .restart(scenario), notice: notice)
         }
@@ -138,19 +142,23 @@ extension DashboardModel {
         case .quit: hasQuit = true
 
         case .seek(let instant): return seek(to: instant)
+        // A *waypoint* is a time or an event to run to, and `head(for:)` starts running there.
+        // `.step` starts from the moment shown. `.advance` first jumps to the latest moment that
+        // has been simulated, which is where a seek to `.distantFuture` stops.
         case .step(let unit): return head(for: unit.waypoint(from: clusters.now))
         case .stepBack(let unit):
             let hasFoundEvent = clusters.stepBack(unit)
             if !hasFoundEvent { return Notice("no \(unit.name) in the 30 s before") }
         case .advance(let waypoint):
-            // A seek stops at the latest simulated moment, so this skips what is already known.
             clusters.seek(to: .distantFuture)
             return head(for: waypoint)
 
         case .commands(let commands):
             return apply(commands, notice: prepared.notice, drainedCopy: prepared.drainedCopy)
+        // This `execute` is the overload for a `MessageEffect`, in DashboardModel+Messages.swift.
         case .message(let effect): return execute(effect, from: previous).map { Notice($0) }
         case .hideEarlierRun: clusters.first.hideEarlierRun()
+        // Remember the change whose comparison the user has closed, so that it stays closed.
         case .closeComparison(let change): clusters.first.comparisons.facts.closedChange = change
 
         // A variation of the present run, such as another topology, which may be compared with it.
@@ -160,7 +168,7 @@ extension DashboardModel {
         // One or more prepared clusters, such as those of a race.
         case .start(let scenes): clusters = Clusters(scenes)
         case .replay(let files):
-            // The action has already announced the replay, which is wrong if it was cancelled.
+            // The action's notice says "replayed". Remove it if the replay was cancelled.
             let hasReplayed = replay(with: files)
             if !hasReplayed { state.notice.clear() }
         case .endRace: clusters.endRace()

@@ -7,8 +7,17 @@ import Text
 
 /// The message that is printed on exit, and its screenshot.
 ///
-/// The program calls `stop()` first, for the results of real nodes and the minimal failing run.
-/// `exitMessage(after:)` then has the command that repeats a simulated run.
+/// The program calls `stop()` first. If the user has quit, it then calls `exitMessage(after:)`.
+/// Both begin with `returnToUserRun()`, which leaves a lesson or a minimal failing run for the run
+/// that the user had before it.
+///
+/// *Real nodes* are programs under test. Their `store` is the folder for their results. Three
+/// properties tell the kinds of run apart:
+///
+///     kind of run               store                  canBeRebuilt   hasRunningNodes
+///     simulation                nil                    false          false
+///     recording of real nodes   its folder             false          false
+///     real nodes started here   nil until it is made   true           until they stop
 extension DashboardModel {
     /// Stops real nodes, waits for their results and saves a screenshot in their folder. Returns
     /// lines with the verdict, the advice and the folder, and with the command for the minimal
@@ -25,8 +34,7 @@ extension DashboardModel {
             minimalRunLines = ["# The minimal failing run:", run.command]
         }
 
-        // The rest is only for real nodes that this session has started, and not for a simulation
-        // or the recording of an earlier test. Only such nodes have a program that `canBeRebuilt`.
+        // The rest is only for real nodes that this session has started.
         let hasStartedRealNodes = clusters.first.canBeRebuilt
         guard hasStartedRealNodes, let folder = clusters.first.store else {
             return minimalRunLines
@@ -49,10 +57,11 @@ extension DashboardModel {
     /// screenshot. Both are left out if the user has changed nothing. The solutions of puzzles
     /// follow.
     ///
-    /// In a race, the command is for the first cluster. In a lesson, it is for the run that the
-    /// user had before the lesson.
+    /// In a race, the command is for the first cluster.
     ///
-    /// `keys` are the last keys that the user has typed, which the model has not handled yet.
+    /// The model works in the background, so the user may have typed `keys` that it has not
+    /// received before the exit. They are pressed first, so that the command includes their
+    /// changes.
     mutating func exitMessage(after keys: [Key]) throws(SystemFailure) -> [String] {
         for key in keys where !hasQuit { press(key) }
         returnToUserRun()
@@ -69,6 +78,7 @@ extension DashboardModel {
     private mutating func runMessage() throws(SystemFailure) -> [String] {
         let run = clusters.first
         let isSimulated = run.store == nil && !run.hasRunningNodes
+        // There is no run of the user to return to if the program has opened with a lesson.
         guard state.run.mode.traits.isUserRun, isSimulated else { return [] }
 
         // The user can change a run in two ways: by commands to the running cluster, such as a

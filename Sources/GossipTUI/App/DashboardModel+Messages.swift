@@ -115,12 +115,12 @@ extension DashboardModel {
         // Work on a copy, so that a failure changes nothing.
         var changed = clusters
         // Run on from 1.187 s to 1.2 s, say, so that the command's recorded time has few digits.
-        // The message may arrive meanwhile, which does no harm: see the next step.
         changed.reachRoundTime(of: state)
         let commandTime = changed.now
-        // If the message has arrived, the run goes back to its sending. A message without latency
-        // arrives at that same instant, so the command must come just before it. That fails if the
-        // message was sent at time zero.
+
+        // `ClusterRun.alter` can change even a message that has already arrived, by rewinding to a
+        // moment before the arrival. It fails only if there is no such moment: the message was sent
+        // at time zero, and arrived at once.
         guard changed.first.alter(command) else {
             return "this message took no time, at the very start: use some latency"
         }
@@ -233,8 +233,9 @@ extension DashboardModel {
     /// Returns true if an export that begins with `top` should say that earlier messages are
     /// missing, because the run has forgotten its oldest ones.
     ///
-    /// This has a gap. If `top` is a client's request or reply, the result is false, although the
-    /// forgotten messages are missing just the same. Such an export does not mention them.
+    /// Known limitation: the result is true only if `top` is a message between nodes. An export
+    /// that begins with a client's request or reply lacks the forgotten messages too, but does not
+    /// say so.
     private func mayLackForgottenMessages(before top: MessageRecord) -> Bool {
         // A list of the messages in flight is about the present, and lacks no old messages.
         guard messageSource.hasForgottenMessages, state.run.messageFilter != .inFlight else {

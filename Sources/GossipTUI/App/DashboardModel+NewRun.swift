@@ -37,17 +37,19 @@ extension DashboardModel {
 
         if difference.changesTopology { return needsOwnVerdict ? .newRun : chooseRunForTopology() }
 
-        // A new batch interval starts a new run only for the sake of a verdict, and only at the
-        // latest moment. If the user has rewound, the interval replaces the rest of the present
-        // run, like any other command in the past. That run then has had both intervals.
+        // The topology stays. That leaves one reason for a new run: a new batch interval that needs
+        // its own verdict. Unlike the rule for a topology, this rule applies only at the latest
+        // moment. After a rewind, the present run continues from the moment shown with the new
+        // interval, and its one verdict covers both intervals.
         let changesBatchesNow = difference.changesBatches && !state.run.cluster.isPast
         return changesBatchesNow && needsOwnVerdict ? .newRun : .presentRun()
     }
 
     /// True if the run ends in a verdict, so that each setting should get a run of its own. False
-    /// while the user's own faults are active, because a new run would end them.
+    /// if a fault that the user has started may still be active, because a new run would end it.
     private var needsOwnVerdict: Bool {
-        // Faults may also come from the scenario. The history's `entries` are the commands given.
+        // `faults` does not say who has started a fault. So any active fault counts as the user's
+        // if the run has a command that starts a fault, even if the user has healed that one.
         let isAnyFaultActive = !state.run.cluster.snapshot.faults.isEmpty
         let hasOwnFaults =
             isAnyFaultActive && clusters.first.history.entries.contains(where: \.isFault)
@@ -131,6 +133,8 @@ extension DashboardModel {
     /// the dashboard broadcasts no values of its own in this run.
     private mutating func startValueForComparison() {
         let present = freshSnapshot
+        // This method checks the mode's trait of the same name. It also requires a speed that the
+        // eye can follow, and an unfinished run that has values.
         guard demonstratesCommands(in: present),
             let origin = comparedTopologies(at: present)?.origin
         else { return }
@@ -140,8 +144,8 @@ extension DashboardModel {
         if !hasMovedFirstValue { demonstrateTopology(from: origin, in: present) }
     }
 
-    /// After an edit such as an added node, broadcasts again from the origin of the value that the
-    /// `previous` run had on the map. The user then sees the same broadcast in the edited cluster.
+    /// Broadcasts again from the origin of the value that the `previous` run had on the map. The
+    /// user then sees the same broadcast in the edited cluster.
     private mutating func repeatShownValue(of previous: RunState, under workload: Workload) {
         // `apply` below reads `state`, which must therefore describe the new run.
         updateState()
@@ -153,9 +157,9 @@ extension DashboardModel {
 
         let earlier = previous.cluster.snapshot
         let edited = clusters.first.scenario
-        // The broadcast is repeated only after an edit of a topology with a fixed size. Adding or
-        // removing a node fixes the size. A grid with only edited links has no fixed size, so its
-        // new run gets no broadcast from here.
+        // `counterpart` finds the old origin among the new nodes. It needs both topologies to be
+        // edits of the same graph of the same size, as they are after adding or removing a node. In
+        // any other case, the new run has just the values that its scenario sends.
         guard edited.extendsFixedTopology(of: earlier.scenario) else { return }
 
         let origin = earlier.spread(of: previous.selection.value)?.origin ?? previous.selection.node

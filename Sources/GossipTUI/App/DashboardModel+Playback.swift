@@ -8,6 +8,14 @@ import Lessons
 /// `advance(by:since:)`. Here a `Duration` is wall time, and `Instant` and `TimeSpan` are the
 /// clusters' time. A `Waypoint` ends a step or a seek: it is a time, or the next event of a kind.
 ///
+/// A *stop* is a moment that playback must not skip, so a frame ends exactly there. A stop with a
+/// `readingTime` also starts an *auto-pause*: the picture stands still for that wall time, so that
+/// the user can read a result. `pacing` holds the next such stop and the auto-pause:
+///
+/// 1. `play` reaches a stop, such as `pacing.readingStop`.
+/// 2. `beginPause` sets `pacing.readingEnd`, the wall time at which the auto-pause ends.
+/// 3. Until `readingEnd`, `pacing.isAutoPaused` is true, and `advance` waits.
+///
 /// *Real nodes* are programs under test, which run in place of simulated nodes. Their events are
 /// recorded, and the screen plays that recording. So there are three cases:
 ///
@@ -29,7 +37,7 @@ extension DashboardModel {
     /// Advances the clusters for a frame, by the first rule that applies:
     ///
     /// 1. A step or a seek is under way: continue it.
-    /// 2. Playback has paused by itself, so that a result can be read: wait.
+    /// 2. An auto-pause is under way: wait.
     /// 3. The mode skips ahead: run to its waypoint.
     /// 4. A cut has healed, and nothing moves until anti-entropy repairs the losses: fast-forward.
     /// 5. The screen follows paced nodes, which advance the run themselves: measure their speed.
@@ -68,12 +76,12 @@ extension DashboardModel {
         state.run.clock.actualSpeed = showsSpeed ? speedMeter.actualSpeed : nil
     }
 
-    /// Runs the clusters for a frame at the chosen speed, at most to the next *stop* or to the end
-    /// of a replayed session. A stop is a moment that playback must not skip, and at which it may
-    /// pause for its `readingTime`. A stop for reading a result goes before a stop of the mode.
+    /// Runs the clusters for a frame at the chosen speed, at most to a stop or to the end of a
+    /// replayed session.
     private mutating func play(for elapsed: Duration) {
         let start = clusters.now
         let span = clusterTime(of: min(elapsed, Self.maxFrameTime))
+        // The mode, such as a lesson, may have stops too. They count if `pacing` has none.
         let stop = pacing.readingStop ?? state.run.mode.behavior.nextStop(in: state)
         var limit = start + span
         if let stop { limit = min(limit, stop.instant) }
@@ -106,7 +114,7 @@ extension DashboardModel {
         announce(.long("the session ends here; \(key) resumes"))
     }
 
-    /// Holds the picture for `readingTime`, unless it turns out to be unfinished.
+    /// Starts an auto-pause of `readingTime`, unless the picture turns out to be unfinished.
     private mutating func beginPause(forReading readingTime: Duration) {
         // After a partition has healed, the pause should show that all nodes agree. If a new value
         // is already spreading, they do not, and the pause is skipped. `state` is still from the

@@ -7,10 +7,13 @@ import Formats
 /// The steps build on each other: the snapshot comes first, then the comparison of the latest
 /// change, then the value that the map shows, and last the details about that value.
 ///
-/// The `focus` is the value that the dashboard chooses for the map. While the user asks to see the
-/// *path* that a value has taken, `followedValue` is that value; otherwise it is nil. It moves
-/// along with the focus, unless the user has *pinned* it to one value. The map shows
-/// `selection.value`, which is `followedValue` if there is one, and otherwise the focus.
+/// The map shows one value, `selection.value`. The dashboard proposes a value, the `focus`. But the
+/// user may ask for the *path* that a value has taken, and may *pin* the path to that value:
+///
+///     the user asks for   `followedValue`     the map shows
+///     no path             nil                 the focus
+///     a path              the latest focus    `followedValue`
+///     a pinned path       the pinned value    `followedValue`
 ///
 /// * A *demonstration* is a value that shows the effect of the user's latest command.
 /// * A *control run* is a hidden run without the latest change, for the comparison.
@@ -130,29 +133,30 @@ extension DashboardState {
 
     // MARK: The value on the map
 
-    /// Chooses the value on the map. The arguments are from the previous update.
+    /// Chooses the value on the map, and the `pictureSpeed` for which its messages are drawn. The
+    /// arguments are from the previous update.
     private mutating func updateFocus(previousTime: Instant, previousDemonstration: Demonstration?)
     {
-        // 1. Move the focus. That depends on the speed: if playback is too fast for the eye, there
-        //    is usually no focus. Moving messages are drawn for a certain speed too,
-        //    `pictureSpeed`: it decides which of them leave trails. While paused, keep both as they
-        //    are, so that choosing another speed does not change the picture.
+        // 1. The focus and `pictureSpeed` both follow the playback speed. At a speed too high for
+        //    the eye, there is usually no focus. A paused picture of a value must not change when
+        //    the user chooses another speed, so both then stay. Without a focus, there is no such
+        //    picture to keep, and a lower speed may bring a focus.
         let isStill = run.clock.playback == .paused && run.cluster.snapshot.now == previousTime
         if !isStill || run.selection.focus == nil {
             run.clock.pictureSpeed = run.clock.speed
             run.selection.moveFocus(in: context, at: run.clock.speed, after: previousDemonstration)
         }
 
-        // 2. Unless the user has asked for a path, the mode has the last word. A race picks its
-        //    latest value. A mode without a preference returns the focus from step 1.
+        // 2. Without a path, the mode may replace the focus. A race, for example, picks its latest
+        //    value. A mode without a preference returns the focus from step 1.
         let showsPath = run.selection.followedValue != nil
         if !showsPath {
             run.selection.focus = run.mode.behavior.focus(in: run)
             return
         }
 
-        // 3. The user has asked for a path. Unless it is pinned, it moves to the focus. While there
-        //    is no focus, it stays on its value.
+        // 3. With a path, the mode is not asked. Unless the path is pinned, it moves to the focus
+        //    from step 1. While there is no focus, it stays on its value.
         if !run.selection.isPinned, let focus = run.selection.focus {
             run.selection.followedValue = focus
         }
@@ -195,7 +199,8 @@ extension DashboardState {
             // A crossing is the arrival that got the value across a healed cut.
             run.cluster.details.crossings.append(arrivals.flatMap(rival.crossing))
 
-            // A lesson also shows which nodes the rival's failure detector considers alive.
+            // Only a lesson is *narrated*, which means that a text explains its picture. A lesson
+            // also shows which nodes the rival's failure detector considers alive.
             if run.mode.traits.isNarrated {
                 run.cluster.details.rivalMemberships.append(rival.history.run.membership)
             }

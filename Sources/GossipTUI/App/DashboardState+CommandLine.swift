@@ -97,10 +97,13 @@ extension DashboardState {
         let hasRealNodes = run.cluster.realNodes != nil
         let nodes = hasRealNodes ? NodeResolver(scenario, realNodes: snapshot.names) : nil
 
-        // While anti-entropy is off, a line such as `gossip-interval 200ms` would have no effect.
-        // So such a line edits a copy of `scenario` that has anti-entropy on, passed as `base`.
-        // Other lines have no `base`, and edit `scenario` itself. Either way, the action takes the
-        // cluster from its present settings, passed as `over`, to the edited settings.
+        // The action leads from the settings `over` to the settings `base` as the line edits them.
+        // A nil `base` means the same as `over`. `base` is for a line that tunes anti-entropy while
+        // it is off, which would otherwise have no effect:
+        //
+        //     line                    over      base
+        //     topology heap           present   nil
+        //     gossip-interval 200ms   present   present, with anti-entropy on
         let antiEntropy = run.exploration.antiEntropy(tunedBy: words, in: context)
         let scenarioToEdit = antiEntropy?.scenario
         let action = try TypedCommand.action(
@@ -144,9 +147,10 @@ extension DashboardState {
     private mutating func requestNewRun(of scenario: Scenario, typed line: String) throws
         -> ActionResult
     {
-        // A topology that needs a new run may bring its own number of nodes. The sizes are not
-        // compared here: wherever the number of nodes cannot be changed, as with real nodes, every
-        // such topology is refused. `unseeded` keeps a new seed from counting as another topology.
+        // A topology, such as a graph from a file, may bring its own number of nodes. So a new run
+        // with another topology needs the feature `.nodeCount`, the freedom to change that number.
+        // Real nodes, for example, lack it. The test is coarse: it also refuses a topology of the
+        // same size. `unseeded` keeps a new seed from counting as another topology.
         let present = run.cluster.snapshot.scenario
         let changesTopology = scenario.overlay.unseeded != present.overlay.unseeded
         if changesTopology, let reason = context.refusal(of: .nodeCount) { return .notice(reason) }
@@ -218,7 +222,8 @@ extension DashboardState {
             let firstWithFile = scenarios.first(where: { $0.protocolFile != nil })
         else { return nil }
 
-        // `set a=1 b=2` becomes `set a=1 set b=2`.
+        // The words are parsed like the option `--set`, which takes a single assignment. So
+        // `set a=1 b=2` must become `set a=1 set b=2`.
         let arguments = assignments.flatMap { [setKeyword, $0] }
 
         // In a race, only some of the files may have the settings. So an error is ignored, unless

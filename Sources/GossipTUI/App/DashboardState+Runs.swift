@@ -24,9 +24,9 @@ extension DashboardState {
         switch action {
         case .again: return again(seed: run.cluster.snapshot.scenario.seed)
         case .newSeed: return again(seed: run.cluster.snapshot.scenario.seed &+ 1)
-        // Typed lines produce this action, but it does not get here from them: the command line
-        // passes it to the mode's `restart`. So this case only completes the switch, and does not
-        // call `run.next`.
+        // Unused in the dashboard, but the switch must be complete. Only typed lines produce
+        // `.restart`, and the command line hands those to the mode's `restart(as:typed:in:)`. For
+        // one cluster, that calls `restart(as:typed:)` below, which resets the screen.
         case .restart(let scenario): return .perform(.restart(scenario))
         // Outside a race, this prompts for the contenders. In a race, the mode ends the race.
         case .toggleRace: return apply(.input(.type("race ")))
@@ -112,9 +112,9 @@ extension DashboardState {
         let pace = clusterCommands.pace(for: scenario)
         if let pace { scenario.workload.pace = pace }
 
-        // Parsing a line such as `node-count 3` has lowered any fan-out above the 2 other nodes,
-        // which the user should be told. A preset sets its own fan-outs, so there is nothing to
-        // tell.
+        // A *fan-out* is the number of nodes to which a node sends. With `node-count 3`, a node has
+        // only 2 others, so the parser has lowered a fan-out of 4 to 2. The notice reports such a
+        // reduction. A preset sets its own fan-outs, so it gets no such note.
         let reductions = isPreset ? "" : reducedFanouts(in: scenario)
         var result = ActionResult.perform(
             .restart(scenario),
@@ -195,7 +195,7 @@ extension DashboardState {
 
     /// Applies the combination of settings that the user has chosen from the results of the Pareto
     /// search, which looks for the best trade-off between cost and latency. The run is not
-    /// restarted if that can be avoided.
+    /// restarted if that can be avoided. Either way, the user can undo the choice.
     mutating func applyParetoChoice() -> ActionResult {
         guard let choice = paretoSearch.choice else { return .done }
 
@@ -206,8 +206,6 @@ extension DashboardState {
         let rate = scenario.workload.rate
         let size = scenario.nodeCount == present.nodeCount ? "" : ", \(scenario.nodeCount) nodes"
         let load = rate == present.workload.rate ? "" : ", at \(rate.grouped) requests/s"
-        // Undo works even without a new run: `DashboardModel.isUndoable` recognizes the action
-        // `.pareto(.run)`, and keeps the user's run whatever the effect.
         let back = "; \(keys.label(for: .run(.back))) brings yours back"
 
         // Use the combination's short label if its full name would make the notice too wide.
@@ -241,12 +239,11 @@ extension DashboardState {
 
     /// Starts a race in slow motion: one cluster for each scenario, all with the same values.
     ///
-    /// Each scenario runs twice, with different workloads:
+    /// The race starts the values on the screen itself, so `forRace` silences the clients there.
     ///
-    /// * On the screen, it runs as `forRace`. That silences the clients, whatever the scenario's
-    ///   workload, because the race starts all values itself.
-    /// * A hidden load test, `RaceTrial`, provides the statistics. It uses the scenario's own
-    ///   workload, or `workload` if the scenario lacks clients or a time limit.
+    /// The race also stores the scenarios with their clients. The statistics view later runs a load
+    /// test on those, which needs clients and a time limit. A scenario that lacks either gets
+    /// `workload` in place of its own.
     mutating func start(
         race scenarios: [Scenario], names: [String], workload: Workload = Workload()
     ) -> ActionResult {

@@ -29,12 +29,13 @@ extension GossipTUI {
         // at time 0, before any command, has no recording, so a new run is at its end already.
         let run = session.isRecorded ? ClusterRun(session) : ClusterRun(session.scenario)
 
-        // Compare the run's digest with the session's. `substitute` takes the first row that fits:
+        // The run should end with the session's digest. But another release of this program may
+        // have exported the session. `substitute` takes the first row that fits:
         //
-        //     the digests are equal                       nil: show this run
-        //     the session's version has other digests     nil: show this run, unchecked
-        //     another version may explain the mismatch    the same commands, without a digest
-        //     otherwise the file seems to be edited       throws an error
+        //     the digests are equal                        nil: show this run
+        //     that release's digests are not comparable    nil: show this run, unchecked
+        //     that release ran this protocol differently   the same commands, without a digest
+        //     otherwise the file seems to be edited        throws an error
         let digest = run.session.digest
         if let substitute = try sessionOptions.substitute(for: session, endingWith: digest) {
             return try openSession(substitute, configuration)
@@ -77,10 +78,13 @@ extension GossipTUI {
 
     /// Returns the speed at which `session` plays from its start.
     ///
-    /// The dashboard's default scenario should play in slow motion (`.opening`), and others in real
-    /// time. The scenario is not examined here, but inferred from the options. A recording that
-    /// gets here has no digest, and so usually comes from `--do`. `--do` uses the default scenario,
-    /// unless `--preset` names another.
+    ///     the session                                   speed
+    ///     `--do`, on the dashboard's default scenario   slow motion (`.opening`)
+    ///     `--do`, on the scenario of a `--preset`       real time
+    ///     a file with a bare scenario                   real time
+    ///
+    /// The test for the first row is only "recorded, and no preset". So a file with a recording but
+    /// no digest plays in slow motion too, whatever its scenario.
     private func playbackSpeed(for session: Session) -> Speed {
         let assumesDefaultScenario = session.isRecorded && !options.presetWasGiven
         return assumesDefaultScenario ? .opening : .real
@@ -108,9 +112,9 @@ extension GossipTUI {
     /// Remembers the opening settings for `:reset`, and shows the session's notes.
     private func finishOpening(_ session: Session, in model: inout DashboardModel) {
         // The dashboard may change how often clients broadcast, unless the user has chosen that
-        // *pace*. Two options set a pace: `--value-interval` and `--rest`. The dashboard itself
-        // writes `--rest` into the command line that repeats a session, so that option does not
-        // prove a choice by the user. Only `--value-interval` counts.
+        // *pace*. `--value-interval` counts as such a choice. `--rest` sets a pace too, but the
+        // dashboard itself writes that option into the command line that repeats a session. A typed
+        // `--rest` looks the same. So neither counts, and the dashboard may replace its pace.
         let hasValueInterval = session.scenario.workload.valueInterval != nil
         model.state.run.exploration.hasChosenPace = hasValueInterval
 

@@ -85,12 +85,13 @@ struct CommandSurvey {
 
         // Three kinds of change do not count as a setting, and so are no intervention:
         //
-        // - a new load from the clients (`changesLoad`);
-        // - new options for the *nemesis*, which injects faults at random times;
-        // - merely adding anti-entropy, the periodic repair of missed values.
+        // * a new load from the clients;
+        // * new options for the *nemesis*, which injects faults at random times;
+        // * merely adding anti-entropy, the periodic repair of missed values, to a protocol that
+        //   spreads values without it.
         //
-        // `beginsPeriod` is false for the last two, because the run's statistics continue across
-        // them.
+        // `changesLoad` is true for the first kind. `beginsPeriod` is false for exactly the other
+        // two kinds, and serves here only to recognize them.
         var changesSetting = false
         for change in group.compactMap(\.liveCommand.change) {
             if !change.changesLoad, change.beginsPeriod(in: scenario) { changesSetting = true }
@@ -117,20 +118,18 @@ struct CommandSurvey {
         if startsAntiEntropy, !staysFair(withAntiEntropyIn: scenario) { setting = nil }
     }
 
-    /// Returns true if the comparison of `setting` stays fair, now that `scenario` has
-    /// anti-entropy.
+    /// Returns true if the comparison of `setting` stays fair, now that a later command has
+    /// switched anti-entropy on in `scenario`.
     ///
-    /// The comparison has two sides: `scenario`, and a *baseline* in which the setting is undone.
-    /// It is fair if both have the anti-entropy:
-    ///
-    ///     the setting was                  the baseline gets anti-entropy too
-    ///     a new topology, for example      yes
-    ///     a new rule for spreading values  no, so its effect would be credited to that rule
+    /// The comparison sets `scenario` against a *baseline*. The baseline takes its topology,
+    /// network and whole protocol from before the setting. Anti-entropy is a part of the protocol,
+    /// so the baseline may lack it. The setting would then get the credit for the repairs.
     private func staysFair(withAntiEntropyIn scenario: Scenario) -> Bool {
         guard let setting else { return false }
 
-        // `addsRepair` is true if anti-entropy was added and the rule was kept. In just that case,
-        // `ScenarioDifference` adds the anti-entropy to the baseline as well.
+        // `addsRepair` is true if the protocol from before the setting lacks anti-entropy, but
+        // spreads values by the same rule as `scenario`. The anti-entropy is then copied into the
+        // baseline, so that both sides have it.
         let baselineGetsAntiEntropy = setting.difference(in: scenario).addsRepair
         return baselineGetsAntiEntropy
     }

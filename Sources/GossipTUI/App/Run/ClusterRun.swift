@@ -17,14 +17,16 @@ struct ClusterRun: Sendable {
     private static let minRecentValueCount = 64
 
     private(set) var history: RunHistory
-    /// The real nodes, which are programs under test; nil for a simulated cluster.
+    /// The real nodes, which are programs under test; nil for a simulated cluster. They are *paced*
+    /// if they pause and step with the screen, and otherwise run in real time.
     @Indirect var realCluster: RealCluster?
     /// The commands of a lesson or a race.
     private var script = ScriptedCommands()
     /// Playing and stepping.
     private var stepper = Stepper()
-    /// The parts that are not in `history`: the run that a change in the past has replaced, and the
-    /// commands of a run that a protocol file has stopped early (`unfinished`).
+    /// Two things that `history` has lost. `replaced` is the run as it was before the user rewound
+    /// and changed it. `unfinished` has the commands of a run that a mistake in a protocol file has
+    /// stopped, to be replayed once the file is corrected.
     private(set) var branches = Branches()
     /// The effect of the latest change.
     var comparisons = ComparisonRunner()
@@ -37,8 +39,7 @@ struct ClusterRun: Sendable {
     /// The settings with which the run began. Commands may have changed them since.
     private var initialScenario: Scenario { history.run.scenario }
 
-    /// True if the scenario calls for a broadcast at its start. `firstBroadcast` and
-    /// `openingBroadcast` both stand for that one broadcast, and differ at most in its node.
+    /// True if the scenario calls for a broadcast at its start.
     private var opensWithBroadcast: Bool { initialScenario.firstBroadcast != nil }
 
     // MARK: Starting
@@ -52,6 +53,8 @@ struct ClusterRun: Sendable {
     /// Starts a scenario. An endless run may open with a broadcast, to show something at once.
     init(_ scenario: Scenario) {
         history = RunHistory(scenario)
+        // `openingBroadcast` is the scenario's `firstBroadcast`, except that it may start in the
+        // corner of a grid, because the middle is the grid's best case.
         if let broadcast = scenario.openingBroadcast { history.apply(broadcast) }
     }
 
@@ -177,38 +180,37 @@ struct ClusterRun: Sendable {
 
     // A *step* is the way to a `Waypoint`, which is a time limit and perhaps an event to stop at
     // before it, the *milestone*. A step may take several frames. In each frame, the model calls
-    // `runNodes(to:)` if the screen shows the latest moment of paced nodes (`isFollowingNodes`),
-    // and otherwise `advance(to:while:)`. Both turn a `StepProgress` into their result:
-    //
-    //     progress          result
-    //     .underWay         nil: call again in the next frame
-    //     .foundMilestone   true: the step has succeeded
-    //     .ranOut           true if the step had only a time limit, false if it missed a milestone
+    // one of the next two methods.
 
     /// Continues a step in the history, while `shouldContinue` returns true. This simulates a
     /// simulated cluster. For real nodes, it only plays what they have recorded already.
+    ///
+    /// Returns nil while the step is under way, false if it has ended without its milestone, and
+    /// true if it has ended otherwise.
     mutating func advance(to waypoint: Waypoint, while shouldContinue: (_ now: Instant) -> Bool)
         -> Bool?
     {
         var progress = stepper.advance(
             &history, to: waypoint, following: script, while: shouldContinue)
 
-        // The recording may end before the limit. If the real nodes are *paced*, which means that
-        // they pause and step with the screen, the next frame does the rest with `runNodes(to:)`.
+        // The recording may end before the limit. If the real nodes are paced, the next frame does
+        // the rest with `runNodes(to:)`.
         if progress == .ranOut, isPaced, now < waypoint.limit { progress = .underWay }
         return progress.hasReached(waypoint)
     }
 
-    /// Continues a step beyond the end of the recording, by making paced real nodes run. It must
-    /// not be called for a simulated cluster, whose step would never arrive.
+    /// Continues a step beyond the end of the recording, by making paced real nodes run. Do not
+    /// call it for a simulated cluster. Returns nil while the step is under way, false if it has
+    /// ended without its milestone, and true if it has ended otherwise.
     mutating func runNodes(to waypoint: Waypoint) -> Bool? {
         // A *wave* is the messages of one hop, which arrive at nearly the same time. The milestone
-        // may be only the first of them. So the nodes run on for `rest`, to let the others arrive.
+        // may be only the first of them. `rest` is the extra time that the nodes run after it, to
+        // let the others arrive.
         let rest = history.waveSpan
         guard let progress = realCluster?.run(to: waypoint, rest: rest) else { return nil }
 
-        // The stepper remembers where a step to the next wave began, so that a step back returns
-        // there.
+        // A step back should undo a step to the next wave exactly. So the stepper notes both ends
+        // of such a step: `waypoint.start` and `now`.
         if progress == .foundMilestone { stepper.noteArrival(at: waypoint, now: now) }
         return progress.hasReached(waypoint)
     }
@@ -293,8 +295,8 @@ struct ClusterRun: Sendable {
     private mutating func alterInPast(_ record: MessageRecord, with command: MessageCommand) -> Bool
     {
         let sentAt = record.sentAt
-        // `endedAt` is nil if the run finished with the message in flight. That counts as latency
-        // too: the message is in flight at `sentAt`, where the command can reach it.
+        // A message that has not ended at the instant of its sending is in flight at `sentAt`,
+        // where the command can reach it. That includes one that never ended (`endedAt` is nil).
         let hadLatency = record.endedAt != sentAt
         if hadLatency {
             branch(at: sentAt, with: command, thenAdvanceTo: sentAt)

@@ -64,15 +64,17 @@ struct ActionContext {
             nodes.count <= 2
             ? nodes.map(\.description).joined(separator: ",") : "\(NodeGroup.nodes(nodes))"
 
-        // `list` calls the nodes by their positions: n0, n1 …. Real nodes are addressed by their
-        // own names, so `naming` replaces each position in the text by the node's name.
+        // `list` calls the nodes by their *default names*, which count from zero: n0, n1 …. Real
+        // nodes are addressed by their own names, so `naming` puts those in. In a range, it
+        // replaces the two ends, and the result is still a range.
         let snapshot = cluster.snapshot
         let hasRealNodes = cluster.realNodes != nil
         if hasRealNodes { return typing("partition \(snapshot.names.naming(list))") }
 
-        // Simulated nodes keep their positions, unless a loaded graph has names that look like
-        // positions. If it calls its first node "n3", typing `n3` would not mean the fourth node.
-        // For such a graph, `unambiguous` replaces the positions by names.
+        // Simulated nodes can be addressed by their default names, so `unambiguous` normally
+        // returns `list` unchanged. The exception is a loaded graph whose own names clash with
+        // them: if it calls its first node "n3", typing `n3` would not mean the fourth node. Only
+        // for such a graph does `unambiguous` put in the own names, again at both ends of a range.
         return typing("partition \(snapshot.scenario.unambiguous(list))")
     }
 

@@ -8,9 +8,13 @@ import Formats
 /// between them (`Fault.cut`). A `PartitionKind` has random sides (`Fault.partition`). In the
 /// partition menu, the digits 1 to 5 choose a partition, and 0 heals.
 ///
-/// There are also two ways to heal. `.healLinks` ends the user's fault on certain links, whereas
-/// `.heal` ends all the user's faults of links, such as cuts and losses, and a partition by the
-/// nemesis. Neither ends a fault that the scenario has scheduled with `--fault`.
+/// There are also two commands that heal. Their effect depends on who has started the fault. The
+/// *nemesis* is the part of a run that starts faults at random times.
+///
+///     fault of links                       `.heal`     `.healLinks`
+///     started by the user                  ends it     ends it, if it has just those links
+///     a partition by the nemesis           ends it     leaves it
+///     scheduled for a time by `--fault`    leaves it   leaves it
 extension ClusterCommands {
     func partition(_ kind: PartitionKind) -> ActionResult {
         guard snapshot.scenario.nodeCount <= kind.largestNodeCount else {
@@ -75,14 +79,11 @@ extension ClusterCommands {
         let hasCutLinks = !snapshot.blockedLinks.isEmpty
         guard hasCutLinks else { return .cutInHalves }
 
-        // `.heal` ends no scheduled fault. So if it would end nothing, the cuts are scheduled.
+        // The snapshot does not say who has started a cut. So if `.heal` would end some fault, the
+        // cuts are taken for the user's, and the key heals. Otherwise they cannot be healed.
         //
-        //                                  a partition       only other cut links
-        //     `.heal` would end a fault    .healPartitions   .healAllLinks
-        //     `.heal` would end nothing    .refuseToHeal     .cutInHalves
-        //
-        // A scheduled partition together with the user's own loss is in the first row. The key then
-        // asks to heal the partition, but the partition stays.
+        // Known limitation: with a scheduled partition and the user's own message loss, `.heal`
+        // would end the loss. The key then reports the partition as healed, although it stays.
         let isPartitioned = !commandsToHealPartitions.isEmpty
         let wouldHealEndAnyFault = snapshot.isHealable
         if wouldHealEndAnyFault { return isPartitioned ? .healPartitions : .healAllLinks }
@@ -94,8 +95,8 @@ extension ClusterCommands {
 
     /// Partitions the cluster in halves, or heals it, according to `toggleMeaning`.
     ///
-    /// The notice offers the digits of the partition menu, which work for as long as it is shown.
-    /// Released manuals promise that.
+    /// While the notice is shown, the digits of the partition menu work without opening the menu.
+    /// Keep that shortcut: the manuals of released versions describe it.
     func toggleCut() -> ActionResult {
         switch toggleMeaning {
         case .cutInHalves:
@@ -104,8 +105,9 @@ extension ClusterCommands {
         case .healPartitions: return requestHealing(by: commandsToHealPartitions)
         case .healAllLinks: return requestHealing(by: [.heal])
         case .refuseToHeal:
-            // The same call as above, but here `.heal` would end nothing. So `request` refuses it,
-            // and shows its reason in place of the notice "healed".
+            // `request` refuses a `.heal` that would end nothing, as this one would. So this call
+            // only yields its notice: "there is nothing to heal; faults of the scenario end by
+            // themselves".
             return requestHealing(by: [.heal])
         }
     }
@@ -125,7 +127,8 @@ extension ClusterCommands {
     private func leavesLinkFaults(_ commands: [LiveCommand]) -> Bool {
         if commands == [.heal] { return false }
 
-        // Each command is a `.healLinks`, which ends one fault.
+        // Each command is a `.healLinks` for one fault, so any further faults remain. The count
+        // assumes that each command succeeds, and so overlooks a scheduled partition that stays.
         return snapshot.faults.count(where: \.isOfLinks) > commands.count
     }
 

@@ -4,18 +4,18 @@ import Formats
 
 /// The commands and notices for the keys that step through topologies and batch intervals.
 ///
-/// These methods only return commands. `DashboardModel.chooseRun` alone decides whether the
-/// commands change the present run, or start a new run. The two usual reasons for a new run are
-/// these; `chooseRunForTopology` has more:
+/// These methods return commands. The model later applies them to the present run, or starts a new
+/// run with them (`DashboardModel.chooseRun`).
 ///
-/// * For either setting, if the run is *judged* (`hasOutcome`). It gets a verdict at its end, which
-///   is valid for only one setting.
-/// * For a topology, also if the run is *over*. It has then finished, or has stopped early because
-///   it is out of memory or its protocol file has failed.
+/// Commands normally pass through `request`, which refuses them once the run is *over*: it has
+/// finished, or has stopped early, as at a mistake in a protocol file. But these two keys should
+/// then start a new run. So they bypass `request`, and return `.perform`, in these cases:
 ///
-/// Commands normally pass through `request`, which refuses them once the run is over. They would
-/// then never reach `chooseRun`. So each method predicts whether its setting would restart a run
-/// that is over. If so, it bypasses `request`, and returns `.perform` directly.
+/// * A topology: whenever a simulation is over.
+/// * A batch interval: if a single simulation has finished with a verdict, and no fault is active.
+///   A verdict is valid for only one setting, so the new interval gets a run of its own.
+///
+/// Both cases need a mode that allows a new run. A race and a lesson do not.
 extension ClusterCommands {
     /// True if the mode lets the model start a new run to demonstrate a change.
     private var modeAllowsNewRun: Bool { context.mode.traits.demonstratesCommands }
@@ -24,7 +24,9 @@ extension ClusterCommands {
 
     /// Switches to the next (`offset` 1) or the previous (-1) topology that allows this many nodes.
     func switchTopology(by offset: Int, in exploration: Exploration) -> ActionResult {
-        // If the nodes ignore the topology, a new run would only repeat this one, so refuse.
+        // A run that gets a verdict (`hasOutcome`) or is over would normally restart for a new
+        // topology. If the nodes ignore the topology, that would only repeat the run, so refuse.
+        // The refusal is true in any mode, and for real nodes too, so it need not test for those.
         let wouldStartNewRun = hasOutcome || cluster.isOver
         if snapshot.isTopologyUnused, wouldStartNewRun {
             return .notice("the topology has no effect: the nodes do not use its links")
@@ -35,8 +37,7 @@ extension ClusterCommands {
         let commands: [LiveCommand] = [.change(.overlay(next))]
         let words = "topology \(next.title)"
 
-        // A simulation that is over can show a topology only in a new run, whatever its faults.
-        // This notice needs no `renamingNote`, which is about nodes that keep running.
+        // `renamingNote` is about nodes that keep running, so a new run does not need it.
         let restartsEndedRun = cluster.isOver && cluster.realNodes == nil && modeAllowsNewRun
         if restartsEndedRun { return .perform(.commands(commands), notice: words) }
 
@@ -83,9 +84,10 @@ extension ClusterCommands {
     /// True if the run has finished with a verdict, and another batch interval should get its own
     /// in a new run. A run that has stopped early does not count.
     ///
-    /// Unlike a topology, an interval restarts a run only for the verdict. `chooseRun` does not do
-    /// that while the user's faults are active, since a new run would drop them. So this is false
-    /// while any fault is active.
+    /// A new run drops the user's faults. For a topology, the model accepts that once the run is
+    /// over, because nothing else could show the topology. For an interval, it starts a new run
+    /// only for the verdict, and not while the user's faults are active. So this is false while any
+    /// fault is active.
     private var batchesRestartEndedRun: Bool {
         let hasVerdict = cluster.phase == .finished && hasOutcome
         return hasVerdict && snapshot.faults.isEmpty && cluster.isSingleSimulation
