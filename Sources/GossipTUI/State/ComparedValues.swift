@@ -10,10 +10,8 @@ import Engine
 ///     timely    it has happened, and no fault has delayed it
 ///     late      it has happened, but a fault has delayed it
 ///     pending   it is under way, perhaps on a *detour* around a fault   (`backlog.pending`)
-///     stalled   it waits because of a fault                             (`backlog.heldUp`)
+///     stalled   it is stuck, as behind a cut, but may still happen      (`backlog.heldUp`)
 ///     missing   it will never happen                                    (`backlog.missing`)
-///
-/// Several names in the code say "held up", for different groups. The comment of each lists its
 /// groups.
 ///
 /// A `LatencyMeasure` chooses the samples of a histogram. `.delivery` has one for each delivery.
@@ -49,14 +47,16 @@ struct ComparedValues: Hashable {
     let isForeseeable: Bool
     /// True if a fault that stalls deliveries still lasts.
     let isBlocked: Bool
-    /// True if this side begins with a cut that has delayed values from before the period. Their
-    /// late deliveries are then counted in `period`, and those still to come in `backlog`. The
-    /// values themselves are not in `valueCount`.
+    /// True if the side counts some deliveries of values that are older than its period.
+    ///
+    /// A cut can delay a value that was broadcast just before it. The side since the cut shows the
+    /// cut's whole effect, so it counts those delayed deliveries too. But `valueCount` leaves the
+    /// older values out, so `ComparisonHeading` then shows no number of values.
     var includesEarlierValues = false
 
     var scenario: Scenario { period.scenario }
 
-    /// True if any delivery is late, stalled, missing, or pending on a detour.
+    /// True if any delivery is late, stalled or missing, or is on a detour and so will be late.
     var isHeldUp: Bool { lateCount(.delivery) > 0 || backlog.isDisturbed }
 
     /// True if enough values have finished spreading for a maximum latency to be shown. While the
@@ -70,8 +70,10 @@ struct ComparedValues: Hashable {
             // The two sides of a pair must cover the same values, so none may still be spreading.
             return valueCount > 0 && backlog.spreadingCount == 0
         case .all where isHeldUp:
-            // Here a value may have stopped spreading only because its remaining deliveries are
-            // stalled. So require a value that has reached every node in time.
+            // A value may have stopped spreading here only because its remaining deliveries are
+            // stalled. So require a value that was timely at every node. If a fault has delayed
+            // every value, there is none: the timely latencies then describe no whole value, and
+            // `maximum` stays nil.
             return period.timely.propagation.count > 0
         case .all, .undisturbed:
             // Nothing is stalled here: `.all` with a stalled delivery is the case above, and
@@ -81,7 +83,7 @@ struct ComparedValues: Hashable {
         }
     }
 
-    /// The screen's word for the stalled deliveries.
+    /// The screen's word for the stalled deliveries, which `backlog.heldUp` counts.
     var heldUpWord: String {
         if isBlocked { return "blocked" }
         return isForeseeable ? "overdue" : "unfinished"
@@ -114,7 +116,8 @@ struct ComparedValues: Hashable {
         return completeValueCount - period.timely.propagation.count
     }
 
-    /// Returns the number of samples that are late, stalled or missing.
+    /// Returns the number of samples that the screen sums up as "held up": the late, the stalled
+    /// and the missing ones.
     ///
     /// Even undisturbed values can have missing samples, for example if random gossip dies out.
     func heldUpCount(_ measure: LatencyMeasure) -> Int {

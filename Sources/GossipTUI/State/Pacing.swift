@@ -53,7 +53,11 @@ struct Pacing {
     // MARK: Fast-forwarding to a repair
 
     /// Returns true if playback should fast-forward: all values that the repair has yet to deliver
-    /// are *stranded*, which means that they have stopped, are blocked, or wait for the repair.
+    /// are *stranded*. A stranded value does not move by itself. It waits for the repair, is
+    /// blocked, or has stopped for good.
+    ///
+    /// Blocked and stopped values do not prolong the fast-forward. Once they alone are left, the
+    /// demonstration's `isBeingRepaired` is false, and `plan` clears `newestUnrepairedValue`.
     func awaitsRepair(in snapshot: ClusterSnapshot) -> Bool {
         guard let newestUnrepairedValue else { return false }
         let pending = snapshot.valueStates.incomplete.prefix { $0.value <= newestUnrepairedValue }
@@ -68,7 +72,9 @@ struct Pacing {
         let followsRepair = state.run.cluster.demonstration?.isBeingRepaired ?? false
         guard isAutomaticSlowMotion, followsRepair else { return nil }
 
-        // These are the values from before the healing that some live node lacks, oldest first.
+        // The `comparison` describes the user's latest change. Here that change is the healing,
+        // which carries the progress of the repair. `pending` has the states of the values from
+        // before the healing, and `incomplete` lists those that some node lacks, oldest first.
         let unrepaired = state.run.cluster.comparison?.change.healing?.pending.incomplete
         return unrepaired?.last?.value
     }
@@ -100,17 +106,22 @@ struct Pacing {
         return PlaybackStop(instant: instant, readingTime: wallTime)
     }
 
-    /// Returns the time at which the picture of a demonstration was finished; nil before. After a
-    /// healing, that is when all nodes agree. Otherwise it is the value's last arrival, once it has
-    /// reached every node or a cut has stopped it.
+    /// Returns the time at which the picture of a demonstration was finished; nil before.
+    ///
+    /// - After a healing, that is `agreement`, the time at which all nodes had the same values.
+    /// - Otherwise it is the value's last arrival, once the value has reached every node or a cut
+    ///   has stopped it.
     private static func finishTime(of demonstration: Demonstration, in run: RunState) -> Instant? {
         let isAfterHealing = run.cluster.comparison?.change.healing != nil
         if isAfterHealing { return demonstration.agreement }
 
-        // The cluster's details have the arrivals of a single value, which may be another one.
+        // `history` records when one value arrived at each node. The cluster's details hold that
+        // record for a single value, which need not be the demonstration's.
         guard let history = run.cluster.details.arrivals, history.value == demonstration.value
         else { return nil }
 
+        // A cut divides the nodes into sides. A value has *filled its side* once it has spread as
+        // far as the cut allows.
         let valueState = run.cluster.snapshot.valueStates.state(of: history.value)
         let isStoppedByCut = demonstration.hasFilledItsSide && !valueState.isMoving
         guard valueState == .complete || isStoppedByCut else { return nil }

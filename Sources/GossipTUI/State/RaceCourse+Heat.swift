@@ -55,15 +55,20 @@ extension RaceCourse {
 ///     a fault that ends in it   ├──────────┤                   interrupts at its end
 ///     a fault that outlasts it  ├─────────────────────────┤    does not interrupt
 ///
-/// The heat's bar ends as follows:
+/// A fault is judged by one moment: by its start if it begins after the heat's start, and otherwise
+/// by its end. That moment interrupts the heat if it comes early enough:
 ///
-/// - If the heat is over, it ends with the latest arrival.
-/// - Otherwise some node still lacks the value. The end of a fault, such as a partition, may let
-///   the value go on much later. So the bar extends to the end of the *lap*, the series of heats in
-///   which each running node is the origin once.
+///     the heat      a fault's start counts          an older fault's end counts
+///     is over       until the latest arrival        until the latest arrival
+///     is not over   until the heat is scored, or    until the lap ends
+///                   the race has *moved on*
 ///
-/// The start of a fault has a further limit: it counts only until the heat is scored, or the race
-/// has moved on to the next heat.
+/// The race has moved on once the next heat has started and this value has had its latest arrival.
+/// A *lap* is a series of heats in which each running node is the origin once. Nothing counts after
+/// the heat's lap.
+///
+/// An older fault's end counts for so long because that fault, a partition say, may be what has
+/// stopped the value. The value can then go on much later.
 extension RaceCourse.Heat {
     /// The later events of the race that limit which faults can interrupt a heat. Each is
     /// `distantFuture` until it has happened.
@@ -86,9 +91,8 @@ extension RaceCourse.Heat {
         // Keep it, unless a rewind has gone back to before it.
         if let interruption, interruption <= clusters[0].now { return }
 
-        // If an earlier update has scored the heat, a new fault cannot take the result away, even
-        // before the next heat starts. The end of an old fault still can, because it may let a
-        // stopped value go on.
+        // In a scored heat, the value has finished or stopped without any fault that begins later.
+        // So such a fault cannot take the result away. The end of an older fault still can.
         let byNewFault = wasAlreadyScored ? [] : interruptingStarts(of: faults, within: horizon)
         let byEndOfFault = interruptingEnds(of: faults, within: horizon)
         interruption = (byNewFault + byEndOfFault).min()
@@ -118,13 +122,13 @@ extension RaceCourse.Heat {
     private func interruptingStarts(
         of faults: [FaultLog.Period], within horizon: Horizon
     ) -> [Instant] {
-        // The race has moved on after both this value's latest arrival and the next heat's start.
         let movedOnAt = max(latest, horizon.nextHeatStart)
         let startsDuringHeat = faults.map(\.start).filter { isDuringHeat(at: $0, within: horizon) }
         return startsDuringHeat.filter { $0 < movedOnAt }
     }
 
-    /// Returns the times during the heat at which faults ended that had begun by its start.
+    /// Returns the times during the heat at which older faults ended: those that had begun by the
+    /// heat's start. Later faults are judged by their starts alone.
     private func interruptingEnds(
         of faults: [FaultLog.Period], within horizon: Horizon
     ) -> [Instant] {
@@ -132,7 +136,8 @@ extension RaceCourse.Heat {
         return faultsAtStart.map(\.end).filter { isDuringHeat(at: $0, within: horizon) }
     }
 
-    /// Returns true if `time` lies within the heat's bar in the diagram above.
+    /// Returns true if `time` lies after the heat's start and within its lap. If the heat is over,
+    /// `time` must also be no later than its latest arrival.
     private func isDuringHeat(at time: Instant, within horizon: Horizon) -> Bool {
         guard start < time, time < horizon.lapEnd else { return false }
         return !isOver || time <= latest

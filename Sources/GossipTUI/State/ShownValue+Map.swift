@@ -27,9 +27,9 @@ extension ShownValue {
     /// The colours divide a span of time among them. A map begins with the span in which a value
     /// usually spreads, and doubles it until it covers the arrivals that no fault has delayed.
     ///
-    /// A time must have the same colour in all maps. So all maps get the same usual span, and the
-    /// same list of arrivals as `rivals`. That list includes a map's own arrivals, which does no
-    /// harm: the map takes only a minimum and a maximum from it.
+    /// A time must have the same colour in all maps. So all maps begin with the same span, and each
+    /// fits its colours to the arrivals of all clusters, which it gets as `rivals`. A single
+    /// cluster needs no such list, because a map always considers its own arrivals.
     var arrivalMaps: [ArrivalMap?] {
         let arrivalsBySide = arrivals
         let hasRivals = arrivalsBySide.count > 1
@@ -59,18 +59,21 @@ extension ShownValue {
             let time = snapshot.expectedTimeToLastNode(from: arrivals?.origin)
             guard hasRivals else { return time }
 
-            // With rivals, the span is shared: one slow cluster would recolour the maps of all the
-            // others. So allow for gossip in rounds too. `gossipTime` is a rough estimate for that,
-            // and zero for other protocols.
+            // `time` is estimated from hops. A protocol that spreads values only in periodic rounds
+            // can take longer: about `gossipTime`, which is zero for other protocols. A single map
+            // is left to double its span in that case. With rivals, that doubling would recolour
+            // the other clusters' maps too, so begin with the longer estimate.
             return max(time, snapshot.scenario.gossipTime)
         }
 
-        // Widen the estimate if the values so far have needed longer to reach their last node.
+        // `scale` doubles the longest estimate until it covers the median time that the values so
+        // far have needed to reach their last node.
         let medianMeasuredTime = cluster.details.usualLatency
         return ArrivalMap.scale(expectedTimes.reduce(.zero, max), covering: medianMeasuredTime)
     }
 
-    /// The tree of links over which the shown value reached the nodes, to be drawn on the map.
+    /// The paths from the shown value's origin to the nodes that it has reached. Together they form
+    /// a tree, which a `FollowedValue` holds for drawing on the map.
     ///
     /// The tree is drawn if the user has selected the value. It also appears by itself once the
     /// value has reached every node, unless it would cover something. Nil otherwise, and also if

@@ -8,9 +8,16 @@ import Engine
 /// of topology. A row stays after a seek or a restart. It is computed again only if a setting
 /// changes on which it depends.
 ///
-/// A topology is an `Overlay`. Its *base size* is the number of nodes before the user added or
-/// removed any. A grid of 25 with an added node has the base size 25, and the *fixed size* 26. A
-/// plain grid has neither, because it is built for whatever size the cluster has.
+/// A topology is an `Overlay`. A plain grid has no size of its own: it is built for whatever size
+/// the cluster has. A graph from a file has a *fixed size*, and so has a topology in which the user
+/// has added or removed nodes. For these, `baseNodeCount` is the size before the edits. If the user
+/// adds a node to a grid of 25, the fixed size is 26, and `baseNodeCount` is 25.
+///
+/// An overlay also holds a seed for random links, and overlays with different seeds are unequal. So
+/// overlays get a common seed before they are compared:
+///
+///     `rows`, `tried`   the seed of the present scenario
+///     `own`             the default seed, which `unseeded` sets
 struct TopologyTable: Hashable {
     /// One topology, with the computed reach and cost of a flood over it.
     struct Row: Hashable {
@@ -48,8 +55,8 @@ struct TopologyTable: Hashable {
     private(set) var rows: [Row] = []
     /// The index of the present topology's row.
     private(set) var current: Int?
-    /// The latest graph that the user has loaded or edited, or its base if the user has gone back
-    /// to that; nil if there is none.
+    /// The user's own graph: the latest one that was loaded or edited; nil if there is none. If the
+    /// user discards the edits, it is the same graph without them.
     ///
     /// The key `t` steps through the standard topologies and this graph, so that the user can
     /// return to it. The rows do not use it. It is kept here because `update` sees each topology.
@@ -107,16 +114,16 @@ struct TopologyTable: Hashable {
 
     /// Sets `own` to the latest graph in `path` that the user has loaded or edited.
     ///
-    /// A graph's `base` is that graph without edits: the plain grid, say, or a graph as it was
-    /// loaded. Going back to the base discards the edits. `own` then becomes the base, and not nil,
-    /// so that `t` still offers a loaded graph. If the base is a standard topology, `t` offers it
-    /// just once, as usual.
+    /// A graph's `base` is that graph without edits, and going back to it discards the edits. `own`
+    /// then becomes the base, and not nil, so that `t` still offers a graph that was loaded from a
+    /// file. The same rule makes `own` the plain grid below. That does no harm: `t` offers a
+    /// standard topology just once.
     ///
     ///     path    grid   edited grid   heap          grid
     ///     own     nil    edited grid   edited grid   grid
     private mutating func updateOwnGraph(along path: [Overlay]) {
-        // Two random overlays are equal only if their seeds are. `unseeded` gives an overlay the
-        // default seed, which is the seed of the standard topologies in `topologyOrder`.
+        // The overlays in `path` have the seeds of their runs. The standard topologies in
+        // `topologyOrder` have the default seed, so compare with that seed.
         for overlay in path.map(\.unseeded) {
             let isLoadedOrEdited = !Scenario.topologyOrder.contains(overlay)
             let discardsEdits = overlay == own?.base.unseeded
@@ -132,7 +139,7 @@ struct TopologyTable: Hashable {
         var variants: [Scenario] = []
         for overlay in overlays {
             var variant = scenario
-            // This setter replaces the overlay's seed with the scenario's.
+            // The setter gives the overlay the seed of `scenario`.
             variant.overlay = overlay
             variant.nodeCount = overlay.fixedNodeCount ?? nodeCount
             // All variants now have the same seed. So a random topology that was tried with two

@@ -135,37 +135,35 @@ extension TypedCommand {
 
     // MARK: The name of the present cluster
 
-    /// Returns a name for the `present` cluster; nil leaves the choice to `Race.names`, which lists
-    /// the settings that differ. `words` are the rivals' names. The first matching row applies:
+    /// Returns a short name for the `present` cluster; nil leaves the choice to `Race.names`, which
+    /// lists the settings that differ.
     ///
-    ///     case                                                name
-    ///     1. a rival is a built-in protocol                   the present protocol
-    ///     2. a rival is a preset; `present` uses no topology  the present protocol
-    ///     3. `present` runs a file that some rival does not   that protocol file
-    ///     4. a rival is a preset                              nil
-    ///     5. `present` spreads values by gossip alone         its kind of gossip, such as "push"
-    ///     6. otherwise                                        its topology, such as "grid"
+    /// The name should be of the same kind as the rivals' names: a protocol against a protocol, and
+    /// a topology against a topology, as in "grid" against "heap". The kind is read from `words`,
+    /// all that the user has typed. So a word counts even if it describes `present` itself, and has
+    /// no rival in `scenarios`.
     private static func name(
         of present: Scenario, among scenarios: [Scenario], against words: [String]
     ) -> String? {
-        // Row 1.
+        // Against a built-in protocol, name the protocol.
         let hasProtocolRival = words.contains(where: BareWord.protocolNames.contains)
         if hasProtocolRival { return present.protocolName }
 
-        // Row 2.
+        // A preset is a whole scenario, so no one kind of name matches it. If `present` uses no
+        // topology, its protocol alone decides where values go, so name the protocol.
         let hasPresetRival = words.contains { NamedScenario.named($0) != nil }
         if hasPresetRival, !present.broadcastProtocol.usesTopology { return present.protocolName }
 
-        // Row 3.
+        // If `present` runs a protocol file that some rival does not, name the file.
         let allShareFile = scenarios.allSatisfy { $0.protocolFile == present.protocolFile }
         if !allShareFile, let fileName = present.protocolFile?.name { return fileName }
 
-        // Row 4. A preset may differ in the topology, the protocol and the network at once. A
-        // single word such as "grid" might miss the difference.
+        // Here `present` has both a protocol and a topology, and a preset may differ in either.
+        // "grid" would say nothing against a preset on a grid, so let the differences be listed.
         if hasPresetRival { return nil }
 
-        // Rows 5 and 6 do not depend on the rivals. They name what carries the cluster's values:
-        // gossip, or else the links of its topology. `kindOfGossip` is nil in the second case.
+        // Otherwise name what carries the values. If gossip alone does, `BareWord.name` returns its
+        // kind, such as "push". If not, it returns nil, and the topology is named.
         let kindOfGossip = BareWord.name(of: present)
         return kindOfGossip ?? present.overlay.title
     }

@@ -29,25 +29,18 @@ struct KeyReader {
     private static let holdTime = Duration.milliseconds(125)
 
     /// The states between two reads, which `waiting` derives from `unfinished` and `isHolding`.
-    /// Outside a paste, they are reached as follows:
     ///
-    ///     from         event                       to             keys reported
-    ///     other        Esc arrives alone           heldEscape
-    ///     other        Esc [ arrive together       unheldOpener
-    ///     heldEscape   [ arrives alone             heldOpener
-    ///     heldEscape   `holdTime` passes           unheldEscape   Esc
-    ///     heldOpener   `holdTime` passes           other          Esc, [
-    ///     any          the sequence is completed   other          its key, such as Up
-    ///
-    /// Nothing is held during a paste, so the two unheld states take the place of the held ones.
+    /// *Held* inputs will be reported as typed keys, unless the rest of a sequence follows.
+    /// *Unheld* inputs will not: they are kept only as the possible start of a sequence.
     private enum Waiting {
-        /// Esc has arrived, and has not been reported as a key yet.
+        /// Esc has arrived alone, less than `holdTime` ago.
         case heldEscape
-        /// Esc is not held, but the rest of a sequence may still follow.
+        /// Esc has arrived alone, and was reported after `holdTime`. Or it has arrived in a paste,
+        /// where nothing is held.
         case unheldEscape
         /// Esc and an opener have arrived one by one, so a person may have typed them.
         case heldOpener
-        /// Esc and an opener have arrived as from a terminal, and are not reported as typed keys.
+        /// Esc and an opener have arrived together, as from a terminal, or in a paste.
         case unheldOpener
         /// Nothing is unfinished, or something that only a terminal sends.
         case other
@@ -144,7 +137,8 @@ struct KeyReader {
             return inputs.count > 1 ? looksLikeSequence(with: inputs) : Self.isLoneOpener(inputs)
         case .unheldEscape:
             if inputs.count > 1 { return looksLikeSequence(with: inputs) }
-            // A lone `[` or `O` is a typed key by now. In a paste, it may begin the end marker.
+            // Outside a paste, Esc has been reported already, and a lone opener is the next typed
+            // key. In a paste, Esc and the opener may begin the marker that ends the paste.
             return Self.isLoneOpener(inputs) && isPasting
         case .heldOpener: return looksLikeSequence(with: inputs)
         case .unheldOpener: return pause <= Self.maxBurstGap || looksLikeSequence(with: inputs)
@@ -193,7 +187,8 @@ struct KeyReader {
     ///
     /// - After `Paste.maxGap` (2 s), any input ends it.
     /// - After `Paste.typingGap` (100 ms), a single key ends it. Pasted text arrives in large
-    ///   chunks, so a person must have pressed that key.
+    ///   chunks, so a person must have pressed that key. The end marker has the form of a single
+    ///   key too, but is not typed. It is left to `takeKeys`, which ends the paste normally.
     private func isPasteAbandoned(before inputs: Inputs, after pause: Duration) -> Bool {
         guard isPasting else { return false }
         if pause > Paste.maxGap { return true }

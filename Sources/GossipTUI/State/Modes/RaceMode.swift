@@ -109,11 +109,12 @@ struct RaceMode: ModeBehavior, Hashable {
         start(state.run.cluster.snapshots.map { $0.scenario.seeded(seed) }, race.names, in: &state)
     }
 
-    /// Starts another race of `scenarios`.
+    /// Starts another race of `scenarios`, with a new load test.
     ///
-    /// The new load test needs clients that send values, and a time limit. So `state.start` gives
-    /// the present load test's workload to each scenario with a rate of 0, like those on the
-    /// screen, or without a time limit. Any other scenario keeps its own workload.
+    /// `again` and `restart` pass the scenarios on the screen, whose clients are silent. A load
+    /// test needs clients that send values. So `state.start` gives all those clusters the same
+    /// workload: that of the first cluster in the present load test. A scenario keeps its own
+    /// workload only if that has a rate above 0 and a time limit.
     private func start(_ scenarios: [Scenario], _ names: [String], in state: inout DashboardState)
         -> ActionResult
     {
@@ -130,12 +131,14 @@ struct RaceMode: ModeBehavior, Hashable {
 }
 
 extension Scenario {
-    /// The scenario for a cluster on the screen of a race. Its workload serves two phases:
+    /// The scenario for a cluster on the screen of a race.
     ///
-    /// - During the race, the race starts all values itself. A `rate` of 0 silences the clients.
-    /// - After the race, the first cluster continues alone. With a `rest`, its clients send a
-    ///   value, wait until it has spread, and pause for that time. For such clients the rate is
-    ///   only an on/off switch, which `Clusters.endRace` turns on.
+    /// The race starts all values itself, so a `rate` of 0 silences the clients.
+    ///
+    /// When the race ends, its first cluster is not restarted, but continues with this scenario.
+    /// `Clusters.endRace` then switches the clients on by raising the rate. The other settings here
+    /// prepare for that time: the clients will send a value, wait until it has spread, and pause
+    /// before the next. `workload.rest` is the length of that pause.
     var forRace: Scenario {
         let practicallyEndless = TimeSpan.seconds(86_400)
 

@@ -1,8 +1,10 @@
 import Engine
 import Formats
 
-/// The user's choices that last through *variations* of a cluster. A variation is a new run that
-/// continues the user's experiment, for example with a new seed or topology, or as a race.
+/// The user's choices that last through one *experiment*, a series of related runs.
+///
+/// A new run is either a *variation*, which continues the experiment, or begins a new experiment. A
+/// variation, such as a new seed or a race, keeps these choices. A new experiment calls `next()`.
 ///
 /// This is a part of `RunState`. The dashboard changes two settings by itself, until the user makes
 /// a choice about them:
@@ -10,9 +12,9 @@ import Formats
 /// * *Anti-entropy*, a periodic exchange with random peers that repairs losses, may be *deferred*:
 ///   it is off at first, and the first fault that loses values switches it on. If it were on from
 ///   the start, its short cuts between random nodes would hide how the topologies differ.
-/// * The *pace* is the timing with which clients send values. Batches pay only if values keep
-///   coming. So when the user chooses a new batch interval, the load with which the dashboard opens
-///   changes to a steady flow, if the cluster suits that (`SteadyLoad`).
+/// * The *pace* is the timing with which clients send values. At first, they send one value or a
+///   short burst, and pause. But batches of values save messages only if values keep coming. So a
+///   new batch interval may switch the clients to a steady 50 values a second (`SteadyLoad`).
 ///
 /// The `words` of a typed command, such as `["gossip-mode", "push"]`, show whether the user has
 /// made such a choice.
@@ -29,9 +31,9 @@ struct Exploration: Hashable {
     /// even if the user has chosen the default.
     var hasChosenPace = false
 
-    /// Returns the exploration for a new run that is not a variation, but begins a new experiment.
-    /// The tried topologies are forgotten, and anti-entropy is not deferred. The choices about the
-    /// pace and about empty batches stay, because the new run may inherit those settings.
+    /// Returns the exploration with which the next experiment begins. The tried topologies are
+    /// forgotten, and anti-entropy is not deferred. The choices about the pace and about empty
+    /// batches stay, because the new run may inherit those settings.
     func next() -> Exploration {
         Exploration(sendsEmptyBatches: sendsEmptyBatches, hasChosenPace: hasChosenPace)
     }
@@ -54,25 +56,27 @@ struct Exploration: Hashable {
     func antiEntropy(tunedBy words: [String], in context: ActionContext) -> DeferredAntiEntropy? {
         guard Setting.isChoiceOfAntiEntropy(words) else { return nil }
 
-        // Three commands can mention anti-entropy without tuning it here. `gossip-mode` and
-        // `preset` decide themselves whether it is on. The settings after `race` apply to a rival
-        // cluster.
+        // Switch anti-entropy on only for a command that sets its details, such as its interval.
+        // Three words mark another kind of command: `gossip-mode` and `preset` decide themselves
+        // whether anti-entropy is on, and `race` sets up a rival cluster.
         let setsOnlyDetails = !words.contains(where: ["gossip-mode", "preset", "race"].contains)
         guard setsOnlyDetails, awaitsAntiEntropy(in: context) else { return nil }
         return DeferredAntiEntropy(for: context.cluster.snapshot.scenario, isNeeded: true)
     }
 
     /// Records the choices that the `words` of an accepted command make about anti-entropy and the
-    /// pace. Naming such a setting anywhere in `words` counts as a choice. From then on,
-    /// the dashboard leaves that setting alone.
+    /// pace. From then on, the dashboard leaves that setting alone.
+    ///
+    /// The choices belong to the whole experiment, and not to one cluster. So a setting counts
+    /// wherever it is named in `words`, even if it is for the rival in a race.
     mutating func noteCommand(_ words: [String]) {
         if Setting.isChoiceOfAntiEntropy(words) { defersAntiEntropy = false }
         if words.contains(where: Setting.paceNames.contains) { hasChosenPace = true }
     }
 }
 
-/// The end of a deferral: the scenario with anti-entropy switched on, and the words that announce
-/// this to the user.
+/// The anti-entropy that was deferred and is now due: the scenario with it switched on, and the
+/// words that announce this to the user.
 struct DeferredAntiEntropy {
     /// The short announcement, for a notice that has no room or no need for the longer `clause`.
     static let fact = "anti-entropy is now on"

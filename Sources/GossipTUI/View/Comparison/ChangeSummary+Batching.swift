@@ -23,18 +23,19 @@ extension ChangeSummary {
         let costBars = addCostBars(of: comparison, trade, in: snapshot.scenario)
         let outcome = Self.outcome(of: trade, by: costBars)
 
-        // The title.
+        // The title claims a saving only if the bars show one. Otherwise `trade.title` just states
+        // the setting, as in "batches every 50 ms".
         let subject = trade.hasUnbatchedSide ? "batches" : "longer batches"
         titles = [outcome == .saving ? "\(subject) save messages" : trade.title]
 
-        // The first sentence. The gain is a general rule without figures, such as "Values that wait
-        // together share a message", so it is stated unless the bars contradict it.
+        // The first sentence states the gain as a general rule: "Values that wait together share a
+        // message". That needs no measurement, so it is dropped only if the bars contradict it.
         let statesGain = outcome != .noSaving
         reason = statesGain ? trade.gain : trade.lackOfGain
 
-        // The second sentence. If nothing is measured yet, `step` may tell the user what to do, as
-        // in "Broadcast a value with … to compare." It is one sentence in several lengths, which
-        // end in the `purposeWordings`. If it is empty, state the price.
+        // The second sentence states the price. If it follows the gain, it can begin with "In
+        // return". But if the user must act before anything can be measured, it names that `step`
+        // instead: "Broadcast a value with … to compare." The `purposeWordings` are its endings.
         let purposeWordings = ["see the effect of batches", "compare"]
         let step = comparison.requiredStep(to: purposeWordings, with: commands)
         consequence = step.isEmpty ? trade.price(followsGain: statesGain) : step
@@ -45,8 +46,8 @@ extension ChangeSummary {
     private mutating func addCostBars(
         of comparison: Comparison, _ trade: BatchingTrade, in scenario: Scenario
     ) -> Pair<Bar>? {
-        // `comparison.sides` holds the measurements of the two sides; nil until they can be
-        // compared. `control` holds the message counts from the control run.
+        // `comparison.sides` has the latencies; nil until they can be compared. The messages are
+        // counted separately, so `control.costs` may still be nil. The bars then say "pending".
         guard comparison.sides != nil, let control = comparison.controlResult else { return nil }
         // If the user has switched batching off, clients with a `rest` send single values again.
         // Those cannot show what batches save, so there are no bars.
@@ -108,7 +109,9 @@ extension ChangeSummary {
     /// Returns the heading of the `costBars`, in several lengths. It names the load if that has
     /// bursts, or more than one value a second.
     ///
-    /// - Precondition: If the workload has a `rest`, batching is on.
+    /// A workload with a `rest` is taken to send bursts, which it does only while batching is on.
+    /// `addCostBars` ensures that: with a `rest` and batching off, `haveBurstsEnded` is true, and
+    /// it returns before this call.
     private static func costHeadings(in scenario: Scenario) -> [String] {
         if ChallengeLimits.areMeant(for: scenario) {
             return ["messages per operation, under the same load", "msgs/op, under the same load"]
@@ -117,7 +120,6 @@ extension ChangeSummary {
         let workload = scenario.workload
         let plain = "messages per value"
 
-        // Clients with a `rest` send bursts while batching is on.
         let areClientsSending = workload.rate > 0
         if areClientsSending && workload.rest != nil {
             return ["\(Workload.burstSize) values at a time", "\(Workload.burstSize) at once"]

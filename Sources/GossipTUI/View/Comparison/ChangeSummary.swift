@@ -79,8 +79,8 @@ extension Comparison {
     func requiredStep(to purposeWordings: [String], with commands: ClusterCommands) -> [String] {
         let isComparedAlready = sides != nil
         guard !isComparedAlready else { return [] }
-        // No step helps if this change has no control run. Nor does one help if the control run
-        // accepts no further values (`isFull`), whether or not it has compared any.
+        // No step helps if this change has no control run, or if that run has halted for good
+        // (`isFull`). It can halt before it has compared any value, as when a protocol file fails.
         guard let controlResult, !controlResult.isFull else { return [] }
         guard let step = commands.stepToComparison else { return [] }
 
@@ -95,10 +95,10 @@ extension Comparison {
 }
 
 extension ClusterCommands {
-    /// True if links are cut, and the cut key now means "heal". Otherwise that key makes a cut.
+    /// True if links are cut, and the cut key now tries to heal them. Otherwise it makes a cut.
     ///
-    /// The scenario can also schedule cuts, which the user cannot heal. For a scheduled partition
-    /// this is still true, although the key leaves that partition in place.
+    /// Known limit: the key cannot heal a partition that the scenario has scheduled. This property
+    /// does not tell such a partition apart, so the summary suggests the key even then.
     fileprivate var hasCutToHeal: Bool { toggleHeals }
 
     /// The user's next step towards a comparison, which needs a new value that meets no fault: end

@@ -10,16 +10,12 @@ import Text
 /// Both parts come in several lengths, longest first. The figures choose their length first, and
 /// the name takes what is left.
 ///
-/// A *sample* is one latency of the histogram. It is in one of five states:
+/// A *sample* is one latency of the histogram. The histogram's bars count the *timely* samples,
+/// which have arrived without being delayed by a fault. The heading has notes on the others:
 ///
-///     timely     arrived, and no fault has delayed it     in a bar
-///     pending    on its way                               not drawn yet
-///     late       arrived, after a fault delayed it        ┐
-///     stalled    stuck because of a fault                 ├ *held up*: in an extra column
-///     missing    will never arrive                        ┘
-///
-/// Pending and stalled samples are expected to arrive. Where that is not certain, as with real
-/// programs for nodes, the screen may call either kind `unfinished`.
+/// - A *pending* sample is still on its way.
+/// - A *held up* sample is *late* (it has arrived, but a fault delayed it), *stalled* (it is stuck
+///   for now) or *missing* (it will never arrive). The histogram counts these in an extra column.
 ///
 /// The baseline may come from a *control run*, which repeats the same values with the old setting.
 /// `comparison.controlResult` is the result of that run.
@@ -42,22 +38,21 @@ struct ComparisonHeading {
         let figures = figures
         let shortestName = names.last ?? ""
 
-        // 1. The figures: the longest form that leaves room for the shortest name and a gap. The
-        //    changed side's name stands out by its colour, so one blank is enough. The baseline's
-        //    name is grey, and asks for two.
+        // 1. The figures: the longest form that leaves room for the shortest name and `leastGap`
+        // blanks. The changed side's name stands out by its colour, so one blank is enough. The
+        // baseline's name is grey, and asks for two. `leastGap` serves only this choice.
         let leastGap = side == .changed ? 1 : 2
         let figureColumns = columns - shortestName.columns - leastGap
         let figure = figures.first { $0.columns <= figureColumns } ?? figures.last ?? .empty
 
-        // 2. The name: a longer form is worth having only if it does not crowd the figures, so on
-        //    either side it must leave two blanks. The last resort is the shortest name, cut to
-        //    fit.
+        // 2. The name, by the same rule on both sides: the longest form that leaves two blanks
+        // before the figures. If none does, the shortest form, cut to leave one blank.
         let columnsBeforeFigure = columns - figure.columns
         let uncrowdedName = names.first { $0.columns + 2 <= columnsBeforeFigure }
         let nameColumns = max(0, columnsBeforeFigure - 1)
         let name = uncrowdedName ?? shortestName.shortened(to: nameColumns)
 
-        // 3. Blanks fill the rest of the line between the two.
+        // 3. The gap is all that remains: pad the name up to the figures, which end the line.
         let style: Style = side == .changed ? .bar : .comparison
         return StyledText(name, style).padded(to: nameColumns + 1) + figure
     }
@@ -151,7 +146,7 @@ struct ComparisonHeading {
 
         // Times with a note. The separator tells whether the times cover the late samples:
         //
-        //     max 400 ms + 2 late   no: the usual case
+        //     max 400 ms + 2 late   no
         //     max 900 ms, 2 late    yes: on the side since a cut
         //
         // The shortest form has only their number, which the label of the extra column explains.
@@ -162,11 +157,9 @@ struct ComparisonHeading {
         return forms.map { .joining($0, by: separator) }
     }
 
-    /// True if the times cover late samples too. The histogram counts late samples in its extra
-    /// column either way. The times usually leave them out, but on the side since a cut, late
-    /// samples are the very effect to be shown.
-    ///
-    /// `compared.isHeldUp` covers all three kinds: late, stalled and missing.
+    /// True if the times cover late samples too. That is so on the side since a cut, once the cut
+    /// has affected a sample, because its delays are the very effect to be shown. Other sides take
+    /// their times from the timely samples alone.
     private var timesIncludeLateSamples: Bool {
         isAboutPartition && side == .changed && compared.isHeldUp
     }
@@ -177,8 +170,9 @@ struct ComparisonHeading {
     private var finishedLatencies: LatencyHistogram? {
         let latencies: LatencyHistogram
         if timesIncludeLateSamples {
-            // The `backlog` has the samples that have not arrived. While a fault affects any of
-            // them, the times would lack the slowest samples.
+            // The `backlog` has the samples that have not arrived. It is *disturbed* if one is
+            // stalled, is missing, or is taking a detour around a fault. The times would then lack
+            // the slowest samples. So they stay hidden, for good if a sample never arrives.
             if compared.backlog.isDisturbed { return nil }
             // `period` is the side's whole record: its timely samples and its late ones.
             latencies = compared.period.latencies(measure)
@@ -199,6 +193,9 @@ struct ComparisonHeading {
 
     /// Returns the percentiles and the maximum, longest first. Each form drops the last percentile
     /// of the form before it, and the final form is the maximum without its unit.
+    ///
+    /// Where it can, `shownTime` removes the network's jitter: six hops of 100 ms show as 600 ms,
+    /// even if 603 ms were measured.
     private func times(of latencies: LatencyHistogram) -> [StyledText] {
         func quantile(_ percent: Int) -> StyledText {
             let measured = latencies.quantile(Double(percent) / 100) ?? .zero
@@ -228,8 +225,8 @@ struct ComparisonHeading {
     static func heldUpKinds(of values: ComparedValues, _ measure: LatencyMeasure)
         -> [(count: Int, word: String)]
     {
-        // Despite its name, `backlog.heldUp` counts just one of the three kinds, the stalled
-        // samples. `heldUpWord` is their name on the screen: `blocked`, `overdue` or `unfinished`.
+        // The screen calls stalled samples `blocked` while the fault lasts. Otherwise it calls them
+        // `overdue` if they are sure to arrive, and `unfinished` if not.
         let stalled = (count: values.backlog.heldUp[measure], word: values.heldUpWord)
         let late = (count: values.lateCount(measure), word: "late")
         let missing = (count: values.backlog.missing[measure], word: "missing")

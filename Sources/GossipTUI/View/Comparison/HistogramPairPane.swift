@@ -7,12 +7,15 @@ import Text
 /// `HistogramPair` draws them.
 ///
 /// If a setting has changed, the baseline may come from a *control run*, which repeats the same
-/// values with the old setting. `comparison.controlResult` is the result of that run.
+/// values with the old setting. `comparison.controlResult` is the raw result of that run, from
+/// which the pane's `sides` were made.
 ///
 /// For a partition, the sides are the values before the cut and since the cut.
 ///
-/// The bars count the *timely* samples, which arrived without being delayed by a fault. An extra
-/// column counts the *held up* samples, which a fault has delayed or kept from arriving.
+/// A side first selects its values. The side before a cut shows a healthy network, so it *omits*
+/// the values that have met a fault. The side since the cut keeps them. Of the selected values, the
+/// bars count the *timely* samples, which arrived without being delayed by a fault. An extra column
+/// counts the *held up* samples, which are late or have failed to arrive.
 struct HistogramPairPane: Pane {
     private let comparison: Comparison
     private let sides: Pair<ComparedValues>
@@ -22,14 +25,15 @@ struct HistogramPairPane: Pane {
     /// The percentiles beside each maximum, as far as there is room.
     private let percents: [Int]
 
-    /// Creates the pane; nil if there is no fair comparison, or if a rewind provides the baseline.
-    /// The screen then shows a `LatencyPane` instead.
+    /// Creates the pane; nil if there is no fair comparison, or if the user has rewound the run and
+    /// then cut or healed links. The screen then shows a `LatencyPane` instead.
     init?(_ cluster: ClusterState, _ mode: Mode, _ preferences: Preferences, in view: ViewKind) {
         guard let comparison = cluster.comparison, let sides = comparison.sides else { return nil }
 
         // After a rewind and a change, the run as it went before the rewind is a second possible
-        // baseline. For a changed setting, this pane keeps its own baseline. For a cut or its
-        // healing, `LatencyPane` shows the earlier run.
+        // baseline, which `LatencyPane` can show. That earlier run had other values, so for a
+        // changed setting it is less fair than a control run. A cut or a healing has no control
+        // run, and there the earlier run is shown.
         let hasRunBeforeRewind = cluster.details.earlierRun != nil
         if hasRunBeforeRewind && comparison.change.isAboutPartition { return nil }
 
@@ -146,8 +150,9 @@ struct HistogramPairPane: Pane {
     private func histogram(of side: ComparisonSide, columns: Int) -> HistogramPair.Histogram {
         let compared = sides[side]
 
-        // A histogram of deliveries expects each value at all nodes but its origin. For the other
-        // measures, an `expectedCount` of 0 makes the samples so far the total.
+        // A bar shows its share of the side's total number of samples. That total is the number of
+        // samples so far, or `expectedCount` if that is larger. For deliveries it is known in
+        // advance: each value goes to all nodes but its origin. The other measures pass 0.
         let deliveryCount = compared.valueCount * (compared.scenario.nodeCount - 1)
         var histogram = HistogramPair.Histogram(
             heading: heading(of: side).line(within: columns), latencies: compared.timely(measure),
@@ -168,9 +173,8 @@ struct HistogramPairPane: Pane {
             return isControlRunCatchingUp ? "Simulating…" : "Waiting for a value."
         }
 
-        // Without a control run, a side may leave out each value that a fault has held up, so that
-        // not even its extra column counts it. The side before a cut does so, to show the latency
-        // of a healthy network. That can leave it without any value.
+        // The side is empty although values were broadcast, if it has omitted them all. That can
+        // happen to the side before a cut, if each of its values has met a fault.
         let hasOnlyOmittedValues = sides[side].omittedCount > 0
         if hasOnlyOmittedValues { return "No value had finished undisturbed." }
 
