@@ -11,10 +11,14 @@
 /// A change of the *load*, the rate or the schedule of the clients' requests, also begins a period.
 /// `joinedPeriod` joins such periods again.
 ///
-/// These periods do not overlap, and a partition begins none. `recovery` is a separate view of the
-/// same run, with two periods of its own. Its *baseline* ends when the latest partition begins. Its
-/// period *since the partition* never ends, even at a change of settings. `updatePeriods` records a
-/// latency once in the periods above, and once in that view.
+/// A partition begins no period in that row. To show what the latest partition has cost, `recovery`
+/// divides the same values a second time, in its own way:
+///
+///                               partition begins                now
+///                        ├─ baseline ──┼── since the partition ──▶
+///
+/// The baseline ends when the partition begins. The period since the partition never ends, even at
+/// a change of settings. `updatePeriods` records a latency in both rows.
 struct PeriodLog: Sendable {
     /// A period that a change has ended.
     struct Ended: Sendable {
@@ -148,21 +152,24 @@ struct PeriodLog: Sendable {
     ) {
         recordInPeriodsOfBroadcast(completion, stableLatency, timelyLatencies)
 
-        // A value that was spreading when the partition began is not in the period since the
-        // partition. If a fault has affected it, this call adds it there too, as a cost. This call
-        // also tracks the end of the repair.
+        // Suppose that the value was still spreading when the partition began, and is not timely.
+        // The call above has counted it by the time of its broadcast, before the partition. But its
+        // delay is part of what the partition has cost, so `recovery` counts it in the period since
+        // the partition as well. `recovery` also notes how long the repair takes.
         let isTimely = timelyLatencies != nil
         updateRecovery {
             $0?.record(completion, stableLatency: stableLatency, isTimely: isTimely, at: instant)
         }
     }
 
-    /// Adds a complete value to the histograms of the periods in which it was broadcast.
+    /// Adds a complete value to its period in this log, and to its period in `recovery`.
     ///
-    /// Suppose that it was broadcast on a grid, and completed after a change to a tree. It is then
-    /// no fair sample of the grid. So a period that has ended, here or in `recovery`, does not get
-    /// its timely latencies. The period since the partition has not ended, and does get them: it
-    /// covers both the grid and the tree.
+    /// Suppose that the value was broadcast on a grid, and completed after a change to a tree. Its
+    /// timely latencies then stem from both topologies:
+    ///
+    /// * A period that has ended describes the grid alone, so it must not get these latencies.
+    /// * The period since the partition runs on through the change. It mixes both topologies
+    ///   anyway, so it gets them.
     @inline(__always)
     private mutating func recordInPeriodsOfBroadcast(
         _ completion: RunPeriod.Completion, _ stableLatency: TimeSpan,

@@ -53,16 +53,21 @@ struct SetFullChecker: Sendable {
 
     /// The number of invocations and completions so far.
     private var historyCount: Int32 = 0
-    /// The three facts of each value. They do not yet include what the nodes' latest reads showed;
-    /// `crash` and `reads` add that. Recording a read twice is harmless, because a read only
-    /// replaces an older one.
+    /// The three facts of each value. A node's latest read is recorded here in two stages. `learn`
+    /// records it as absent for a value that the node learns afterwards. For the other values, it
+    /// is evaluated later, by `crash` or `reads`. Recording a read twice is harmless, because a
+    /// read only replaces an older one.
     private var values = ValueTable<ValueReads>()
     /// Entry i holds the reads at node i.
     private var nodeReads: [NodeReads]
     /// True if a client has ever got the reply to a read.
     private var hasReads = false
-    /// The values that each node has learned since its latest read. To tell which those are, the
-    /// log has a copy of one field of `NodeReads.latest`: the history index of the completion.
+    /// The values that each node has learned since its latest read.
+    ///
+    /// All nodes share one list of learnings, which is faster than a list per node. Searching that
+    /// list at each read would be slow, so a read removes nothing. The log instead notes the place
+    /// of each read and each learning in the history, and ignores the learnings before a node's
+    /// latest read.
     private var unread: UnreadLog
 
     /// The holders of the values that are not known yet. A read at a holder makes its value known.
@@ -143,14 +148,12 @@ struct SetFullChecker: Sendable {
     }
 
     private mutating func recordLearning(of value: ValueID, at node: NodeID) {
-        // 1. If the node has answered a read, its latest read lacked the value. The log stamps the
-        //    learning with `historyCount`, so that it can tell when a newer read has followed.
+        // 1. If the node has answered a read, its latest read lacked the value.
         if let readCompletion = unread.latestReadIndex(at: node) {
             unread.recordLearning(of: value, at: node, historyCount: historyCount)
 
-            // `readCompletion` is the history index at which `latest` completed. If that was before
-            // the broadcast began, the read says nothing about the value. Testing that first
-            // saves fetching `latest` in that case.
+            // The absence counts only if the broadcast began before the read completed. An earlier
+            // read could not have shown the value.
             if values[value.index].wasBroadcast(before: readCompletion),
                 let latest = nodeReads[node.index].latest
             {

@@ -3,8 +3,11 @@
 /// A value is *accepted* once its first node has learned it from a client, and *complete* while
 /// every live node holds it. Its *latency* is the time from its acceptance to its first completion.
 ///
-/// Two names depart from this meaning: `completeCount` and `incomplete` concern all nodes, live or
-/// down. They are in a section of their own.
+/// Nodes that are down are thus left out. The section "Queries that also count nodes that are down"
+/// has the exceptions. Its names resemble the others:
+///
+///     about live nodes:   isComplete      isIncomplete, incompleteCount
+///     about all nodes:    completeCount   incomplete
 ///
 /// For speed, the ledger of a simulation that nobody observes *only counts* the holders of each
 /// value. Its counts and times are right, but `holders(of:)`, `values(at:)` and the holders in a
@@ -113,11 +116,8 @@ extension SpreadLedger {
         }
     }
 
-    /// Returns the number of accepted `values` that a node lacks because it is down. Such a node
-    /// holds nothing, so every accepted value counts.
-    ///
-    /// This serves the metric of values that any node lacks, live or down. The result is nil if no
-    /// node is down, and the metric then uses `incompleteCount(among:)`.
+    /// Returns the number of accepted `values` that the nodes which are down lack; nil if no node
+    /// is down. Such a node holds nothing, so every accepted value counts.
     func countIfAnyNodeIsDown(among values: Range<Int>) -> Int? {
         guard liveCount < nodeCount else { return nil }
         return values.clamped(to: 0..<entries.count).count { entries[$0].isAccepted }
@@ -149,16 +149,15 @@ extension SpreadLedger {
         return slowest?.value
     }
 
-    /// Returns the number of values that a fault seems to have held up until `instant`.
+    /// Returns the number of values that were spreading at `instant` and completed later, provided
+    /// that at least one of them was *overdue*; otherwise 0. A value is overdue if its age at
+    /// `instant` exceeds a limit: the longest latency up to then.
     ///
     /// When the clients stop, at `instant`, a run ends its remaining faults. Some values may become
-    /// complete only thanks to that, and the report cautions the user with their number. But a few
-    /// young values are under way at that moment even without a fault. So there are two steps:
-    ///
-    /// 1. Is any value that completed after `instant` *overdue*: older at `instant` than the
-    ///    longest latency up to then? If none is, no caution is needed, and the result is 0.
-    /// 2. Otherwise the result counts all values that were spreading then and completed later,
-    ///    young or old.
+    /// complete only thanks to that, and the report cautions the user with this number. But a few
+    /// young values are under way at that moment even without a fault. So it takes an overdue value
+    /// to suggest that a fault was in the way. That fault may have held up the young values too, so
+    /// they all count.
     ///
     /// The longest latency may be too short a limit if few values were complete, and too long if
     /// faults delayed them too. So the limit is kept between 1 and 5 s.
@@ -206,13 +205,16 @@ extension SpreadLedger {
         return counts.isEmpty ? nil : counts.reduce(0, +) / Double(counts.count)
     }
 
-    /// Returns the coverage of the accepted values at each level. O(values).
+    /// Returns the mean time, rounds and messages that an accepted value took to reach 90 % of the
+    /// live nodes, and the same for 95 %. O(values).
     func coverages(on clock: RoundClock?) -> (ninety: Coverage, ninetyFive: Coverage) {
         var ninety = Coverage(.ninety, clock: clock)
         var ninetyFive = Coverage(.ninetyFive, clock: clock)
         for index in entries.indices {
             let entry = entries[index]
             guard entry.isAccepted else { continue }
+            // The entry has the time at which the value reached each share, and the messages that
+            // were sent for it until then.
             ninety.add(entry.ninety, since: entry.acceptedAt)
             ninetyFive.add(entry.ninetyFive, since: entry.acceptedAt)
         }

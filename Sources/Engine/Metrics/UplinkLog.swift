@@ -7,15 +7,16 @@
 /// message with values is called a *copy*. A period consists of copies alone. Other messages take
 /// time in the uplink too, but the dashboard does not list them.
 ///
-/// A long period saves memory by discarding old copies, but only those that have left the uplink.
-/// Waiting copies are all kept, so a long queue can hold hundreds. The first 128 of the kept copies
-/// (`Uplink.maxCopyCount`) are *listed*: only they are shown, and only their status is updated.
+/// Two separate limits apply to the copies of a period:
 ///
-///     discarded │  listed  │ not listed │
-///               ╰─ `BusyPeriod.copies` ─╯
+/// * To save memory, a period with 32 copies or more discards its oldest when it gets a new one
+///   (`discardThreshold`). But a copy that has not left the uplink is never discarded. So an
+///   overloaded uplink, with its long queue, can still have hundreds of copies.
+/// * Of the remaining copies, the dashboard shows the first 128 (`Uplink.maxCopyCount`). These are
+///   the *listed* copies, and the log records arrivals and losses only for them.
 ///
-/// Discarding moves later copies up into the listed part. If such a copy has already arrived by
-/// then, the log has missed its arrival, and shows it as if it were still under way.
+/// The second limit has a price. A copy may arrive while it is not listed, and move up into the
+/// first 128 later. The dashboard then shows it as if it were still under way.
 struct UplinkLog: Sendable {
     /// The time from the first copy in an idle uplink until the last copy has left.
     struct BusyPeriod: Sendable {
@@ -122,8 +123,12 @@ struct UplinkLog: Sendable {
         periods[source.index].copies[index].finishedAt = now
     }
 
-    /// Records a control message that a peer has sent to a node, such as GossipSub's IDONTWANT, as
-    /// the `notice` of the node's copies to that peer. A listed copy gets the notice if
+    /// Records a *notice*: a control message with which a peer declines values, such as GossipSub's
+    /// IDONTWANT ("I have these already"). A notice cannot stop a copy that the node has already
+    /// queued for that peer. The dashboard tells the user by how much the notice came too late for
+    /// such a copy.
+    ///
+    /// A listed copy from the node to the peer gets the notice if
     ///
     /// * it has no notice yet;
     /// * it had not arrived when the peer sent the control message; and

@@ -6,8 +6,8 @@
 /// learns the value directly after a carrier arrives, so `latestCarrier` links the two events.
 /// Each `Learning` points to that of its sender, and so the learnings form the broadcast tree.
 ///
-/// Its size depends on the nodes, the faults, the events of the value and the queues of uplinks,
-/// but not on the other messages of the run.
+/// The journey keeps no list of all messages. Its size depends on the nodes, the faults, the events
+/// of the value, the queues of uplinks, and the number of earlier values (see `faults`).
 public struct ValueJourney: Sendable {
     /// The value.
     public let value: ValueID
@@ -37,7 +37,8 @@ public struct ValueJourney: Sendable {
     /// value was broadcast.
     public private(set) var outages: OutageLog
 
-    /// The faults of the run, and the messages that were dropped.
+    /// The faults of the run, and the nodes that missed a value because a message was dropped. For
+    /// the drops, the log has a table with a row per value, from value 0 up to this value.
     package private(set) var faults = FaultLog()
     /// The informed nodes and the messages over time; nil until a node has accepted the value.
     package private(set) var curve: SpreadCurve?
@@ -58,9 +59,11 @@ public struct ValueJourney: Sendable {
     /// The hash that identifies the run.
     package internal(set) var digest: UInt64?
 
-    /// The checker of the test harness Maelstrom, which sees the reads and this value's broadcast.
-    /// It numbers the clients' events. For any other event of a client, `skip` uses up a number, so
-    /// that the numbers stay those of the whole run.
+    /// The checker of the test harness Maelstrom, which judges the value by the clients' reads.
+    ///
+    /// It is told of this value's broadcast alone, and so knows the value as number 0
+    /// (`onlyValue`). It also counts the clients' events, to tell their order. `skip` counts an
+    /// event that does not concern the value, such as another broadcast.
     private(set) var checker: SetFullChecker
     private(set) var nodes: [NodeRecord]
     private(set) var holderCount = 0
@@ -116,8 +119,8 @@ public struct ValueJourney: Sendable {
     package mutating func fold(_ event: RunEvent, at instant: Instant) {
         now = instant
 
-        // The fault log records a value's drops only once `cover` has made room for that value.
-        // Calling `cover` again does nothing. Drops before the broadcast cannot delay the value.
+        // The table of drops is empty at first, and `faults` ignores a drop that has no row. Once
+        // the value is broadcast, its drops matter, so `cover` extends the table to its row.
         if case .dropped = event, isBroadcast { faults.cover(valueCount: value.index + 1) }
         faults.record(event, at: instant)
 
@@ -185,8 +188,11 @@ public struct ValueJourney: Sendable {
         if let index = nodes[carrier.source.index].learning { learnings[index].sentCount += 1 }
     }
 
-    /// Returns the record of a carrier that has arrived or is lost. A duplicate made by the network
-    /// bypasses the uplink, so `departures` needs `duplicates` to tell if the wait there applies.
+    /// Returns the record of a carrier that has arrived or is lost.
+    ///
+    /// A duplicate made by the network has its original's number, but bypasses the uplink. So if a
+    /// number in `duplicates` turns up before the original has left the uplink, it is the
+    /// duplicate, and `departures` leaves out the wait in the uplink.
     private mutating func takeCarrier(_ message: Message) -> Carrier {
         var carrier = Carrier(message)
         if let departure = departures.take(of: message, at: now, duplicates: duplicates) {
@@ -283,6 +289,7 @@ public struct ValueJourney: Sendable {
     /// Records that nodes crashed and lost the value.
     private mutating func crash(_ crashed: NodeSet) {
         outages.begin(crashed, .down, at: now, keepsPast: isBroadcast)
+        // The checker calls the method `holders(of:)` to see who held the value before the crash.
         checker.crash(crashed, holders: holders)
         liveCount -= crashed.count
         for node in crashed where isHeld(by: node) {
@@ -350,8 +357,8 @@ public struct ValueJourney: Sendable {
         if operation.action == .broadcast(value) { broadcast?.gaveUpAt = now }
     }
 
-    /// Returns the nodes that hold the journey's value. The checker asks for them by its own number
-    /// of the value; it knows no other value, so the argument is not needed.
+    /// Returns the nodes that hold the journey's value. The checker calls this with `onlyValue`,
+    /// the one value that it knows, so the argument is not needed.
     func holders(of _: ValueID) -> NodeSet {
         NodeSet((0..<nodes.count).lazy.map(NodeID.init).filter(isHeld))
     }

@@ -158,9 +158,9 @@ struct WatchLog: Sendable {
         // Without a bandwidth limit, there are no uplinks, and the transmission is nil.
         let transmission = uplinks.finish(message: message.number, as: .duplicate, at: instant)
         if transmission != nil {
-            // A *notice* is a control message by which a peer names values that are on their way to
-            // it, such as GossipSub's IDONTWANT ("I have these already"). The dashboard shows it
-            // beside those messages in the uplink. `recordNotice` ignores any other message.
+            // The message may be a *notice*, such as GossipSub's IDONTWANT: n1 tells n2 that it
+            // already has a value. If n2 has queued that value for n1 by then, the dashboard shows
+            // the notice in n2's uplink. `recordNotice` ignores other messages.
             uplinks.recordNotice(message, at: instant)
         }
 
@@ -198,14 +198,21 @@ struct WatchLog: Sendable {
 
     /// Counts a new value that `carrier` has brought.
     ///
-    /// `costs` has two counters for each value: useful messages (`countUseful`), and the new values
-    /// in those messages (`countNewValue`). A whole message is *credited* to its first new value.
-    /// So a batch with the new values 7, 8 and 9 adds 1 message and 3 values to the counters of 7.
+    /// A message that brings new values is *useful*. `costs` counts such messages (`countUseful`)
+    /// and the new values in them (`countNewValue`). Both counts are *credited* to the message's
+    /// first new value.
     ///
-    /// The cost of a period comes from the counters of that period's values. Suppose that a period
-    /// begins with value 9. If the whole batch were credited to 7, value 9 would seem to have
-    /// arrived without a message. So this one batch deliberately counts once in each period: 7 gets
-    /// 1 message and 2 values, and 9 gets 1 message and 1 value.
+    /// A period's cost is the sum over its values, so a batch that spans two periods needs care.
+    /// Suppose that the present period begins with value 9:
+    ///
+    ///     new values   credited to 7         credited to 9
+    ///     7, 8         1 message, 2 values   nothing
+    ///     7, 8, 9      1 message, 2 values   1 message, 1 value
+    ///     9, 7         nothing               1 message, 2 values
+    ///
+    /// In the second row, the batch counts twice, or the present period would seem to have got
+    /// value 9 without a message. In the third row, the credit stays with 9: it never moves back to
+    /// an earlier period.
     @inline(__always)
     private mutating func countCost(ofNewValue value: ValueID) {
         if let credited = creditedValue {

@@ -20,7 +20,8 @@ extension BroadcastProtocol {
     package var canGossipWithNeighbors: Bool { !traits.sending.knowsAllNodes }
 
     /// The links that values take: those of the scenario's topology (`given`), those of a topology
-    /// that belongs to the rule (`own`), or any links (`random`).
+    /// that belongs to the rule (`own`), or any links (`random`). `traits.routing` is the rule's
+    /// default, and this property also takes the setting `gossipsWithNeighbors` into account.
     package var routing: ProtocolTraits.Routing {
         // If the random peers are drawn from the neighbours, values follow the scenario's topology.
         let drawsNeighbors = gossipsWithNeighbors && canGossipWithNeighbors
@@ -37,6 +38,8 @@ extension BroadcastProtocol {
     /// True if choosing another topology can change how values spread.
     package var usesTopology: Bool {
         let disseminationUsesIt = routing == .given && !fileIgnoresTopology
+
+        // Anti-entropy draws its peers as `gossipsWithNeighbors` says, without asking the rule.
         let antiEntropyUsesIt = gossipsWithNeighbors && antiEntropy != nil
         return disseminationUsesIt || antiEntropyUsesIt
     }
@@ -48,8 +51,14 @@ extension BroadcastProtocol {
 
     // MARK: The time at which values are sent
 
+    // The next three properties all require that batching is off (`eager`). They differ in purpose:
+    //
+    //     floodsAtOnce     selects the simulation's fast path for the plain flood
+    //     flushesAtOnce    tells a node when to have its strategy send
+    //     forwardsAtOnce   describes the timing of a run, and steers no node
+
     /// True if the protocol is the plain flood: a node forwards each new value to all neighbours
-    /// but the sender, and batching is off (`eager`). The simulation has a fast path for this.
+    /// but the sender, without batching.
     var floodsAtOnce: Bool { rule.floods && batching == .eager }
 
     /// True if a node with a strategy calls its `flush` after each input, to send the queued
@@ -59,8 +68,7 @@ extension BroadcastProtocol {
     /// True if no batch interval, round or timer of a protocol file holds a value back, so that the
     /// time of a hop can be taken to be the network's latency.
     ///
-    /// Unlike the two properties above, this only describes a run, and does not steer it. It
-    /// disregards the trait `alwaysBatches`, whose timer is very short (see `batchTick`).
+    /// It disregards the trait `alwaysBatches`, whose timer is very short (see `batchTick`).
     package var forwardsAtOnce: Bool {
         batching == .eager && roundInterval == nil && !fileMaySetTimers
     }
@@ -103,8 +111,11 @@ extension BroadcastProtocol {
     /// True if nodes keep version vectors, which summarize the values that a node has from each
     /// origin.
     ///
-    /// The rules whose messages carry origins are `hub` and `direct`, and the strategies of both
-    /// keep vectors. But `direct` runs without a strategy unless its anti-entropy asks for vectors.
+    /// The vectors live in a node's strategy, so a node without a strategy has none. Two rules have
+    /// the trait `carriesOrigins`:
+    ///
+    /// * `hub` always has a strategy, and keeps vectors even without anti-entropy.
+    /// * `direct` has a strategy only if the setting `antiEntropy.usesVectors` is on.
     package var usesVectors: Bool { traits.recovery.carriesOrigins && hasStrategy }
 
     /// True if a restarted node tells the others, without waiting for a message.

@@ -41,7 +41,8 @@ protocol FaultCapability {
 /// failure detector of memberlist uses it.
 ///
 /// The simulation recognizes this timer by its number alone, so no other strategy may use that
-/// number. The offset leaves them four timers below it.
+/// number. Strategies number their timers upwards from `firstStrategyTimer`. One that needs more
+/// than four must skip this number; the numbers above it are free.
 let unpausedTimer = firstStrategyTimer + 4
 
 extension FaultCapability {
@@ -60,9 +61,10 @@ protocol InspectionCapability {
 
     /// Returns the values that the node will send, offer or request when one of its timers fires.
     ///
-    /// Each `PlannedSend` has a label that tells the user what its values are waiting for. `event`
-    /// is the label for ordinary sends, a batch or a round, which the caller derives from the
-    /// protocol's settings. A strategy makes its own labels for other sends, such as "a retry".
+    /// Each `PlannedSend` pairs values with the `AwaitedEvent` that they wait for, which reports
+    /// name to the user. The caller passes the `event` that ordinary sends wait for under the
+    /// protocol's settings: a batch or a round. For other sends, a strategy creates its own event,
+    /// such as "a retry".
     ///
     /// The list must be complete: `ValueSurvey` may tell the user that a value has stopped
     /// spreading if no node plans to send it.
@@ -102,7 +104,11 @@ protocol SimulationCapability {
     /// computes the average of the nodes' inputs, then raises this node's input.
     mutating func handleManualBroadcast()
 
-    /// Tells the node of its next event, so that it can have the result computed in advance.
+    /// Tells the strategy which message or timer its node will probably handle next.
+    ///
+    /// This speeds up protocol files. Their strategy passes the forecast on to the object that
+    /// talks to Python, which may then run the file's handler early, and keep the result until the
+    /// event happens. The strategy itself does not change, and a wrong forecast only costs time.
     func expect(_ forecast: NodeForecast)
 
     /// Tells the node that the run is over. The node must not send anything in response.

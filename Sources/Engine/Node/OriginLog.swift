@@ -38,17 +38,24 @@ struct OriginLog: Sendable {
     /// The first sequence number is the host's clock in microseconds. A restarted node therefore
     /// never reuses a number, unless it accepted over a million values per second.
     ///
-    /// A durable node stores the values of its own clients, and writes them again after each
-    /// restart. With new numbers each time, every restart would add more entries for the same
-    /// values to all logs. So the host's store gives each value a lasting number at the first
-    /// restart after its broadcast. The node passes that `storedNumber`, which replaces the new
-    /// number.
+    /// A *durable* node stores its clients' values, but not their numbers. After a restart, its log
+    /// is empty, and it writes the stored values again. The peers may then have two entries for one
+    /// value: one with the forgotten number, and one with a new number. Further restarts should not
+    /// add further entries. So the store chooses the new number, and gives the same number after
+    /// each later restart. The node passes it as `storedNumber`.
     mutating func write(
         _ value: ValueID, at id: NodeID, now: Instant, storedNumber: Int? = nil
     ) -> SequencedValue {
-        // The store also starts its numbers at the clock: after a restart at 5000 µs, it may give
-        // two values 5000 and 5001. A client's next value must not get one of these. So each write
-        // advances `nextNumber`, even with a `storedNumber`, and that value gets 5002.
+        // A write uses up a number even if it has a `storedNumber`. This keeps later values clear
+        // of the simulated store's numbers, which also start at the clock. A restarted node writes
+        // all stored values first, at the instant of the restart:
+        //
+        //     restart at   stored values   a client's next value
+        //     5000 µs      5000, 5001      5002
+        //
+        // After a second restart, at 9000 µs, these two keep 5000 and 5001. The third value, now
+        // stored too, gets 9000, and the client's next value gets 9003. A real node's store uses
+        // numbers far above the clock, which cannot collide with the clock's.
         let newNumber = nextNumber ?? Int(now.microseconds)
         nextNumber = newNumber + 1
 

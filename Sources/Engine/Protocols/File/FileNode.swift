@@ -115,8 +115,9 @@ struct FileNode: DisseminationStrategy {
     }
 
     mutating func stop(on host: inout some NodeHost) {
-        // n0 gets the event even if the file has no handler for it, because the runner makes its
-        // last checks of the file at this event.
+        // n0 gets the event even if the file has no handler for it. At n0's stop, the runner checks
+        // that the file has changed none of the Python variables that all nodes share. Most earlier
+        // checks skip the large variables.
         let getsStopEvent = declarations.stops || context.id == NodeID(0)
         if isRunning, getsStopEvent { handle(.stop, on: &host) }
         isRunning = false
@@ -188,17 +189,25 @@ struct FileNode: DisseminationStrategy {
         }
     }
 
-    /// Lists `event` without running its handler. A round trip to Python is slow, so `Lookahead`
-    /// runs a throwaway copy of the simulation to find the coming events, which the runner then
-    /// computes in one trip.
+    /// Lists `event` without running its handler. This happens in a throwaway copy of the
+    /// simulation.
+    ///
+    /// A round trip to Python is slow, so `Lookahead` runs such a copy to list the coming events,
+    /// and the runner computes them in one trip. The copy finds the messages that are already in
+    /// flight, and the timers that are already set. It stops before any new message could arrive.
+    /// If a handler changes the future in another way, as by setting a timer, the runner computes
+    /// the list only that far.
     @inline(__always)
     private mutating func collect(_ event: NodeEvent, on host: inout some NodeHost) {
         host.expect(ExpectedEvent(event: event, node: context))
 
-        // The runner tells Python only how the node's values have changed since its previous event,
-        // and keeps the values of that event in `context.state`. The runner does not run here, so
-        // update them in its place. Otherwise the next event that this copy lists would describe
-        // its changes from an outdated set.
+        // Python is sent only the difference between two sets of the node's values:
+        //
+        //     context.state.heldWords   the set at the previous event
+        //     context.heldWords         the set now
+        //
+        // After an event, the runner normally stores the second as the first. The runner is not
+        // called here, so do that for it.
         context.state.heldWords = context.heldWords
     }
 

@@ -81,12 +81,15 @@ struct GossipSubNode: DisseminationStrategy {
 
     /// Returns the values that await the end of their validation, and the next heartbeat's gossip.
     /// This sends nothing. It lets the simulation explain why some node still lacks a value.
+    ///
+    /// `event` stands for a batch or a round. This node waits for neither, and so ignores it.
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
         var gossip = PlannedSend(gossipedValues, awaiting: AwaitedEvent(noun: "the next heartbeat"))
 
-        // The explanation must not claim that a peer is waiting for gossip that would skip it.
-        // Gossip skips the mesh. If the settings give it no receivers, it skips all peers.
-        // The test of `lazyDegree` is only a shortcut, which saves listing the outsiders.
+        // List the peers that the gossip cannot reach, so that none is said to be waiting for it.
+        // Gossip goes to *outsiders*: connected neighbours outside the mesh. Their number,
+        // `gossipDegree`, is at least the setting `lazyDegree`. If that number is 0, the gossip
+        // skips the outsiders as well as the mesh.
         let hasReceivers =
             parameters.lazyDegree > 0 || gossipDegree(among: mesh.outsiders().count) > 0
         gossip.skippedPeers = hasReceivers ? mesh.peers : mesh.peers + mesh.outsiders()
@@ -196,8 +199,9 @@ struct GossipSubNode: DisseminationStrategy {
         switch controlMessage.verb {
         case Verb.idontwant.name:
             for value in named {
-                // A refusal is in time if the node has yet to receive the value, or is still
-                // validating it. Otherwise the moment to push the value has passed.
+                // A refusal serves to prevent the push of a value. So store it only if that push is
+                // still to come: the node has yet to receive the value, or is validating it. A
+                // later refusal is forgotten, and so does not prevent a reply to an IWANT either.
                 let isInTime = !host.holds(value) || validations.contains { $0.value == value }
                 guard isInTime else { continue }
                 refusals.append(Refusal(value: value, peer: source, heartbeat: heartbeatCount))
@@ -217,9 +221,9 @@ struct GossipSubNode: DisseminationStrategy {
             }
 
         case Verb.graft.name:
-            // The mesh lists a peer as lost once its connection has closed, and ignores a GRAFT
-            // from such a peer. If the connection has opened again, that change has made the mesh
-            // outdated, so `maintainMesh` takes the peer back. Otherwise the peer stays lost.
+            // `lostPeers` are former mesh peers whose connections were found closed, and
+            // `handleGraft` ignores them. The sender may have reconnected since then, so update the
+            // mesh first. That puts a reconnected peer back into the mesh.
             if mesh.lostPeers.contains(source) { maintainMesh(on: &host) }
             mesh.handleGraft(from: source, parameters, on: &host)
 

@@ -77,20 +77,19 @@ struct Mesh: Sendable {
 
         followTopology(on: &host)
 
-        // A connection closes when the peer crashes, or when a *cut* (a fault) blocks the link. The
-        // fault may still last, or may have come and gone since the previous check. Each of the
-        // four steps uses the lists that the earlier steps have left:
+        // A connection closes when the peer crashes, or when a *cut* (a fault) blocks the link.
+        // Even if the fault is over by now, the peer may have missed pushes, or lost its own mesh.
+        // So a peer must leave the mesh after either fault, and be grafted anew:
         //
-        // 1. A mesh peer that has crashed, or whose cut has ended, moves to `lostPeers`.
-        // 2. `disconnected` becomes the list of nodes without a connection now.
-        // 3. A lost peer that is not in `disconnected` has returned, and leaves `lostPeers`.
-        // 4. A mesh peer that is in `disconnected`, as in a lasting cut, moves to `lostPeers`.
+        //     the fault                     the peer
+        //     has come and gone unnoticed   is lost, returns and is grafted, all in this call
+        //     has begun, and still lasts    is lost: it moves to `lostPeers`
+        //     was noticed, and has ended    returns from `lostPeers`, and is grafted
         dropInterruptedPeers(since: previousVersion, on: &host)
         findDisconnectedNodes(on: &host)
         let returned = takeReturnedPeers()
         dropDisconnectedPeers()
 
-        // After a fault that has come and gone, this grafts a peer that step 1 has just dropped.
         for peer in returned where !peers.contains(peer) { graft(peer, on: &host) }
         return returned
     }
@@ -119,11 +118,8 @@ struct Mesh: Sendable {
     }
 
     /// Moves a peer to `lostPeers` if, since `version`, it has crashed or a cut of its link has
-    /// ended. Its connection may be open again, but the peer must be grafted anew: it may have
-    /// missed pushes, or lost its own mesh in the crash.
-    ///
-    /// The host records a cut for `hasLostConnection` only at its end. Until then, `isConnected`
-    /// reveals the cut.
+    /// ended. A cut that still lasts is left to `dropDisconnectedPeers`, because
+    /// `hasLostConnection` reports a cut only at its end.
     private mutating func dropInterruptedPeers(since version: Int, on host: inout some NodeHost) {
         for peer in peers where host.hasLostConnection(to: peer, since: version) {
             remove(peer)
@@ -157,7 +153,6 @@ struct Mesh: Sendable {
         }
 
         // `highDegree` may equal `degree`. A mesh of that size is full, but has nothing to prune.
-        // It never counts as settled, which only means that each heartbeat checks it again.
         if peers.count >= parameters.highDegree, peers.count > parameters.degree {
             pruneSurplus(parameters, &random, on: &host)
         }

@@ -17,6 +17,11 @@
 ///     spoke ◀─ answer: what the spoke lacks, and the hub's vector if it lacks any ── hub
 ///     spoke ── next report: what the hub lacks ────────────────────────────────────▶ hub
 ///
+/// A spoke runs a *time-out* while it awaits an acknowledgement or an answer. If it expires and the
+/// hub is silent, the spokes take *turns* to replace the hub (`isAwaitingTurn`). `stopWaiting`
+/// cancels both the time-out and the wait for a turn. Apart from that, each node has a *sending
+/// plan*: the time of its next batch or report, which `schedule` chooses.
+///
 /// Optionally, the nodes also run anti-entropy, a `VectorExchange`: periodic comparisons with
 /// random peers.
 extension HubNode {
@@ -139,9 +144,9 @@ extension HubNode {
         if isHub { reportsAwaitingReceipt.append((source, report.number, host.now)) }
         guard let vector = report.request else { return }
 
-        // Answer with the entries that the sender lacks. A sender may keep asking although no
-        // answer reaches it. So a `VectorExchange` limits the bytes per peer, and may withhold
-        // them.
+        // Answer with the entries that the sender lacks. With anti-entropy, `vectorExchange` keeps
+        // a budget of bytes for each peer, and returns an empty list once that is spent. Without
+        // anti-entropy, `vectorExchange` is nil, and no budget applies.
         let missing =
             vectorExchange?.serveRequest(vector, of: source, log: log, on: &host)
             ?? log.entries(missingFrom: vector)
@@ -161,15 +166,17 @@ extension HubNode {
         // answers to reports from before a change of hub or a restart.
         guard answer.number >= Self.number(ofReportAt: followingSince) else { return }
 
-        // The sender has received a report, so stop waiting for all reported entries. Some may
-        // still never reach the hub, as when a later report was lost. The hub's next batch without
-        // entries then reveals the difference, and this node compares again (`checkAgreement`).
+        // The sender has received the report, and relays its new entries even if it is a spoke. So
+        // stop waiting for all reported entries. This is optimistic: a later report, for example,
+        // may have been lost. The hub then lacks entries until another comparison. The hub's next
+        // batch without entries triggers one (`checkAgreement`), but a busy hub sends no such batch
+        // until it falls idle.
         unacknowledged = []
         isComparing = false
 
-        // The gaps may close if this node is due to get all entries that it has missed. Without
-        // anti-entropy, only the hub's answer ensures that, since a spoke may lack entries too.
-        // With anti-entropy, any answer will do, because later exchanges bring the rest.
+        // Closing the gaps means that this node stops asking for the missed batches. The hub's
+        // answer has their entries, but a spoke's answer may not. So a spoke's answer closes the
+        // gaps only with anti-entropy, whose later exchanges bring the rest.
         let isFromHub = source == leadership.hub
         if isFromHub || exchangesVectors { gaps.close() }
 
@@ -202,9 +209,9 @@ extension HubNode {
         let isHeartbeat = entries.isEmpty
         if isHeartbeat { checkAgreement(withHubFingerprint: batch.fingerprint) }
 
-        // When a hub falls silent, each spoke waits for its turn to replace it. This hub is alive,
-        // so that wait ends. A hub that sends heartbeats is *idle*: its batches are rare, so it may
-        // be silent for longer, and reports need not be timed to meet its next batch.
+        // The hub is alive, so stop waiting for a turn to replace it. A hub that sends heartbeats
+        // is *idle*: its batches are rare, so it may be silent for longer, and reports need not be
+        // timed to meet its next batch.
         latestBatchArrival = host.now
         isHubIdle = isHeartbeat
         isAwaitingTurn = false
@@ -226,7 +233,7 @@ extension HubNode {
     private mutating func acknowledge(_ entries: [SequencedValue]) {
         guard !unacknowledged.isEmpty || !pending.isEmpty else { return }
 
-        // The vector serves as a set: it contains exactly these entries, and no earlier ones.
+        // A vector stores ranges of sequence numbers, so it holds exactly the given entries.
         let relayed = VersionVector(of: entries)
         unacknowledged.removeAll(where: relayed.contains)
 

@@ -30,11 +30,15 @@ struct RepairBudget: Sendable {
     /// The time that the peer has for a reply. It adapts itself: a late reply doubles it, and a
     /// long series of prompt replies shortens it again.
     private(set) var timeout = ReplyTimeout()
-    /// The number of this node's entries, oldest first, that count as *offered*: the peer has had a
-    /// chance to get them. A push adds its new entries to the count. `VectorExchange` also sets it:
+    /// The number of this node's entries, oldest first, that count as *offered*. A push carries up
+    /// to about 16 kB of the other entries, but repeats only about 1 kB of the offered ones. The
+    /// count changes in three ways:
     ///
-    /// * to the number of all entries, when the peer sends its vector in a comparison of its own;
-    /// * to the number of entries in this node's vector, when the peer replies to that vector.
+    /// * A push adds its new entries.
+    /// * When the peer replies to a comparison, the entries in that comparison count as offered.
+    /// * When the peer begins a comparison itself, its vector is a request, and all entries count
+    ///   as offered. That holds even if the answer is refused: earlier answers then seem not to
+    ///   have arrived, so pushes over that link should stay small.
     var offeredCount = 0
     /// The bytes of the values in answers that the peer has not confirmed.
     private var unconfirmedBytes = 0
@@ -56,7 +60,8 @@ struct RepairBudget: Sendable {
     /// An answer has all missing values, however many. But a request shows only that the peer can
     /// send, not that it can receive. So after 16 kB of values, it gets no further answer until it
     /// has *confirmed* them: by replying to a comparison (`recordReply`), or by a request whose
-    /// vector contains the last answer.
+    /// vector contains the last answer. The last answer suffices, because it has repeated whatever
+    /// the peer still lacked of the earlier answers.
     mutating func nextAnswer(
         to vector: VersionVector, from log: OriginLog, on host: inout some NodeHost
     ) -> [SequencedValue]? {
@@ -142,13 +147,18 @@ struct RepairBudget: Sendable {
     private mutating func takeRepeats(
         of arrivals: [SequencedValue], firstIndex: Int, on host: inout some NodeHost
     ) -> [SequencedValue] {
-        // A time-out that has ever been shortened may be tight, so that a healthy peer misses it
-        // now and then (`wasShortened` is never reset). The first miss in a row then causes no
-        // repeats, or an idle cluster would keep repeating values.
+        // After a series of prompt replies, `timeout` shrinks to just fit the slowest of them. From
+        // then on, a healthy peer whose latency varies may miss a comparison now and then. So the
+        // first miss in a row earns no repeats, or an idle cluster would keep repeating values.
         let mayBeJitter = timeout.wasShortened && missedCount == 1
         let newCredit = mayBeJitter ? 0 : Self.repeatedBytesPerPush
-        // A debt carries over, but unused credit does not. If a push repeats a value of 2,500 bytes
-        // on a credit of 1,000, the next pushes have -500 and 500, so one push repeats nothing.
+
+        // A debt carries over, but unused credit does not. With values of 2,500 bytes:
+        //
+        //     push   credit before   repeats   credit after
+        //     1      1,000           a value   -1,500
+        //     2      -500            nothing   -500
+        //     3      500             a value   -2,000
         repeatCredit = min(0, repeatCredit) + newCredit
 
         var repeats: [SequencedValue] = []
