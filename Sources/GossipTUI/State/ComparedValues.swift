@@ -12,7 +12,6 @@ import Engine
 ///     pending   it is under way, perhaps on a *detour* around a fault   (`backlog.pending`)
 ///     stalled   it is stuck, as behind a cut, but may still happen      (`backlog.heldUp`)
 ///     missing   it will never happen                                    (`backlog.missing`)
-/// groups.
 ///
 /// A `LatencyMeasure` chooses the samples of a histogram. `.delivery` has one for each delivery.
 /// `.lastNode` (the period's `propagation`) has one for each value, the time until every live node
