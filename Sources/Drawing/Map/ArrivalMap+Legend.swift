@@ -2,16 +2,25 @@ import Engine
 
 /// The line below the map that explains the colours, digits or marks of the arrival times.
 ///
-/// Arrivals on time have six blue colours. These cover the time from 0 to `blueSpan`, by when the
-/// value should have reached all nodes. Their ranges are unequal. With a `blueSpan` of 800 ms:
+/// Arrivals on time have six blue colours, with unequal ranges. `blueSpan` is the time by which the
+/// value should have reached all nodes. The last range ends a sixteenth later, so that it includes
+/// an arrival at exactly that time. With a `blueSpan` of 800 ms, it ends at 850 ms:
 ///
 /// ```
 /// colour   0      1        2         3         4         5
 /// ms       0-50   50-150   150-250   250-350   350-550   550-850
 /// ```
 ///
-/// Arrivals that a fault has made late have four orange colours, 6 to 9. A terminal with too few
-/// colours shows text instead. The parameter `form` chooses between colours and text.
+/// Arrivals that a fault has made late have four orange colours, 6 to 9. The parameter `form` says
+/// how the terminal shows the times:
+///
+/// ```
+/// .colors           by these ten colours
+/// .digitsOnColors   by text, with just two colours: one for on time, and one for late
+/// .digits           by text, without colours
+/// ```
+///
+/// The text depends on the size of the node:
 ///
 /// - A node of one cell shows the number of its colour as a *digit*.
 /// - A larger node gets a *mark*, which gives its time in steps of `markUnit`, an eighth of
@@ -119,7 +128,7 @@ extension ArrivalMap {
 
     // MARK: Digits
 
-    /// Returns the legend for digits. The `form` decides whether its sample digits are on colours.
+    /// Returns the legend for digits. With `.digitsOnColors`, the sample digits are on colours.
     private func digitLegends(_ form: ArrivalScale) -> ScaleVersions {
         // Both stay empty if no arrival was late.
         var briefLate = StyledText.empty  // 6 = 4.8 s
@@ -180,8 +189,8 @@ extension ArrivalMap {
             .faint("+4: reached after about \(time)"), .faint("+4: after \(time)"),
         ]
 
-        // Without colours, the map marks a late node with `++`. Otherwise the node is orange and
-        // has no mark, so its sample is an orange cell.
+        // With `.digits`, the map marks a late node with `++`. With `.digitsOnColors`, a late node
+        // is orange and has no mark, so its sample is an orange cell.
         let lateSign: StyledText =
             form == .digits
             ? .faint("++") : .sign(" ", Self.ground(colorIndex: Self.blueCount, form))

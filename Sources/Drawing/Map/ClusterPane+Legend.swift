@@ -70,12 +70,16 @@ extension ClusterPane {
     /// Returns the wordings of the scale; none if the nodes do not show arrival times.
     private func scaleVersions(in layout: ClusterLayout) -> ArrivalMap.ScaleVersions {
         guard let arrivalMap else { return .none }
+        // Despite its name, `scale(in:)` returns no text of the legend. It says whether the
+        // terminal shows times by colours or by digits.
         let timeDisplay: ArrivalScale = scale(in: layout)
 
         // With enough colours, a node's colour shows its time.
         if timeDisplay == .colors {
-            // Once a repair has brought the value across a healed partition, it matters more which
-            // nodes were held up than for how long. `legendsAfterCut` just calls them `late`.
+            // A partition may have held the value up. `crossing` is then the arrival that brought
+            // the value to the other side, after the partition healed. If the value needed a
+            // repair, such as anti-entropy, it matters more which nodes were held up than for how
+            // long. So `legendsAfterCut` just calls those nodes `late`.
             let isRepairedAfterCut = crossing != nil && arrivalMap.isRepaired
             return isRepairedAfterCut ? arrivalMap.legendsAfterCut : arrivalMap.legends(timeDisplay)
         }
@@ -83,7 +87,9 @@ extension ClusterPane {
         // Otherwise, a node of a single cell shows its time as a digit.
         if layout.size == .dot { return arrivalMap.legends(timeDisplay) }
 
-        // A larger node has a mark such as `+4` beside it, unless the picture is too crowded.
+        // A larger node shows its time as a mark beside it, such as `+4`. Two crowded layouts have
+        // no room for marks, and so need no scale. In one, the names are shortened. In the other,
+        // the nodes are in groups, without a margin of free cells around each node.
         let areNamesShortened = layout.showsNumbers  // `12` for `n12`
         let areNodesPackedInGroups = layout.isGrouped && !layout.hasTileMargins
         if areNamesShortened || areNodesPackedInGroups { return .none }

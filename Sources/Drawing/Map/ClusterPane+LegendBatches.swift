@@ -49,13 +49,18 @@ extension ClusterPane {
         guard let value = focus?.value else { return [long, short] }
         if hasOneValueAtATime { return Self.entriesForOneValue(shortest: short) }
 
-        // `bothStyles` has the grey sample and the one in colour. `long` and `short` are grey.
+        // The wordings, with `*` for colour as above:
+        //
+        //     bothStyles   [3] batch  [3]* with value 5
+        //     long         [3] batch of 3
+        //     short        [3] batch
         let bothStyles = StyledText.joining(
             [short, Self.focusSample + .faint(" with value \(value)")])
         let entries = [bothStyles, long, short]
         guard mayShowQueues(in: layout) else { return entries }
 
-        // Try each wording with `(3) queued` first, and then `long` and `short` alone.
+        // The three wordings with `(3) queued` come first. Queues take precedence over the sample
+        // in colour: once `(3) queued` has to go, only `long` and `short` are left to try.
         return entries.map { .joining([$0, Self.queueEntry]) } + [long, short]
     }
 
@@ -76,8 +81,10 @@ extension ClusterPane {
     /// The entry for the values that wait at a node for its next batch.
     private static var queueEntry: StyledText { StyledText.label("(3)") + .faint(" queued") }
 
-    /// True if clients broadcast by a schedule (`isPaced`) that leaves time to watch each value. A
-    /// *stream* is a schedule whose interval is too short for that.
+    /// True if the viewer has time to watch each value. That takes two things:
+    ///
+    /// - Clients broadcast by a schedule (`isPaced`), and not at the workload's rate.
+    /// - The schedule is not a rapid *stream* of values (`isStream`).
     private var hasOneValueAtATime: Bool {
         let workload = snapshot.scenario.workload
         return workload.isPaced && !workload.isStream
@@ -113,8 +120,10 @@ extension ClusterPane {
         let bare = "3\(smallRightArrow)"
         let topology = snapshot.drawnOverlay.base
 
-        // A shortcut for the `heap` topology, a tree of one-way links, when its nodes are just wide
-        // enough for a name such as `n10`. The general rules below give the same result.
+        // The `heap` topology is drawn as a tree, but has further links from its leaves back up.
+        // `hasLinksOutsideTree` recognizes it by those. If its nodes are just wide enough for a
+        // name such as `n10`, batches keep their brackets. This early return is redundant: the
+        // heap's links are one-way, so the rules below would give it brackets too.
         let isHeap = topology.hasLinksOutsideTree
         let nameColumns = 3
         if isHeap && layout.size.columns == nameColumns { return BatchLook(sized: bracketed) }

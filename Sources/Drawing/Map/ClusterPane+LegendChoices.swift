@@ -27,15 +27,17 @@ extension ClusterPane {
         let choices = [longest] + [shortCount].each(followedBy: batches)
         guard hasAntiEntropy else { return choices }
 
-        // If the protocol has anti-entropy, choices that end in its sign come before all of these,
-        // the widest first:
+        // Anti-entropy, which the screen also calls gossip, has the sign `◆`. If the protocol has
+        // anti-entropy, choices that end in that sign come before all of these, the widest first:
         //
         //     -8 lacks 8 values  [3] batch of 3  ◆ gossip
         //     -8 lacks 8  [3] batch of 3  ◆ gossip
         //
-        // Readable numbers matter more than the sign. So the sign is added only to choices that are
-        // wider than `tersestColumns`: the shortest count, a gap, and the shortest batch entry. The
-        // same formula serves if there are no counts, whose width is then 0.
+        // Readable numbers matter more than the sign, so the tersest choice gets no sign. That is
+        // `-8 lacks 8  [3] batch` or, without counts, `[3] batch`. The list can hold that text more
+        // than once, so the filter goes by width, and not by position. Without counts, the limit
+        // still includes the gap, and is 11 columns: `[3] batch` has 9, and gets no sign, while
+        // `[3] batch of 3` has 14, and gets one.
         let tersestColumns = shortCount.columns + LegendRow.gapColumns + shortBatch.columns
         let allButTersest = choices.filter { $0.columns > tersestColumns }
         let withAntiEntropy = allButTersest.each(followedBy: antiEntropyEntries)
@@ -56,8 +58,9 @@ extension ClusterPane {
         if layout.isTerritory { return false }
 
         // Without latency, a batch arrives at once, and can be seen only as a *trail*, the path
-        // that it took. A pane with `hasFastLinks` explains trails in place of batches. A pane
-        // without that flag has no such replacement, so it keeps the entry for batches.
+        // that it took. The legend explains trails if the pane's creator has set `hasFastLinks`.
+        // The dashboard sets it if the latency is below the time of a frame, but it is false by
+        // default.
         let hasNoLatency = snapshot.scenario.network.meanLatencies.upperBound == .zero
         let leavesOnlyTrails = hasFastLinks && hasNoLatency
         return !leavesOnlyTrails
@@ -80,8 +83,12 @@ extension ClusterPane {
     func symbolChoices(in layout: ClusterLayout, includingRepair: Bool) -> [StyledText] {
         let repair = includingRepair ? repairEntry : nil
 
-        // Once anti-entropy has brought the value across a healed partition, the picture is about
-        // that event. The repair is then worded as `◆ gossip`, and is the only symbol explained.
+        // There is one sign for repairs, `◆`, with two wordings:
+        //
+        // - Anti-entropy has brought the value across a healed partition. The picture is about that
+        //   event, so `◆ gossip` (`antiEntropyEntries`) is the only symbol explained.
+        // - Otherwise, the sign has the name of the protocol's repair (`repairEntry`), and is one
+        //   symbol among others.
         if repair != nil && hasCrossedPartitionByAntiEntropy { return antiEntropyEntries }
 
         let mesh = meshEntries(in: layout)

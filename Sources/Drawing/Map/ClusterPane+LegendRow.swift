@@ -45,9 +45,11 @@ extension ClusterPane {
 
     /// Returns a scale with as many entries as fit; empty if nothing has room.
     func scaleWithEntries(of layout: ClusterLayout, in row: LegendRow) -> StyledText {
-        // The sign of a repair, `◆ gossip`, must not be explained twice. If the best wording for
-        // the numbers has that sign, which its style reveals, the symbols leave it out. If only a
-        // wording without the sign then fits, no entry explains the sign.
+        // The sign `◆` marks a repair, which brings a node values that it has missed. Either list
+        // can explain it: in a protocol with batches and anti-entropy, `numberChoices` offers
+        // wordings such as `[3] batch of 3  ◆ gossip`. To avoid a second explanation, the symbols
+        // omit the sign if the best wording of the numbers has text in the style `.repair`. This is
+        // decided before the fitting, so a narrow row may leave the sign unexplained.
         let numbers = numberChoices(in: layout)
         let numbersExplainRepair = numbers.first?.spans.contains { $0.style == .repair } ?? false
         let symbols = symbolChoices(in: layout, includingRepair: !numbersExplainRepair)
@@ -70,15 +72,14 @@ extension ClusterPane {
         }
         let choices = row.fittingBesideHeading(withSets) + symbols
 
-        // `text(withFirstOf:)` lets the entry take all the room but that of the shortest scale. A
-        // long entry could thus force a very short scale. To prevent that, remove the scales that
-        // are too short to be acceptable.
+        // The entry is chosen first, and must leave room just for the shortest scale in the list.
+        // With the whole list, a long entry could reduce the scale to `████ late`. So the short
+        // scales are removed from the list: the shortest one that remains is sure of its room.
         var scales = row.scales
         let hasValueCrossedHealedPartition = crossing != nil
         if hasValueCrossedHealedPartition {
-            // The symbols explain the repair that brought the value across, which is worth more
-            // than the heading. So only the very shortest scale is removed. That is one such as
-            // `████ late`, which explains just some of the colours.
+            // `crossing` is the arrival that brought the value across. The symbols that explain it
+            // are worth more than the heading. So only the very shortest scale is removed.
             scales.withoutHeading = Array(scales.withoutHeading.dropLast())
         } else {
             // Ordinary symbols get only the room that a scale with a heading leaves.
@@ -95,12 +96,13 @@ extension ClusterPane {
     /// 3. Any scale, the protocol's own symbols, and the numbers in any wording.
     /// 4. Any scale, and the numbers.
     ///
-    /// Step 2 leaves out the tersest wording, because clear numbers matter more than a heading.
-    /// Both of these would fit into 36 columns, and the first is chosen:
+    /// Step 2 leaves out the tersest wording, because clear numbers matter more than a heading. For
+    /// example, in a row of 36 columns:
     ///
     /// ```
-    /// 0 ██████ 800 ms  [3] batch of 3
-    /// latency 0 ██████ 800 ms  [3] batch
+    /// latency 0 ██████ 800 ms  [3] batch of 3   step 2: too wide, with 39 columns
+    /// latency 0 ██████ 800 ms  [3] batch        would fit, but step 2 leaves it out
+    /// 0 ██████ 800 ms  [3] batch of 3           step 3: chosen
     /// ```
     private func scaleWithNumbers(
         _ numbers: [StyledText], symbols: [StyledText], in row: LegendRow

@@ -3,9 +3,9 @@ import Text
 
 /// The parts of the map that show the peers which the selected node has chosen to send values to.
 ///
-/// The nodes of two kinds of protocol choose peers: those of GossipSub, which
-/// calls them a node's *mesh*, and those of some protocol files, which the user writes. The code
-/// says "mesh" for both, but the screen uses that word only for GossipSub.
+/// The nodes of two kinds of protocol choose peers: those of GossipSub, and those of some protocol
+/// files, which the user writes. In this file, a node's *mesh* is its chosen peers, in either kind.
+/// The word comes from GossipSub, and the screen uses it only for that protocol.
 ///
 /// Dense links would be a tangle, so the picture depends on their number:
 ///
@@ -17,6 +17,9 @@ import Text
 ///
 /// With dense links, the node's mesh gets whole lines, and each of its other neighbours gets a
 /// *stub*, the first cells of a line.
+///
+/// `isGossipSub` picks the row of the table, and `hasDenseChosenLinks` the column. Both are local
+/// names for properties of the snapshot, and are defined near the end of this file.
 extension ClusterPane {
     /// The links of one node.
     struct Mesh {
@@ -98,7 +101,16 @@ extension ClusterPane {
     }
 
     /// Returns the wordings of the legend's entry for the mesh, longest first; empty if no mesh is
-    /// drawn, or if the links are those of a protocol file.
+    /// drawn, or if the links are those of a protocol file. If n3 is selected, they are:
+    ///
+    /// ```
+    /// nodes with names              nodes of one cell
+    /// ══ mesh of n3  ─ other peer   + n3  m mesh  p other peer
+    /// ══ mesh  ─ peer               m mesh  p peer
+    /// ══ mesh                       m mesh
+    /// ```
+    ///
+    /// If n3 has no peers outside its mesh, the parts about them are left out.
     func meshEntries(in layout: ClusterLayout) -> [StyledText] {
         guard let mesh, snapshot.isGossipSub, !layout.isGrouped else { return [] }
         let name = snapshot.names[mesh.node]
@@ -149,10 +161,12 @@ extension ClusterPane {
 }
 
 extension ClusterSnapshot {
-    /// True if the protocol is GossipSub, the one that has a mesh by that name.
+    /// True if the protocol is GossipSub. The snapshot's `hasMesh` uses the word as the screen
+    /// does, so it is false for a protocol file.
     fileprivate var isGossipSub: Bool { hasMesh }
 
     /// True if the nodes choose their peers, in either kind of protocol, and the links are dense.
+    /// The snapshot names this after its effect: the map shows just one mesh, the selected node's.
     fileprivate var hasDenseChosenLinks: Bool { showsOneMesh }
 }
 

@@ -219,9 +219,10 @@ package struct ClusterPane {
 
     /// Returns the way in which `layout` shows arrival times: `scale`, with one exception.
     ///
-    /// A terminal with few colours draws the darker shades of `.colors` as patterns of dots. The
-    /// dots look patchy around a node's name, so such a terminal has the `scale` `.digitsOnColors`,
-    /// which needs no shades. A territory has no names, so it can use `.colors` after all.
+    /// The exception concerns terminals with few colours, whose `scale` is `.digitsOnColors`. They
+    /// can draw `.colors` too, but the darker shades become patterns of dots. Those look patchy
+    /// around a node's name, which is why such terminals use digits. A territory has no names, so
+    /// there they use the shades.
     func scale(in layout: ClusterLayout) -> ArrivalScale {
         scale == .digitsOnColors && layout.isTerritory ? .colors : scale
     }
@@ -235,9 +236,14 @@ package struct ClusterPane {
     /// it, and those that have recently done so.
     var repairPaths: [(source: NodeID, destination: NodeID)] {
         guard let focus else { return [] }
-        // The messages of a partial repair, such as retries, follow the links, and need no paths. A
-        // protocol that also has a full repair, such as anti-entropy, has the scope `.allValues`.
-        // It gets paths for both kinds of repair.
+        // The paths are meant for a full repair, such as anti-entropy, whose messages need not
+        // follow the links. A partial repair, such as retries, does follow them. The decision is
+        // made for the protocol as a whole, and not for each message:
+        //
+        //     the protocol's `repair`                      paths
+        //     partial only                                 none
+        //     full, perhaps with retries (`.allValues`)    for each repair, even a retry
+        //     nil: it declares none                        for any repair that it sends anyway
         if let repair = snapshot.scenario.broadcastProtocol.repair, repair.scope != .allValues {
             return []
         }
@@ -246,6 +252,7 @@ package struct ClusterPane {
         let coming = snapshot.messages.filter {
             $0.role == .repair && $0.brings(focus.value) && !focus.holders.contains($0.destination)
         }
+        // Despite its name, `isByAntiEntropy` holds for an arrival by any kind of repair.
         let recent = (arrivals?.arrivals ?? []).filter {
             $0.isByAntiEntropy && $0.at + hopTime * Self.repairLingerHops > snapshot.now
         }

@@ -26,7 +26,7 @@ extension ClusterLayout {
         func width(of label: String) -> Int { max(size.columns, label.columns + padding) }
 
         /// Returns the forms, best first. `sizes` are the possible node sizes, from wide to narrow.
-        /// Only those with a value set are used, which is a second row such as `{0-4}`.
+        /// Group 1 below uses those with a *value set*, a second row such as `{0-4}`.
         static func all(sizes: [NodeSize], graph: GraphPlacement.Key) -> [NodeForm] {
             let wide = CellBox.Size(columns: 5, rows: 2)
             let narrow = CellBox.Size(columns: 1, rows: 1)
@@ -45,8 +45,12 @@ extension ClusterLayout {
                     maxCoverage: valueSetCoverage)
             }
 
-            // 2. Nodes that grow to hold their label and a blank cell on either side. A small graph
-            // with few links needs less room for lines, so its nodes may cover more.
+            // 2. Nodes that grow to hold their label and a blank cell on either side. The first of
+            //    these forms still has a second row for the value set; the others have none.
+            //
+            // A graph with few links needs less room for lines, so its nodes may cover more.
+            // Counting the links means building the graph. That is skipped from `smallestSlowGraph`
+            // nodes on: so large a graph counts as not sparse.
             let maxSparseDegree = 5
             let isSparse =
                 count < smallestSlowGraph
@@ -92,8 +96,9 @@ extension ClusterLayout {
     private static let smallestSlowGraph = 200
     private static let graphs = Cache<GraphKey, ClusterLayout?>()
 
-    /// True in a thread that must not wait. A large graph is then drawn as a territory until
-    /// another thread has laid it out.
+    /// True in a thread that must not wait. Before it lays out a graph, `ClusterLayout`'s
+    /// initializer asks `isPending`, which reads this flag. If the layout is pending, the
+    /// initializer makes a territory instead, and does not call `withFreeOutline`.
     @TaskLocal package static var avoidsWaiting = false
 
     /// True if the thread must not wait, and the topology's layout is slow and not yet known.
@@ -106,8 +111,8 @@ extension ClusterLayout {
         )
     }
 
-    /// Returns the layout of a topology before the user's edits, such as added nodes; nil if nodes
-    /// of this form do not fit.
+    /// Returns the layout of the graph in `key`; nil if nodes of this form do not fit. It computes
+    /// the placement if that is not cached, however long that takes.
     static func withFreeOutline(_ key: GraphPlacement.Key, as form: NodeForm, in area: Rect)
         -> ClusterLayout?
     {

@@ -23,11 +23,10 @@ extension ClusterLayout {
     /// edges. A lower picture gives those cells to the links (see `Region.hasMargins`).
     private static let minRowsForMargins = 24
 
-    /// A wider node shows more of its value set, but leaves shorter links. Two limits settle that
-    /// trade-off. Up to these widths, in columns, a node may have a narrow gap around it. A wider
-    /// node needs a gap with room for messages. The first limit is for small clusters.
+    /// In a small cluster, the width in columns up to which nodes with value sets may be just one
+    /// cell apart. Wider nodes must be far enough apart to show messages on their links.
     private static let widestWithShortLinks = 9
-    /// The second limit is for the star of a larger cluster.
+    /// In the star of a larger cluster, the width up to which such nodes may be one cell apart.
     private static let widestCloseLeaf = 7
 
     /// Returns the layout of a topology with a fixed outline; nil if nodes of this size do not fit.
@@ -162,8 +161,10 @@ extension ClusterLayout {
     }
 
     /// Returns true if the lines from each parent of the heap to its children have room of their
-    /// own, and if tall nodes leave room for the labels. `isLegibleTree` tests both. Despite its
-    /// name, it serves the heap, and not ordinary trees.
+    /// own, and if tall nodes leave room for the labels.
+    ///
+    /// The function that tests this is called `isLegibleTree`, although ordinary trees do not use
+    /// it. This wrapper keeps that name from misleading the reader of `isLegible` above.
     private func isLegibleHeap(arity: Int, in area: Rect) -> Bool {
         isLegibleTree(arity: arity, in: area)
     }
@@ -171,7 +172,8 @@ extension ClusterLayout {
     /// True if the nodes have the size of `█n10█`: one row, with a name and a cell on either side.
     private var hasPaddedShortNames: Bool {
         let hasThatSize = size.rows == 1 && size.columns == 5
-        // From `n100` on, five columns are the size without padding.
+        // A node's width is rounded up to an odd number, so that it has a middle cell. The four
+        // characters of `n100` thus take five columns even without padding.
         let hasShortNames = positions.count <= 100
         return hasThatSize && hasShortNames
     }

@@ -9,8 +9,9 @@
 ///
 /// Only the `heap` topology has labels, for the links from its leaves back up.
 ///
-/// A `Region` is the room for nodes of one `size`. A node is placed by its top left cell, which may
-/// lie anywhere from (0, 0) to (`lastColumn`, `lastRow`).
+/// A `Region` is the room for nodes of one `size`. A node is placed by its top left cell. The
+/// region's `columns` and `rows` count the possible positions of that cell: in a picture of 10
+/// rows, a node of 3 rows can start in rows 0 to 7, so `rows` is 8, and `lastRow` is 7.
 ///
 /// The code here always returns positions, even if the nodes then overlap. The caller checks the
 /// result, and tries a smaller node size if the nodes are too close.
@@ -71,9 +72,9 @@ extension ClusterLayout.Region {
         let spareRows = max(0, lastRow - highestStartOfLastLayer)
         var gaps = LayerGaps(count: gapCount, spare: spareRows)
 
-        // 1. The forks, from the bottom up. A fork gets one row, or two between tall nodes, which
-        // the caller usually wants two rows apart. In a deep tree, the root's fork waits for step
-        // 4: the root's links can leave at its sides, and so can do without a free row.
+        // 1. The forks, from the bottom up. A fork gets one row, or two if the nodes are more than
+        //    one row high. In a deep tree, the root's fork waits for step 4: the root's links can
+        //    leave at its sides, and so can do without a free row.
         let forkRows = size.rows > 1 ? 2 : 1
         let isDeep = layers.count > 3
         for index in (0..<gapCount).dropFirst(isDeep ? 1 : 0).reversed() {
@@ -84,8 +85,8 @@ extension ClusterLayout.Region {
         gaps.setAside(LinkLabel.rows)
 
         // 3. If the last layer is not full, the nodes at the right end of the layer above lack
-        // children, and have labels too. So the last gap needs `labelRows`, and one row for its
-        // forks. `widen` never shrinks a gap, so the layers stay as far apart as step 1 put them.
+        //    children, and have labels too. Those labels lie in the last gap. That gap then needs
+        //    at least `labelRows`, plus the one row that is the minimum for a fork.
         let nodeCountIfFull = arity * layers[layers.count - 1].lowerBound + 1
         let isLastLayerFull = nodeCount == nodeCountIfFull
         let labelRows = isLastLayerFull ? 0 : LinkLabel.rows
@@ -130,9 +131,9 @@ extension ClusterLayout.Region {
     /// Packs the widest layer from the left, and moves nodes of the others inwards where they
     /// would leave the picture; parents stay above their children as far as possible.
     private func squeezed(_ tree: TidyTree, _ layers: [Range<Int>], arity: Int) -> [Int] {
-        // Give each node a first column: scale the tidy positions so that the widest layer starts
-        // at column 0 and fits. Only nodes without children start from this column in the loop
-        // below. A parent gets a new column from its children.
+        // Give each node a provisional column: scale the tidy positions so that the widest layer
+        // starts at column 0 and fits. The loop below replaces the provisional column of a parent
+        // with one above its children.
         let widest = layers.max { $0.count < $1.count } ?? 0..<1
         let first = tree.positions[widest.lowerBound]
         let span = tree.positions[widest.upperBound - 1] - first
@@ -176,7 +177,8 @@ private struct LayerGaps {
         self.spare = spare
     }
 
-    /// Widens a gap to `wanted` rows if it exists and the spare rows suffice.
+    /// Widens a gap to `wanted` rows if it exists and the spare rows suffice. A gap that is already
+    /// wider stays as it is.
     mutating func widen(_ index: Int, to wanted: Int) {
         guard heights.indices.contains(index) else { return }
         let extra = wanted - heights[index]

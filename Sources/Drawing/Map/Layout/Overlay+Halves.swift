@@ -18,12 +18,17 @@ extension Overlay {
     }
 
     private func firstHalf(nodeCount: Int) -> NodeSet {
-        // `all` lists the standard topologies. `isTree` adds any other topology that is a line, a
-        // star or a tree. `isTree` is false for a topology that the user has edited.
+        // `all` lists the built-in topologies of the menu, whose trees have 2, 3 or 4 children per
+        // node. `isTree` adds those with other numbers, such as `tree5`. Neither includes an edited
+        // topology, or a graph from a file, even one that forms a tree.
         let isBuiltIn = Self.all.contains(self) || isTree
-        // A graph may be made for a fixed number of nodes, while a real cluster has another number.
-        // Such a graph says nothing about the cluster, so it is not bisected. Its outline is
-        // `.free`, for which the `switch` below simply divides the nodes by their indices.
+        // Some graphs have a fixed number of nodes: those from a file, and those in which the user
+        // has added or removed nodes. If the caller asks about another `nodeCount`, such a graph
+        // does not describe the cluster. So there are three cases:
+        //
+        //     built-in                       cut by its outline, in the `switch`
+        //     other, and matches the count   bisected
+        //     other, and does not match      cut by index, as the case `.free` of the `switch`
         let matchesCluster = (fixedNodeCount ?? nodeCount) == nodeCount
         if !isBuiltIn && matchesCluster {
             let isInSecond = LayoutGraph(graph(nodeCount: nodeCount)).bisection()

@@ -37,12 +37,13 @@ struct LinkPlan: Sendable {
     private(set) var canvas: Canvas
     /// Entry i lists the arcs from node i that have a route, with their indices in `links`.
     private var routedArcs: [[(destination: NodeID, link: Int)]]
-    /// The arcs that are shown by a label instead of a line. There are two kinds:
+    /// The arcs whose messages are shown at a label and at the receiver, and must not fly across
+    /// the picture. `isShownAtEnds` recognizes such an arc by its being a key of this dictionary.
     ///
-    /// - An arc that step 1 chose for a label is always listed, even if its label finds no room.
-    ///   Its messages must not cross the picture in any case.
-    /// - An arc whose line found no room falls back on a label. It is listed only once that label
-    ///   is placed. Without a label, it is an ordinary hidden link.
+    /// - An arc that step 1 chose for a label becomes a key at once. It stays one even if its label
+    ///   finds no room.
+    /// - An arc whose line found no room in step 2 becomes a key only once it has a label. Without
+    ///   a label, it is an ordinary hidden link.
     private var labelStates: [Arc: LabelState] = [:]
 
     private enum LabelState {
@@ -118,7 +119,8 @@ struct LinkPlan: Sendable {
     /// up. To keep that tree readable, no message flies across it: there, this holds for any two
     /// nodes without a line, even for a repair between nodes that have no link at all.
     func isShownAtEnds(from source: NodeID, to destination: NodeID) -> Bool {
-        // The indices of services come after those of the nodes.
+        // A message may also come from or go to a *service*, such as the key-value store `lin-kv`.
+        // A service is not a node of the cluster, and has an index above those of the nodes.
         let isBetweenNodes = max(source, destination).index < input.neighbors.count
         if input.isHeap && isBetweenNodes {
             return link(from: source, to: destination) == nil
@@ -222,6 +224,9 @@ struct LinkPlan: Sendable {
 
     /// Adds labels for the arcs of the pairs. Later lines go around the labels.
     private mutating func addLabels(for pairs: [Pair]) {
+        // While the nodes glide to a new layout, no labels are placed. That does not count as
+        // omitting links: the plan serves one frame, and the plan for the nodes at rest places the
+        // labels.
         guard !pairs.isEmpty, !input.isMoving else { return }
         guard hasNames else {
             omitsLinks = true

@@ -32,9 +32,9 @@ extension ClusterPicture {
         // The selected node and the followed value may use links that have no line in the plan.
         // Such links get a line now. They occur in two cases:
         // - The plan has left out links, because they were too many or found no room.
-        // - The protocol lets each node choose its own peers, outside the planned links.
-        // If nodes are drawn in groups, the plan knows only the groups, and cannot route to a node.
-        // Such a plan was given no links, so it omits none, and only the second case needs a test.
+        // - The protocol lets each node choose its own peers, outside the planned links. This case
+        //   is skipped if nodes are drawn in groups, such as data centres. The plan then knows only
+        //   the groups, and cannot route a line to a node.
         let hasChosenPeers = pane.chosenLinks != nil
         if plan.omitsLinks || (hasChosenPeers && !layout.isGrouped) { drawOmittedLinks() }
 
@@ -43,7 +43,9 @@ extension ClusterPicture {
         }
         for link in plan.links where link.isAdded { drawAdded(link) }
         for link in plan.links where isTravelled(link) { restyle(link, .tree) }
-        // A link looks cut, but has no gaps, if its `destination` is a chosen peer that is down.
+        // Where nodes choose their peers, a link to a node that is down takes the colour of a cut.
+        // For the line, only the link's `destination` is tested, even if the link is mutual. The
+        // arrowheads are drawn per direction, so each tests the node at which it points.
         for link in plan.links where snapshot.isStalePeer(link.destination) { restyle(link, .cut) }
         for link in plan.links where isCut(link, by: snapshot.blockedLinks) { drawCut(link) }
         for link in plan.links { drawArrowheads(of: link) }
@@ -129,6 +131,8 @@ extension ClusterPicture {
         //     they share a side (`runsAlong`)           ─       ┐       ┬
         //     the other line is only this cell long     ─       │       ┼
         let runsAlong = own & other != 0
+        // The other line is one cell long if each side to which it leads has a node or a label in
+        // the next cell. Sides to which it does not lead pass the test.
         let isOtherOneCellLong = Direction.all.allSatisfy { side in
             let leadsThere = other & side.bit != 0
             let isNodeOrLabelThere = isCovered(step.cell.moved(side))

@@ -10,9 +10,18 @@ import Text
 /// █{0-3}█   ░{0-2}░   █n12█
 /// ```
 ///
-/// The value in focus is the value whose spread the picture shows; a node that has it is "filled".
-/// The followed value is the value whose path is drawn. A real node is "presumed" to have a value
-/// if the observed messages suggest so, but none of its replies to clients has shown it yet.
+/// The *value in focus* is the value whose spread the picture shows. A node that has it is
+/// *filled*. If the picture also draws that value's path, `pane.followed` has the path. A real node
+/// is *presumed* to have a value if the observed messages suggest so, but none of its replies to
+/// clients has shown it yet.
+///
+/// A `NodeAppearance` has three styles:
+///
+/// ```
+/// fillStyle   a tile in colour, with its text; a dot that shows an arrival time
+/// textStyle   the text in any other tile
+/// lineStyle   glyphs on the map's plain background, such as other dots, or a sign beside a tile
+/// ```
 extension ClusterPicture {
     mutating func drawNodes() {
         // A "territory" is the layout of last resort, for nodes that do not fit as tiles or dots.
@@ -26,6 +35,7 @@ extension ClusterPicture {
                 drawDot(of: index, appearance)
             } else {
                 drawTile(of: index, values: values?.texts[index], appearance)
+                // Beside the tile: the length of its queue, `(3)`, or its arrival time, `+4`.
                 drawNote(at: index, appearance)
             }
         }
@@ -83,8 +93,9 @@ extension ClusterPicture {
     /// Returns the style of the text in a tile, which matches the tile's `background`.
     private func styleOfText(_ appearance: NodeAppearance) -> Style {
         guard appearance.isFilled else { return appearance.textStyle }
-        // A presumed node counts as filled. But its tile gets the colour of a fill only if it has
-        // an arrival time to show.
+        // A presumed node is filled too, but its tile is stippled (`░`). The stipple is in
+        // `fillStyle` only if the node has an arrival time. Otherwise the tile is not in colour,
+        // and its text is that of a node without the value.
         let showsArrivalTime = appearance.colorIndex != nil
         if appearance.isPresumed && !showsArrivalTime { return appearance.textStyle }
         return appearance.fillStyle
@@ -136,9 +147,12 @@ extension ClusterPicture {
         return snapshot.names[node].shortened(to: columns)
     }
 
-    /// Returns the hop at which the node got the followed value, as a superscript digit; nil if no
-    /// value is followed or the terminal has no superscripts. Plain digits would look like part of
-    /// the name.
+    /// Returns the hop at which the node got the followed value, as a superscript digit. Plain
+    /// digits would look like part of the name. The result is nil in three cases:
+    ///
+    /// - The terminal has no superscripts. Only the glyph set `.braille` has them.
+    /// - The picture is so crowded that `n12` is shortened to `12` (`showsNumbers`).
+    /// - No value is followed, or the node has no hop on its path.
     private func hop(of index: Int) -> Unicode.Scalar? {
         guard pane.glyphs == .braille, !layout.showsNumbers else { return nil }
         guard let hop = pane.followed?.hops[index] else { return nil }

@@ -7,9 +7,10 @@ import Text
 /// A node that a repair has reached gets a `◆`. Two kinds of messages get a heavy line, in the
 /// style `.crossing`:
 ///
-/// - The "crossing", which brought the value in focus (the value that the picture is about) to the
-///   other side of a partition after it healed.
-/// - The largest repairs among the "trails", which are messages too quick to be seen in flight.
+/// - `pane.crossing`: the message that brought the value in focus (the value that the picture is
+///   about) to the other side of a partition after it healed. The style is named after it.
+/// - `pane.repairs`: up to three repairs that were too quick to be seen in flight, and so left only
+///   a *trail*. The pane has already picked those that brought the most values.
 ///
 /// ```
 ///       gossip          ◆
@@ -18,6 +19,9 @@ import Text
 ///
 /// The first heavy line that finds no route is replaced by the words "from" and "to" at its nodes.
 /// If nodes are drawn in the frames of groups, such as data centres, there are no routes at all.
+///
+/// A separate list, `pane.repairPaths`, gets dotted lines. It has the repairs that are bringing the
+/// value in focus to a node, or have just done so.
 extension ClusterPicture {
     private struct RouteKey: Equatable {
         let arc: LinkPlan.Arc
@@ -51,6 +55,7 @@ extension ClusterPicture {
             return
         }
         for node in repaired where node != pane.crossing?.node && holders.contains(node) {
+            // A *port* is the cell beside a node at which messages without a line arrive.
             guard let port = port(of: node) else { continue }
             canvas[port.cell] = Cell(glyph: glyphs.repair, style: .repair)
         }
@@ -101,7 +106,9 @@ extension ClusterPicture {
                 lines[arc] = route
             } else if crossingEnds.isEmpty {
                 // Only one arc gets these words. With several pairs of them, nobody could tell
-                // which belong together.
+                // which belong together. The picture's `crossingEnds` records the two nodes of that
+                // arc, whether it is the crossing or a trail. `drawNodes` later gives those nodes a
+                // colour of their own.
                 crossingEnds = NodeSet([source, destination])
                 annotate(source.index, with: "from", style: .crossing)
                 annotate(destination.index, with: "to", style: .crossing)
@@ -116,7 +123,7 @@ extension ClusterPicture {
     }
 
     /// Returns the line for a repair; nil if there is none, or if it would run along another repair
-    /// or the wall of a partition, and hide it. Crossing them in a single cell is allowed.
+    /// or the wall of a partition, and hide it. It may intersect them in one cell.
     private func freeRoute(from source: NodeID, to destination: NodeID) -> LinkRoute? {
         guard !layout.isGrouped, let route = heavyRoute(from: source, to: destination) else {
             return nil
@@ -189,6 +196,8 @@ extension ClusterPicture {
                 let route = router.detour(from: arc.source, to: arc.destination, mayOverlap: false)
             else { return nil }
 
+            // Without `mayOverlap`, the route cannot run along another line, but it can still
+            // intersect one. Each intersection is a shared cell.
             let cornerCount = route.steps.count { !$0.isStraight }
             let sharedCount = route.steps.count { router.strokes[$0.cell] != nil }
             let isClean = cornerCount <= Self.maxCornerCount && sharedCount <= Self.maxSharedCells

@@ -9,11 +9,11 @@ import Text
 /// ⠒⠒⠒⠒▸   outside the links, as gossip is    ━━━━▶    a repair after a fault
 /// ```
 ///
-/// - *Gossip* is any message of anti-entropy, whether or not it brings something new. Its trail has
-///   the colour that is named `.repair`, even if it repairs nothing.
-/// - A *repair* is a message, of gossip or not, that did bring values which its receiver had
-///   missed. `pane.repairs` lists the largest few. `drawRepairs` gives those heavy lines, so they
-///   are left out here.
+/// *Gossip* is any message of anti-entropy, whether or not it brings something new. Its trail has a
+/// style of its own, `gossipTrailStyle`.
+///
+/// A *repair* is a message that brought values which its receiver had missed. `pane.repairs` lists
+/// the largest few. `drawRepairs` gives those heavy lines, so they are left out here.
 ///
 /// A *cut* is a set of blocked links, and the *wall* is the line that is drawn between its sides.
 extension ClusterPicture {
@@ -40,7 +40,8 @@ extension ClusterPicture {
     /// The form of a trail depends on how its link is drawn. Gossip must not be taken for a message
     /// on a link. So gossip skips forms 1 and 2, and curves away from its link if there is room.
     ///
-    /// 1. The link is a label at the sender, such as `→6`: the label lights up.
+    /// 1. The link is a label at the sender, such as `→6`: the label lights up. If a cut has
+    ///    stopped the trail, nothing is drawn.
     /// 2. The link is a line: it becomes dashed. If a message or an earlier trail is already on
     ///    that line, the trail is not drawn at all.
     /// 3. There is neither: the trail gets an extra line, up to `maxExtraLines`.
@@ -84,7 +85,8 @@ extension ClusterPicture {
                 if let route = extraRoute(of: trail, isBesideLink: link != nil) {
                     let drawn = drawExtraLine(trail, along: route)
                     if isStopped { stops.append(drawn.lastStep.cell) }
-                    // The first stopped gossip that has room for the words is explained.
+                    // `drawName` writes the first of these texts that fits beside the line. Once
+                    // one trail has such a text, the others get none.
                     if isStopped, isGossip, !hasNamedStop {
                         hasNamedStop = drawName(
                             ["gossip stopped", "stopped"], along: drawn, style: .repair)
@@ -99,8 +101,11 @@ extension ClusterPicture {
         return stops
     }
 
-    /// Returns false for a trail in the heap topology, unless a cut has stopped it. The heap is
-    /// drawn as a tree, and a line outside that tree would cross the whole picture.
+    /// Returns true if a trail may get an extra line (form 3). Only the heap topology restricts
+    /// that. The heap is drawn as a tree, and an extra line would cross the whole picture. There:
+    ///
+    /// - A stopped trail may still get its line.
+    /// - Any other trail goes on to form 4, `markReceiver`.
     private func mayCrossPicture(_ trail: MessageTrail) -> Bool {
         trail.result == .stopped || !plan.input.isHeap
     }
@@ -197,11 +202,11 @@ extension ClusterPicture {
         canvas[end.cell] = Cell(glyph: glyphs.arrows[end.forward.rawValue], style: style)
     }
 
-    /// Draws an arrowhead for a useful trail without a line. It goes into the receiver's `port`, a
-    /// free cell next to the node.
+    /// Draws an arrowhead for a trail that has arrived, but has no line. It goes into the
+    /// receiver's `port`, a cell next to the node.
     ///
-    /// Gossip that arrives never gets an extra line in the heap topology. So there, it gets an
-    /// arrowhead even if it was not useful.
+    /// A trail gets the arrowhead if it was useful. In the heap topology, gossip gets it even if it
+    /// was not useful. Gossip that arrives has no line there, and would otherwise be invisible.
     private mutating func markReceiver(of trail: MessageTrail) {
         let isNotable = trail.result == .useful || (plan.input.isHeap && isAntiEntropy(trail.kind))
         guard isNotable, trail.result != .stopped, trail.destination.index < layout.positions.count,
@@ -224,8 +229,9 @@ extension ClusterPicture {
 }
 
 extension ClusterPane {
-    /// The style of a trail of gossip. A terminal without colours shows the style `.repair` as an
-    /// underline, which would run below each dot of the trail, so there the trail is plain.
+    /// The style of a trail of gossip. It borrows the colour of repairs, `.repair`. A terminal
+    /// without colours shows that style as an underline, which would run below each dot of the
+    /// trail, so there the trail is plain.
     var gossipTrailStyle: Style {
         // `scale` is the way to show arrival times. Only a terminal without colours uses `.digits`.
         let isColorless = scale == .digits
