@@ -7,9 +7,12 @@
 /// nanoseconds of an optimized build, or for a byte of memory. The bare numbers in this file are
 /// such estimates: `200 * nodeCount` means 200 steps for each node.
 ///
-/// Commands and queries add their steps at once, which is why the queries are `mutating`. Events
-/// are charged in bulk, from the growth of the simulation's counters. `work` converts the steps
-/// back into events, the unit of all limits.
+/// Limits apply to `work`, which is the largest of three numbers: the events, the messages, and the
+/// steps converted into events. The cluster's `effort` and `activity` are merely counters from
+/// which this type learns what to charge, and when.
+///
+/// Commands and queries add their steps at once, which is why the queries are `mutating`. The steps
+/// of events are charged in bulk, from the growth of the simulation's counters.
 package struct MeteredRun: Sendable {
     /// The steps that take about as long as an event.
     package static let stepsPerEvent = 100
@@ -70,12 +73,11 @@ package struct MeteredRun: Sendable {
         updateProtocolCosts()
     }
 
-    /// The factor by which the steps may exceed a limit on `work`. Lessons set it to 20: their
-    /// limit is meant for events, and the estimated costs should stop only a run that would take
-    /// minutes.
+    /// A further divisor of the steps in `work`. With 1, 100 steps count as one event. Lessons use
+    /// 20, so that it takes 2,000 steps, and the estimates stop only a very costly run.
     package var allowance = 1
 
-    /// The work so far, in events: the largest of the events, the messages and the converted steps.
+    /// The work so far, in events.
     package var work: Int {
         max(
             cluster.simulation.eventCount, counted.messageCount,
@@ -95,6 +97,7 @@ package struct MeteredRun: Sendable {
     package mutating func run(until instant: Instant, workLimit limit: Int) -> Bool {
         var nextCharge = cluster.activity + Self.chargingInterval
         let eventCountBefore = cluster.simulation.eventCount
+        // `cluster.step` runs one event. It has nothing to do with the `steps` of cost.
         while cluster.step(until: instant) {
             guard cluster.activity >= nextCharge else { continue }
             chargeNewWork()
@@ -140,10 +143,12 @@ package struct MeteredRun: Sendable {
     }
 
     /// Records the nodes' lists of members in `detector`, if they may have changed since the
-    /// previous sample: a detector has changed a node's status, a fault has begun or ended, or
-    /// `apply` was called.
+    /// previous sample: `verdictCount` or `faultCount` has grown, or `apply` was called. The first
+    /// counts the detectors' changes of a node's status, and the second the faults that begin or
+    /// end.
     ///
-    /// A `restart` in the scenario's script is none of these, and shows only with the next change.
+    /// A `restart` in the scenario's script takes a node out of its fault without raising
+    /// `faultCount`. Its effect on the lists is therefore recorded late, with the next sample.
     package mutating func sampleMembers() {
         let changeCount =
             cluster.simulation.effort.verdictCount + cluster.simulation.effort.faultCount
@@ -249,7 +254,8 @@ package struct MeteredRun: Sendable {
             cluster.simulation.faults.count + cluster.simulation.pendingCommands.count
         steps += (counted.messageCount - old.messageCount) * checksPerMessage
 
-        // A message may list values or numbers one by one, or carry a whole set of values.
+        // A message may list values or numbers one by one, or carry a whole set of values. A listed
+        // item costs 4 steps, plus a search of the node's lists at 1 step per 8 entries.
         let listedItemCount = counted.effort.listedCount - old.effort.listedCount
         steps += listedItemCount * (4 + backlog / 8)
         let valueSetCount = counted.effort.setCount - old.effort.setCount

@@ -16,11 +16,10 @@
 ///
 /// Four methods move to a given time:
 ///
-///     method                 direction   recorded commands that have been applied afterwards
-///     advance(to: Instant)   forward     those at the instant or before
-///     seek(to: Instant)      either      the same; it never passes the instant of `end`
-///     go(to: Moment)         either      those before the moment
-///     advance(to: Moment)    forward     those before the moment's instant
+///     advance(to: Instant)   goes forward, through all events and commands of the instant
+///     seek(to: Instant)      the same in either direction, but not past the instant of `end`
+///     go(to: Moment)         revisits a recorded moment, which may be in the middle of an instant
+///     advance(to: Moment)    goes forward to a moment after the last recorded command
 ///
 /// Real nodes, which are programs under test, cannot be simulated again. Their history replays the
 /// events of a `Recording`.
@@ -93,8 +92,9 @@ public struct RunHistory: Sendable {
 
     // MARK: Real nodes
 
-    /// Takes over a newer copy of the recording of real nodes, and moves `end` to where that
-    /// ends. The moment shown stays.
+    /// Replaces the recording of real nodes with a newer copy, and moves `end` to where that copy
+    /// ends. The moment shown stays. Here and in `WatchedRun`, `learn(of:)` hands over a recording;
+    /// it has nothing to do with a node that learns a value.
     public mutating func learn(of recording: Recording) {
         markLog.collect(from: recording)
         self.recording = recording
@@ -150,10 +150,9 @@ public struct RunHistory: Sendable {
 
     /// Runs forward to `moment`, or until the run is over if that comes first.
     ///
-    /// This is for extending the run past its last command, as when a history is rebuilt command by
-    /// command. To revisit a moment, use `go(to:)`. Suppose that a command was recorded at 2 s
-    /// after 40 events, and `moment` is at 2 s after 45 events. `go(to:)` repeats that command, but
-    /// this method does not.
+    /// Use this only if all recorded commands have been applied, as when a history is rebuilt
+    /// command by command. That is not checked. The method would run past a command that was
+    /// recorded at the instant of `moment`. To revisit a recorded moment, use `go(to:)`.
     public mutating func advance(to moment: WatchedRun.Moment) {
         // Advancing to the instant itself would run all its events, and so could pass the moment.
         // Advance to just before the instant, and run the rest by the count of events.

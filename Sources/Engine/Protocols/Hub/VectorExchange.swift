@@ -10,13 +10,21 @@
 ///
 /// None of them names a hub, so values get around a cut or a dead hub without an election.
 ///
-/// A peer that does not reply may still be listening, behind a one-way cut. It gets a push: values
-/// that are sent unasked, and need no reply. But it may also be dead for ever, so each peer has a
-/// `RepairBudget`, which limits the bytes of values in pushes and in answers to its requests.
+/// The node keeps a `RepairBudget` for each peer. It has three jobs:
 ///
-/// A push should favour the entries that the peer is most likely to lack. So the budget divides the
-/// node's entries in two. The oldest `offeredCount` entries are *offered*: they get only about 1 kB
-/// of each push, in rotation. The newer entries get about 16 kB. Three events set the count:
+/// * Time-out. The peer has some rounds to reply to a comparison, or else it has *missed* it. A
+///   late reply shows that the peer is merely slow, and doubles the time-out.
+/// * Answers. A peer behind a one-way cut may keep requesting values that never reach it. So after
+///   16 kB of values, the budget is *exhausted*, and requests get no values. It is *renewed* when
+///   the peer shows that it can receive, for example by replying to a comparison.
+/// * Pushes. A peer that misses a comparison may still be listening. It gets a *push*: a `tell`
+///   with at least one value and no request. The peer may also be dead, so pushes are kept small. A
+///   *large* value, one above 16 kB, is pushed only after 8 misses in a row.
+///
+/// A push has to guess which entries the peer lacks. So the budget divides the node's entries in
+/// two. The oldest `offeredCount` entries are *offered*: the peer has had a chance to get them. A
+/// push repeats about 1 kB of those, in rotation, and adds up to about 16 kB of the newer entries.
+/// Three events set the count:
 ///
 ///     event                             offered afterwards
 ///     this node pushes                  also the entries of that push
@@ -72,9 +80,8 @@ struct VectorExchange: Sendable {
         for peer in timeOutComparisons() {
             push(to: peer, on: &host)
 
-            // One lost message should not cause the push of a huge value. So a value above 16 kB
-            // waits until the peer has missed several comparisons in a row. Compare again now,
-            // because it may be long until chance picks this peer again.
+            // If a large value is waiting for its 8 misses, compare with this peer again now. It
+            // may be long until chance picks the peer as a partner.
             let needsMoreMisses = self[budgetOf: peer].isHoldingBackLargeValue(
                 of: arrivals, on: &host)
             if needsMoreMisses, !partners.contains(peer) { partners.append(peer) }
@@ -94,9 +101,9 @@ struct VectorExchange: Sendable {
         outstanding.removeAll { [round] in $0.deadline <= round }
 
         for peer in silentPeers {
-            // A reply between a miss and the next comparison counts as late, and doubles the peer's
-            // time-out. That would be wrong while a later comparison is still open, because the
-            // reply may answer that one in time. `isLatest` tells the budget that none is open.
+            // Each miss counts towards the 8 for a large value. If `isLatest`, the budget also
+            // marks the peer's reply as overdue, so that it doubles the time-out if it still comes.
+            // While a later comparison is open, the next reply may be on time for that one.
             let isLatest = !outstanding.contains { $0.peer == peer }
             self[budgetOf: peer].recordMiss(isLatest: isLatest)
         }
@@ -113,14 +120,14 @@ struct VectorExchange: Sendable {
 
         case .tell(let received, let request):
             // A `tell` with values and no request may be a reply, or a push from the peer: the two
-            // look alike. Each of the next two steps must guess.
+            // look alike. Any other `tell` is surely a reply.
             //
-            // 1. Take it for a reply, so that a peer that has replied gets no push. If that is
-            // wrong, our push waits until the peer misses another comparison.
+            // Here, take any `tell` for a reply, so that a peer that has replied gets no push. If
+            // that is wrong, our push merely waits until the peer misses another comparison.
             endComparisons(with: peer)
 
-            // 2. Renew the budget only for a sure reply, which shows that the peer can receive.
-            // Otherwise, a peer behind a one-way cut could renew it for ever with its pushes.
+            // `recordReply` can renew the budget, so here a guess will not do. A peer behind a
+            // one-way cut receives nothing, but could keep renewing the budget with its pushes.
             let mayBePush = request == nil && !received.isEmpty
             if !mayBePush { self[budgetOf: peer].recordReply(in: round) }
 
@@ -134,11 +141,11 @@ struct VectorExchange: Sendable {
     private mutating func answerComparison(
         _ vector: VersionVector, from peer: NodeID, log: OriginLog, on host: inout some NodeHost
     ) {
-        // The answer normally has all entries that the peer lacks, so pushes need not hurry with
-        // any of them: all count as offered.
+        // All entries count as offered, whether or not the budget is exhausted:
         //
-        // The budget may withhold the entries, if earlier answers seem not to have arrived. The
-        // count is set then too, which keeps pushes over that doubtful link small.
+        // * If it is not, the `tell` below has all entries that the peer lacks.
+        // * If it is, the `tell` has no entries, because earlier answers seem not to have arrived.
+        //   Pushes may not arrive either, and counting the entries as offered keeps them small.
         self[budgetOf: peer].offeredCount = arrivals.count
 
         let missing = serveRequest(vector, of: peer, log: log, on: &host)

@@ -9,6 +9,8 @@ extension DisseminationRule {
     private static let legacyKey = SettingKey("legacy", default: false)
 
     /// Returns the rule of `SWIMNode` or, without `probes`, of `MemberlistNode`.
+    ///
+    /// The settings can change later, so the traits that depend on `probes` are closures.
     package static func memberlist(fanout: Int = 3, multiplier: Int = 4, probes: Bool = true)
         -> DisseminationRule
     {
@@ -17,9 +19,15 @@ extension DisseminationRule {
         let valueLimit = ProtocolTraits.ValueLimit(inDatagram: 1_300, inStream: 10_000_000)
         let traits = ProtocolTraits(
             name: "memberlist", routing: .random,
+            // The type of the nodes. `$0` is the whole `BroadcastProtocol`.
             strategyType: { $0.rule.probes == true ? SWIMNode.self : MemberlistNode.self },
             sending: .init(
+                // Any node may be chosen as a peer. Random gossip can miss a node even without
+                // faults, and leaves that node to push/pull. Values wait for a timer, and go out in
+                // batches.
                 knowsAllNodes: true, missesNodes: true, alwaysBatches: true,
+                // True if the node type runs that timer itself, as `SWIMNode` does.
+                // `MemberlistNode` uses the standard batch timer. `$0` is the `DisseminationRule`.
                 schedulesBatches: { $0.probes == true }),
             recovery: .init(exchangeScale: { MemberlistNode.exchangeScale(nodeCount: $0) }),
             messages: .init(valueLimit: valueLimit),
@@ -92,6 +100,9 @@ extension DisseminationRule {
 extension BroadcastProtocol {
     /// The protocol without failure detection, for hosts that offer only messages and no TCP
     /// streams.
+    ///
+    /// Any rule other than memberlist stays unchanged: a rule ignores an assignment to a setting
+    /// that it lacks, so its `probes` is still nil.
     package var withoutProbes: BroadcastProtocol {
         var plain = self
         plain.rule.probes = false

@@ -3,6 +3,10 @@
 /// A packet is a `SWIMMessage`, such as a ping, with a `Piggyback`: the queued membership updates
 /// and values that fit beside the message. A packet of gossip is sent only for its piggyback.
 /// "Like memberlist" marks a detail that is copied from HashiCorp's library of that name.
+///
+/// A *stall* is a pause in which the node's timers keep firing, but it neither sends nor receives.
+/// Incoming packets wait until the stall has ended. So code that a timer calls must test
+/// `isStalled` before it sends, and code that handles a packet need not.
 extension SWIMNode {
     /// The bytes that remain in a UDP packet beside a ping.
     private static let piggybackRoom = 1_320
@@ -67,7 +71,8 @@ extension SWIMNode {
         case .awaitingAck, .awaitingIndirectAck:
             finishSuccessfulProbe(on: &host)
         case .pingDue, .indirectProbesDue:
-            // A stall has held the probe up. It sees the acknowledgement when it continues.
+            // No `ack` is expected here: a probe waits at these steps only during a stall, when no
+            // packet is delivered. If one does come, note it for the probe's later steps.
             probe?.isAcknowledged = true
         }
     }
@@ -139,7 +144,9 @@ extension SWIMNode {
         }
 
         if isStalled {
-            // A stalled node cannot send. It keeps the peers and the first packet for `resume`.
+            // A round of gossip builds one packet, sends it, and then builds the next. A stall
+            // blocks the round at its first send, so only the first packet is built now. When the
+            // stall ends, `resume` sends that packet, and builds those for the other peers.
             stalledGossip = (peers, nextPiggyback(on: &host))
         } else {
             sendGossipPackets(to: peers[...], on: &host)

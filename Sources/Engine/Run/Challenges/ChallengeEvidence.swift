@@ -72,16 +72,14 @@ package struct ChallengeEvidence {
         if !isFinished { gaps = [.unfinished] }
 
         let statistics = snapshot.statistics
-        // The statistics record a value's stable latency, be it 0 or more, when the value has
-        // reached all nodes. Until one has, there is no latency to judge, and the count of messages
-        // is still too low.
+        // `stable.count` is the number of values that have reached all nodes. Until one has, there
+        // is no latency to judge, and the count of messages is still too low.
         let hasCompleteValue = statistics.stable.count > 0
-        // Such a run needs a final verdict, but the statistics cover only its last part.
         let isFinishedWithChanges = isFinished && snapshot.disturbances.hasChanges
         if hasCompleteValue, !isFinishedWithChanges {
-            // If no read has missed any value, all stable latencies are 0. The statistics treat
-            // that as "nothing measured", and give nil. But values have spread, so a challenge
-            // should see a latency of 0, and not a gap.
+            // If no read has missed any value, the metrics of stable latency are nil instead of 0.
+            // A challenge would take nil for a gap. But values have spread, so `?? 0` restores the
+            // 0.
             //
             // The `?? 0` hides no other gap. The only other metric with a limit is the messages per
             // operation, which has a value from the clients' first operation on.

@@ -26,6 +26,16 @@ package struct ChallengeRules: Sendable {
 
     /// Returns the verdict: not passed if there is any failure, or else not judged if there is any
     /// gap, or else passed.
+    ///
+    /// Some gaps also keep the limits from being checked. With the rest, a run cannot pass, but can
+    /// still fail by missing a limit:
+    ///
+    ///     gap                                                limits checked
+    ///     other size, load or faults (`setupGaps`)           no
+    ///     other options in a test of real nodes              no
+    ///     settings changed during the run (`changeGaps`)     yes
+    ///     other duration or recovery period (`timeGaps`)     yes, except a finished run's messages
+    ///     the run is unfinished                              yes
     package func verdict(on run: ChallengeEvidence) -> ChallengeVerdict {
         let setupGaps: [Gap] = gapsInLoad(of: run.scenario) + gapsInFaults(of: run)
         let changeGaps: [Gap] = run.disturbances.hasChanges ? [.changed] : []
@@ -34,12 +44,11 @@ package struct ChallengeRules: Sendable {
         var failures = run.failures
         var gaps = setupGaps + changeGaps + timeGaps
 
-        // `run.gaps` has only two kinds of gaps. One is `.unfinished`. So any other gap is of the
-        // second kind: an `.option` in which a test of real nodes differs from the challenge.
+        // Each of `run.gaps` is either `.unfinished`, or an `.option` in which a test of real nodes
+        // differs from the challenge.
         let hasOtherTestOptions = run.gaps.contains { $0 != .unfinished }
 
-        // The limits mean nothing for another setup. With any other gap they are still checked:
-        // such a run can fail by missing a limit, but its gap keeps it from passing.
+        // The limits mean nothing for another setup or other options.
         let doLimitsApply = setupGaps.isEmpty && !hasOtherTestOptions
         if let limits, doLimitsApply {
             let findings = check(limits, in: run, hasRequiredTimes: timeGaps.isEmpty)
@@ -85,6 +94,8 @@ package struct ChallengeRules: Sendable {
             }
         }
 
+        // A cost that was measured but not compared is not `.unmeasured`. Such a run already has a
+        // gap for its times.
         let lacksMetric = limits.bounds.contains { run.measure($0.metric) == nil }
         if lacksMetric { gaps.append(.unmeasured) }
         return (certainMisses.map { .excess($0) }, gaps)

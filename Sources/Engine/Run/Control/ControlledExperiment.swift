@@ -9,9 +9,11 @@
 ///     changed side    gets the new setting, and so repeats the live run
 ///     baseline side   keeps the old setting; it is the experiment's *control*
 ///
+/// The user's other commands, such as a crash, are replayed on both sides.
+///
 /// Both sides run ahead of the live run's clock, because a value's course depends on later
-/// requests, which may share its batches. They assume that the user gives no further command. If
-/// the user does, they return to a checkpoint before that command.
+/// requests, which may share its batches. The sides cannot know the user's future commands. So when
+/// the user gives a new command, they return to a checkpoint before it, and replay it.
 ///
 /// `PairedRun` simulates the two sides, and groups their finished values into *samples*: one or
 /// more values that began together. It omits values that meet a fault, such as a partition. It
@@ -45,7 +47,7 @@ package struct ControlledExperiment: Sendable {
     private(set) var runs: PairedRun
     /// Earlier states of `runs`.
     private var checkpoints = ExperimentCheckpoints()
-    /// The user's commands up to the moment shown, which both sides replay.
+    /// The user's commands up to the moment shown, which `runs` replays.
     private var commands: [RunHistory.Entry]
     private var tally: Tally?
 
@@ -93,6 +95,7 @@ package struct ControlledExperiment: Sendable {
         // pending.
         var shownSampleCount = finished.sampleCount
         if shownSampleCount == 0, let first = runs.samples.first {
+            // `add` skips the values that begin after `now`, which may be all of them.
             result.add(first, at: now)
             let hasBegun = !result.values.isEmpty
             if hasBegun { shownSampleCount = 1 }
@@ -167,6 +170,8 @@ package struct ControlledExperiment: Sendable {
     /// Returns the messages of the forecast, or of the samples on the screen if those are more; nil
     /// until the forecast is complete.
     private func costs(shownSampleCount: Int) -> Pair<SpreadingCost>? {
+        // Until the sides have been simulated past the change, the forecast may be stale: it can
+        // count as complete although commands are still to be replayed.
         let hasPassedChange = !needsSteps(forValuesUpTo: change.start)
         guard hasPassedChange, !needsStepsForForecast else { return nil }
 
@@ -176,9 +181,8 @@ package struct ControlledExperiment: Sendable {
         guard count > 0 else { return nil }
         let totals = runs.samples[count - 1].totals
 
-        // In a fast stream of values, the traffic takes a while to build up. The samples of that
-        // warm-up add nothing to the running totals. If all samples so far are such, there is no
-        // cost to show.
+        // In a fast stream of values, the traffic takes a while to build up. So `PairedRun` leaves
+        // the first samples of a stream out of the totals, which may therefore still be empty.
         return totals.changed.valueCount > 0 ? totals : nil
     }
 

@@ -4,18 +4,22 @@
 /// The *baseline* side has the old setting. The *changed* side has the new setting, and is a copy
 /// of the *live run* that the user watches. Both are simulated ahead of the clock, but the changed
 /// side shows only the deliveries that the user has seen.
+///
+/// A value is left out if it meets a *fault*, such as a partition, or a crash while it spreads. A
+/// node that is down throughout is no fault in this sense: both sides just have one node less.
+///
+/// A side *gives up* a value that no longer reaches new nodes, although some live nodes lack it.
+/// The value has then *stopped* if it cannot move again, and *stalled* if it still might.
 package struct ControlledResult: Hashable, Sendable {
     /// The figures of one side.
     package struct Figures: Hashable, Sendable {
         /// The settings and the latencies.
         package fileprivate(set) var period: RunPeriod
-        /// The deliveries that have not happened, by the state of their value:
+        /// The deliveries that have not happened, in three groups:
         ///
-        ///     pending    it is still spreading
-        ///     heldUp     it has *stalled*: it has long been still, but might move again
-        ///     missing    it has stopped for good
-        ///
-        /// `heldUp` does not imply a fault here. The compared values have met none.
+        ///     pending    the value is still spreading
+        ///     heldUp     the value has stalled
+        ///     missing    the value has stopped
         package fileprivate(set) var backlog = Backlog()
         /// True if some value that has made its last delivery reached a node by way of
         /// anti-entropy, rather than by the protocol's own forwarding alone.
@@ -29,11 +33,11 @@ package struct ControlledResult: Hashable, Sendable {
     package private(set) var values = ValueSet()
     /// The nodes at which they began.
     package private(set) var origins = NodeSet()
-    /// True if a node was down while some value spread. Both sides get the same crashes, so this is
-    /// read from the changed side alone.
+    /// True if a node was already down when some compared value began. Both sides get the same
+    /// crashes, so this is read from the changed side alone.
     package private(set) var hasDownNodes = false
-    /// The values that the changed side has *given up*: they stopped or stalled before they had
-    /// reached all nodes, and their records were closed.
+    /// The values that the changed side has given up. That side runs ahead, so a record's
+    /// `givenUpAt` may still be in the future. `isOutdated` ignores the record until then.
     private var givenUp: [ValueRecord] = []
 
     /// The messages on each side, which may include those of values that the clock has not reached
@@ -92,9 +96,8 @@ extension ControlledResult.Figures {
     /// Adds the deliveries of one value up to `now`. The others go to the backlog.
     fileprivate mutating func add(_ record: ValueRecord, until now: Instant) {
         let start = record.acceptedAt ?? record.requestedAt
-        // The side has run ahead, so the record has the value's whole course. `progressAt` is the
-        // time of its last delivery. From that time on, the value is shown with its final outcome,
-        // even if the side gave it up only later.
+        // The side has run ahead, so the record has the value's whole course. The value is shown
+        // with its final outcome from its last delivery on, which is at `progressAt`.
         let isOver = record.progressAt <= now
 
         let latencies = isOver ? record.latencies : record.latencies.filter { start + $0 <= now }
@@ -109,20 +112,17 @@ extension ControlledResult.Figures {
         switch record.outcome {
         case .complete: addCompletion(of: record)
         case .stopped: backlog.addMissing(lackingCount)
-        // Of these three, only `stalled` occurs: a sample has no spreading or disturbed values.
+        // Only `stalled` occurs here. Samples have no value that still spreads, or that has met a
+        // fault (`disturbed`).
         case .stalled, .spreading, .disturbed: backlog.addHeldUp(lackingCount)
         }
     }
 
     /// Records that a value, whose deliveries are in `period` already, has reached all live nodes.
     private mutating func addCompletion(of record: ValueRecord) {
-        // `period` keeps separate figures for *timely* values, which have met no fault. All
-        // compared values are timely. The argument `timelyLatencies` says two things:
-        //
-        //     nil       the value is not timely
-        //     a list    it is timely, and these latencies go into a histogram of timely deliveries
-        //
-        // A comparison does not need that histogram, so the list is empty.
+        // Passing any list as `timelyLatencies`, rather than nil, tells `period` that the value has
+        // met no fault, which is true of all compared values. The list's contents would go into a
+        // histogram that a comparison does not need, so the list is empty.
         period.record(
             RunPeriod.Completion(value: record.value, latency: record.latencies.last ?? .zero),
             stableLatency: record.stableLatency, timelyLatencies: [])

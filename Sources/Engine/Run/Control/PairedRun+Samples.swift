@@ -7,14 +7,15 @@
 /// fault, they are omitted instead.
 ///
 /// The first samples form the `forecast`, from which the screen predicts the messages per value
-/// under each setting. While the forecast has *room*, the sides are simulated ahead to fill it. It
-/// has room until it has 250 values, or until the sides have spent an allowance of `work`
-/// (simulated events and messages). After that, samples are made only as the user's clock needs
-/// them.
+/// under each setting. To fill it, the sides are simulated ahead of the user's clock. The forecast
+/// has *room* for another sample while both of these hold:
 ///
-/// The allowance is granted anew after a command other than a broadcast, and after each sample of a
-/// *warm-up*, whose messages are not typical yet (`isInWarmUp`). A forecast that has run out of
-/// work then has room again.
+/// * The samples so far count fewer than 250 values towards the costs.
+/// * The sides have not used up an *allowance* of `work`: simulated events and messages.
+///
+/// Work can go into values that do not count, such as those omitted during a partition. So the
+/// allowance starts afresh at each command other than a broadcast, since a command may end the
+/// partition. A forecast that had run out of work then keeps its samples, and grows again.
 extension PairedRun {
     /// Values that began together, with their final records on both sides. If nodes batch, clients
     /// send values in bursts. A sample enters a comparison as a whole, so that no burst is split.
@@ -39,9 +40,8 @@ extension PairedRun {
         baseline.giveUpIdleValues(at: now)
         while !isHalted, takeSample(at: now) {}
 
-        // The forecast is complete if it has no room left, or if no value is open and none is to
-        // come. If it gets room again, it is incomplete again, and the result has no costs until it
-        // is complete.
+        // The screen shows costs only while the forecast is *complete*: it has no room, or there
+        // are no more values to wait for. It then stays as it is, unless the user gives a command.
         if let oldestOpenRecord = changed.recorder.records.first {
             sampledUntil = oldestOpenRecord.requestedAt
             forecast.isComplete = !hasRoomInForecast
@@ -70,7 +70,9 @@ extension PairedRun {
         guard hasWholeCost, changed.hasSettled(count, at: now), baseline.hasSettled(count, at: now)
         else { return false }
 
-        // Omit the sample if it has met a fault on either side, or if the baseline lacks a value.
+        // Omit the sample if it has met a fault on either side. Also omit it if the baseline has
+        // too few records, as when its run was over before a request came. In both cases, the
+        // records are removed from both sides.
         let records = Pair(
             baseline: baseline.takeRecords(count), changed: changed.takeRecords(count))
         let isDisturbed = records.both.joined().contains { $0.outcome == .disturbed }
@@ -84,8 +86,8 @@ extension PairedRun {
 
     /// Appends a sample, and counts it towards the costs, the forecast and the limit of values.
     private mutating func addSample(of records: Pair<[ValueRecord]>, beginningAt start: Instant) {
-        // A sample of the warm-up adds nothing to the totals, so it uses none of the forecast's 250
-        // values. The work that it took is forgiven too.
+        // The messages of a *warm-up* (see `isInWarmUp`) are not typical. Such a sample counts
+        // neither towards the totals and the 250 values, nor against the allowance of work.
         var totals = samples.last?.totals ?? Pair { _ in SpreadingCost() }
         if isInWarmUp(start) {
             forecast.renewWorkAllowance(at: work)
@@ -94,8 +96,9 @@ extension PairedRun {
             for record in records.changed { totals.changed.add(record.cost) }
         }
 
-        // The forecast is the first `sampleCount` samples, without gaps. So if it has got room
-        // again, it also gains the samples that were made for the screen in the meantime.
+        // Room is tested before the sample is appended, so the forecast's last sample may take it
+        // past 250 values. The forecast is the first `sampleCount` samples, so it takes in all
+        // earlier samples too, even those from before a command.
         if hasRoomInForecast { forecast.sampleCount = samples.count + 1 }
         samples.append(Sample(records: records, totals: totals))
         valueCount += records.changed.count
@@ -125,16 +128,15 @@ extension PairedRun {
         mutating get {
             let phase = changed.cluster.simulation.phase
 
-            // The baseline copies the requests of the changed side, except for the *final reads*
-            // with which a run ends. Each side makes those on its own. If clients send requests at
-            // a rate, the final reads count in the messages per operation, so both sides must have
-            // finished.
+            // A run ends with *final reads*, which each side makes on its own. If clients send
+            // requests at a rate, the screen may show the messages per operation. The final reads
+            // are operations, so wait until both sides have finished.
             if changed.cluster.simulation.current.workload.isConcurrent {
                 return phase != .finished || baseline.cluster.simulation.phase != .finished
             }
 
-            // Otherwise the final reads do not matter, and all other requests start on the changed
-            // side.
+            // Otherwise, do not wait for the final reads. The baseline copies all other requests
+            // from the changed side, so it is enough to look at that side.
             return phase == .operating && changed.cluster.simulation.nextOperation != nil
         }
     }

@@ -47,7 +47,8 @@ struct PairedRun: Sendable {
     var sampledUntil = Instant.zero
     /// The first samples, from which the screen predicts the messages per value on each side. The
     /// sides are simulated ahead to fill it, until it has enough values or they have used up its
-    /// allowance of `work`.
+    /// *allowance* of `work`. The allowance is a hundredth of `limit.work`. Using it up ends only
+    /// this simulating ahead, whereas reaching the `limit` halts the sides for good.
     var forecast = CostForecast()
 
     /// True if the runs will go no further: they have reached the `limit`, or a protocol file (a
@@ -161,13 +162,14 @@ struct PairedRun: Sendable {
         forecast.isComplete = false
         sampledUntil = min(sampledUntil, changed.cluster.now)
 
-        // A broadcast reaches the baseline as a request, like those of the clients.
+        // A broadcast reaches the baseline as a request, like those of the clients. It ends no
+        // fault, and is never one of the change's commands, so nothing below applies to it.
         if case .broadcast = command { return }
         if let counterpart = counterpart(of: command) { baseline.apply(counterpart) }
 
         // Suppose that this command ends a long partition. The values of the partition were
         // omitted, but simulating them has used up the allowance of work. The forecast would then
-        // take none of the values that follow. So each command that gets here renews the allowance.
+        // take none of the values that follow. So renew the allowance.
         forecast.renewWorkAllowance(at: work)
 
         let isLastOfChange = commandCount == change.commands.upperBound
@@ -185,7 +187,8 @@ struct PairedRun: Sendable {
     private mutating func counterpart(of command: LiveCommand) -> LiveCommand? {
         switch command {
         // The baseline has no clients of its own. A command for a single message names a message of
-        // the changed side, which the baseline does not have.
+        // the changed side, which the baseline does not have. (`apply` never passes a broadcast; it
+        // is listed to make the switch exhaustive.)
         case .broadcast, .change(.rate), .change(.pace), .message: return nil
         // The baseline keeps the old topology and network.
         case .change(.overlay), .change(.network): return nil
@@ -199,11 +202,11 @@ struct PairedRun: Sendable {
     /// Returns the command that gives the baseline the protocol that it should have, now that the
     /// changed side has switched its own; nil if the baseline has that protocol already.
     ///
-    /// `change.difference` chooses the baseline's protocol. Normally that is the protocol from
-    /// before the measured `change`. But if the changed side has added anti-entropy and kept its
-    /// rule of spreading, the baseline gets the anti-entropy too. The reason is that the dashboard
-    /// adds it by itself at the first fault. So adding anti-entropy is not measured, even if the
-    /// user does it.
+    /// The baseline should differ from the changed side in the measured change alone. So
+    /// `change.difference` takes the changed side's present scenario, and undoes that change.
+    ///
+    /// For example, the user changes the fanout, and the dashboard later adds anti-entropy at the
+    /// first fault. The baseline keeps the old fanout, but gets the anti-entropy too.
     private mutating func protocolChangeForBaseline() -> LiveCommand? {
         let difference = change.difference(in: changed.cluster.current)
         let dueProtocol = difference.scenarios.baseline.broadcastProtocol

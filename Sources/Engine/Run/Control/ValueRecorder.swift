@@ -111,9 +111,11 @@ struct ValueRecorder: Sendable {
 
         if let start = records[index].acceptedAt {
             records[index].latencies.append(instant - start)
-            // A node counts as reached by gossip if any hop on the value's path to it was gossip.
-            // `source` is nil if no other node sent the value, as when a node loads it from its
-            // disk. There is no new sender then, so the node's own earlier path is looked up.
+            // A node counts as reached by gossip if the last hop was gossip, or if the sender was
+            // itself reached by gossip.
+            //
+            // If the sender is unknown, `source` is nil, and `node` stands in for it. The answer is
+            // then a guess, because `isCarrierGossip` may describe an unrelated delivery.
             let sender = source ?? node
             let isByGossip = isCarrierGossip || records[index].reachedByGossip.contains(sender)
             if isByGossip { records[index].reachedByGossip.insert(node) }
@@ -143,13 +145,13 @@ struct ValueRecorder: Sendable {
             records[newest].cost.messageCount += 1
             return
         }
-        // This message serves a value from before the recording, or one whose record has been
-        // taken. It is no cost of the present records, not even in a stream.
+        // First decide whether the message counts at all. Its value has no record if it began
+        // before the recording, or if the owner has taken the record.
         guard let index = index(of: value) else { return }
 
-        // The first value of a batch pays for the whole message, and the others pay nothing. In a
-        // stream, that would make the costs of single values erratic. Charging the newest value
-        // counts the messages by their time of sending, which is steady.
+        // Then choose the record that pays. In a stream, many values share a batch. If the batch's
+        // first value paid, a few values would cost much and the others nothing. So the newest
+        // value pays instead: each value then costs the messages sent until the next value begins.
         records[conditions.isStream ? newest : index].cost.messageCount += 1
     }
 

@@ -3,61 +3,56 @@
 ///
 /// A *goal* is a condition such as `latency <= 500`, for which the user wants the best settings.
 /// Most latencies cover only the deliveries that have happened, so settings that reach just the
-/// nearest nodes would meet it easily. There are two defences:
+/// nearest nodes would meet it easily.
 ///
-/// * In an invalid run, such as one whose values have missed nodes, a goal reads a variant of the
-///   latency in which a missing delivery is infinitely late (`RunOutcome.judged`).
-/// * If no goal demands any reach (`boundsReach`), the search for the best settings considers only
-///   those with the highest reach (`isSameReach`).
+/// This file prevents that with *variants*. A latency's variant counts a missing delivery as
+/// infinitely late. At the end of an invalid run, such as one whose values have missed nodes, a
+/// goal reads the variant in place of the latency (`RunOutcome.judged`). So `latency <= 500` fails
+/// if too many values have missed a node.
 ///
-/// The latencies come in families, with one metric for each quantile. In this file, `share` always
-/// means that quantile: 0.5 for the median, and 1 for the maximum.
+/// A goal on a cost, such as the messages per operation, has no variant. If no goal demands any
+/// reach (`boundsReach`), the search keeps only the settings with the highest reach.
 ///
-/// Two families count a miss as infinitely late, and so need no variant:
-///
-///     untilAll         the time until all live nodes have a value
-///     untilNearlyAll   the time until 99 % of them have it
-///
-/// Three families leave misses out, so `variantsWithMisses` has a variant for each:
-///
-///     latency          like `untilAll`, but only over the values that reached all live nodes
-///     stable           the time until clients' reads keep showing a value
-///     delivery         the time until one node has a value
-///
-/// Two single metrics also leave misses out and have variants: `deliveryMean`, and `rounds`, the
-/// gossip rounds until convergence.
+/// In this file, `share` means a quantile: 0.5 for the median, and 1 for the maximum.
 extension Metric {
     /// Returns true if two reaches differ by at most 1 % of the larger.
     package static func isSameReach(_ one: Double, _ other: Double) -> Bool {
         min(one, other) >= 0.99 * max(one, other)
     }
 
-    /// True if a goal on this metric is taken to demand some reach, so that the second defence is
-    /// skipped.
+    /// True if a goal on this metric is taken to demand some reach by itself. The search then need
+    /// not restrict itself to the settings with the highest reach.
     ///
-    /// The time of the goal is not considered, although the first defence works only at the end of
-    /// a run. So a goal on `latency` at an earlier instant has neither defence.
+    /// A limitation: this is also true for a goal on a latency at an instant before the run's end.
+    /// Such a goal reads no variant, so settings with a low reach can meet it.
     package var boundsReach: Bool {
         // `ofReach` has counts of nodes and values, such as `reached`. `coverageColumns` has the
         // time, the rounds and the messages until 90 % or 95 % of the live nodes have a value.
         if Self.ofReach.contains(self) || Self.coverageColumns.contains(self) { return true }
 
-        // These metrics leave misses out, but a goal on them does not: at the end of a run with
-        // misses, it reads their variant instead (the first defence).
+        // A goal on such a latency demands reach through the variant.
         let hasVariantWithMisses = Self.variantsWithMisses[self] != nil
         if hasVariantWithMisses { return true }
 
-        // These two families count misses themselves. They have no metric for the minimum.
+        // `untilAll` is the time until all live nodes have a value, and `untilNearlyAll` until 99 %
+        // have it. Both already count a miss as infinitely late. Neither has a minimum.
         return Self.sharesAboveMinimum.contains { share in
             self == Self.untilAll(share) || self == Self.untilNearlyAll(share)
         }
     }
 
-    /// For each latency that leaves out missing deliveries, the variant that counts them as
-    /// infinitely late.
+    /// The variant of each metric that leaves out missing deliveries:
+    ///
+    ///     latency(share)    the time until all live nodes have a value, if they ever do
+    ///     stable(share)     the time until clients' reads keep showing a value
+    ///     delivery(share)   the time until one node has a value
+    ///     deliveryMean      the mean of those times
+    ///     rounds            the gossip rounds until convergence
     fileprivate static let variantsWithMisses: [Metric: Metric] = {
         var variants: [Metric: Metric] = [:]
         func addVariant(of metric: Metric, _ value: @escaping @Sendable (RunReport) -> Double?) {
+            // The user's guide does not list these variants, so the text that would define them
+            // there is empty (`noDefinition`).
             variants[metric] = Metric(
                 "\(metric.name) with misses", metric.unit, metric.title, noDefinition,
                 .report(value))

@@ -26,9 +26,9 @@ protocol RunStatistics {
 }
 
 extension RunReport: RunStatistics {
-    /// One kind of run is an exception to the rule above. If it spreads a single value and is
-    /// judged by its live nodes alone (`Scenario.judgesLiveNodes`), the report ignores nodes that
-    /// are down, and this equals `missingCount`.
+    /// The report has already listed the values that some node lacks. For a run that is judged by
+    /// its live nodes alone (`Scenario.judgesLiveNodes`), it has ignored the nodes that are down.
+    /// For such a run, this count therefore equals `missingCount`.
     var incompleteAtAnyNodeCount: Int { propagation.incomplete.count }
 
     func latency(at share: Double) -> Double? { propagation.latencies[share]?.inMilliseconds }
@@ -39,7 +39,8 @@ extension RunReport: RunStatistics {
 }
 
 extension RunFigures: RunStatistics {
-    /// `RunFigures` has the same number under another name: the values that a live node lacks.
+    /// The number of values that some live node lacks. Unlike `incompleteAtAnyNodeCount`, the
+    /// `incompleteCount` of `RunFigures` ignores nodes that are down.
     var missingCount: Int { incompleteCount }
 
     var incompleteAtAnyNodeCount: Int {
