@@ -15,9 +15,9 @@
 ///   live nodes (`Scenario.judgesLiveNodes`), unless it follows the *legacy rules* of version
 ///   0.7.0, under which all nodes restart for the verdict.
 ///
-/// A value is *missing* if a live node lacks it. The verdict goes by `propagation.incomplete`, the
-/// values that a judged node lacks. Note that the ledger and `ValueStates` know nothing of judged
-/// nodes: their word "incomplete" means missing.
+/// A value is *missing* if a live node lacks it. The verdict has its own list,
+/// `propagation.incomplete`: the values that a judged node lacks. The two differ only if a judged
+/// node is down.
 public struct RunReport: Sendable {
     /// The scenario that was run.
     public let scenario: Scenario
@@ -55,9 +55,9 @@ public struct RunReport: Sendable {
     /// there is none.
     package private(set) var lateTimer: LateTimer?
 
-    /// The time at which the run ended the remaining faults, and the number of values that reached
-    /// all nodes only afterwards. It is nil unless one of those values had by then been spreading
-    /// for unusually long (see `overdueCount`).
+    /// The time at which the run ended the remaining faults, and the number of all values that were
+    /// spreading then and reached all nodes later. It is nil unless at least one of those values
+    /// was *overdue*: it had already been spreading for unusually long.
     package private(set) var forcedHealing: (instant: Instant, valueCount: Int)?
 
     /// True if the *stable latencies*, which Maelstrom infers from the clients' reads, are zero
@@ -93,9 +93,7 @@ public struct RunReport: Sendable {
     package let deliveredShare: Double?
     /// The values that a live node lacks, by their states; empty for real nodes.
     package private(set) var missingValues: [ValueStates.Group] = []
-    /// A missing value that is worth explaining to the user; nil if there is none. A value that
-    /// Maelstrom calls lost is preferred, and then a value that dissemination has failed to
-    /// deliver.
+    /// A missing value that is worth explaining to the user; nil if there is none.
     package private(set) var missingExample: ValueID?
     /// The value with the highest latency; nil if none has reached all nodes.
     package let slowestValue: ValueID?
@@ -161,13 +159,14 @@ public struct RunReport: Sendable {
         nodeCount = measurements.participantCount
         deliveredShare = measurements.deliveredShare
 
-        // The ledger knows which nodes hold each value. Its `incompleteCount` counts the missing
-        // values.
+        // The ledger knows which nodes hold each value. It calls the missing values "incomplete".
         let allValues = 0..<Int.max
         missingCount = ledger.incompleteCount(among: allValues)
         slowestValue = ledger.slowestValue
 
-        // Unlike this report's `nodeCount`, the ledger's includes every node, live or down.
+        // The verdict and `missedDeliveryCount` go by the judged nodes. If 10 of 100 nodes are
+        // down, `clusterSize` is 100 and `liveCount` is 90. A run that judges its live nodes then
+        // has 90 judged nodes, and any other run has 100.
         let clusterSize = ledger.nodeCount
         let judgedNodeCount = scenario.judgesLiveNodes ? max(1, ledger.liveCount) : clusterSize
         let latencies = ledger.latencies
@@ -200,12 +199,13 @@ public struct RunReport: Sendable {
     private mutating func addReach(from measurements: Measurements) {
         let ledger = measurements.ledger
 
-        // Under the legacy rules `downCount` stays 0, even if the run was stopped before its nodes
-        // restarted.
+        // `downCount` is reported as the number of nodes that are down at the end. The legacy rules
+        // restart all nodes for the verdict, so such a run reports 0, even if it was cut short.
         if !scenario.workload.hasLegacyConvergence {
             epidemic.downCount = ledger.nodeCount - ledger.liveCount
         }
 
+        // `excludedCount` is the number of nodes that the share leaves out. It starts as 0.
         let gossipsInRounds = scenario.broadcastProtocol.roundInterval != nil
         let isEpidemic = scenario.endsAtConvergence || gossipsInRounds
         if isEpidemic { epidemic.excludedCount = epidemic.downCount }
@@ -238,6 +238,8 @@ public struct RunReport: Sendable {
 
         if let instant = cluster.simulation.convergence.forcedHealing {
             let ledger = (measurements ?? cluster.simulation.measurements).ledger
+            // This is 0 if no value was overdue. Otherwise it counts all values that were spreading
+            // at `instant` and completed later, overdue or not.
             let overdueCount = ledger.overdueCount(at: instant)
             if overdueCount > 0 { report.forcedHealing = (instant, overdueCount) }
         }
@@ -248,10 +250,14 @@ public struct RunReport: Sendable {
     private mutating func addMissingValues(_ states: ValueStates, in cluster: SimulatedCluster) {
         missingValues = states.groups
 
-        // In a partial run, a value that Maelstrom calls lost may merely be in flight.
+        // The example is the first that exists of these three:
+        //
+        // 1. A value that Maelstrom's checker calls lost. A partial run skips this, because there
+        //    such a value may merely be in flight.
+        // 2. A *stranded* value: one that dissemination has failed to deliver. It may never spread
+        //    again, be blocked by a fault, or wait for a repair.
+        // 3. Any missing value. `states.incomplete` lists the missing values.
         let lost = isPartial ? nil : workload.lost.first
-        // A value is *stranded* if dissemination has failed to deliver it. It may have stopped for
-        // good (`hasStopped`), but it may also be blocked by a fault or wait for a repair.
         let undelivered = states.incomplete.first(where: \.state.isStranded)?.value
         missingExample = lost ?? undelivered ?? states.incomplete.first?.value
 

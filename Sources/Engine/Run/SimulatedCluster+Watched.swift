@@ -66,31 +66,30 @@ extension SimulatedCluster: WatchedCluster {
         let monitored = monitoredCluster(for: snapshot)
         snapshot.protocolState = monitor.state(of: monitored)
 
-        // The map draws `snapshot.neighbors`, which so far are the scenario's topology. Each of the
-        // next two steps may replace them, and the second takes priority.
+        // The map draws `snapshot.neighbors`, which so far are the scenario's topology. But the
+        // nodes of some protocols choose their own links.
         let broadcastProtocol = current.broadcastProtocol
 
         // 1. For a protocol file (a protocol written in Python), try to recognize a topology, such
-        //    as a ring. It is inferred from the links that the nodes have chosen or, if they choose
-        //    none, from the links that their messages have used. Its neighbours stay on the map
-        //    only if step 2 finds no links, as when the nodes choose none.
+        //    as a ring, so that the dashboard can name it. It is recognized from the chosen links
+        //    or, if there are none, from the links that messages have used. `monitor.links`
+        //    includes the links of nodes that are down, so a crash does not change the name.
         let isProtocolFile = broadcastProtocol.traits.file != nil
         if isProtocolFile {
             snapshot.ignoresTopology = broadcastProtocol.fileIgnoresTopology
             snapshot.observedOverlay = overlayOfFile(chosen: monitor.links(in: monitored))
+            // Draw the recognized topology, unless step 2 has chosen links to draw.
             if let observed = snapshot.observedOverlay {
                 snapshot.neighbors = observed.neighbors(nodeCount: current.nodeCount)
             }
         }
 
-        // 2. The links that the nodes have chosen at present, if the protocol reports any. They are
-        //    drawn in two cases:
+        // 2. Draw the links that the nodes have chosen at present. For a file, these leave out the
+        //    links of nodes that are down.
         //
-        // - The protocol is a file.
-        // - The protocol has a built-in topology `t` (its routing is `.own(t)`), and the scenario
-        //   has that same topology. For example, `hub` runs on a star, and its links show which
-        //   node is the hub at present. With any other topology in the scenario, the map keeps that
-        //   topology.
+        // A protocol may also be made for one topology `t`; its routing is then `.own(t)`. The
+        // protocol `hub`, for example, is made for a star. Its links are drawn only if the
+        // scenario's topology is a star too.
         guard let chosenLinks = snapshot.protocolState.links else { return }
         let runsOnOwnTopology = broadcastProtocol.routing == .own(current.overlay)
         if runsOnOwnTopology || isProtocolFile { snapshot.neighbors = chosenLinks }
@@ -105,6 +104,9 @@ extension SimulatedCluster: WatchedCluster {
         let spreadsSinceChange = newestFirst.lazy.map(ValueID.init)
             .filter(ledger.isAccepted).map(ledger.spread).prefix { $0.acceptedAt >= lastChange }
 
+        // The monitor gets two lists of values. `recentValues` are the newest values, which the
+        // snapshot itself lists. `values` is a longer history for statistics, computed on demand.
+        // It runs from the newest value back to the last change of settings.
         var cluster = simulation.monitored(nodes)
         cluster.recentValues = snapshot.recentValues
         cluster.isOnItsWay = { states.state(of: $0) == .inFlight }

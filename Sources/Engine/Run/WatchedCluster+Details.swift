@@ -59,16 +59,17 @@ extension WatchedCluster {
             return isHeldUp ? .counted : .spreading
         }
 
-        // `traffic` covers either the whole run, or the time since the last change of settings.
+        // `mean` divides the messages by the number of values, and its two flags decide that
+        // number. With `isSinceChange`, the values from before the last change of settings are left
+        // out. With `isOver`, each requested broadcast counts, even if no node accepted it.
         var cost = watchLog.costs.mean(
             of: traffic, isSinceChange: start > .zero, isOver: phase == .finished,
             hasSpread: { status(of: $0).hasSpread })
 
-        // `cost` now has the messages per value. Its `redundantCount`, the redundant copies per
-        // value, is optional: if it stays nil, the metric `settled-duplicates` divides all copies
-        // by all values. That is misleading if values come one at a time. With one finished value
-        // and one that has just begun, it gives half the true figure. So in that case, set a figure
-        // without such new values.
+        // Suppose that values come one at a time, and that the first has caused 40 redundant
+        // copies. When the second begins, the mean over all values drops to 40 / 2 = 20. To avoid
+        // that drop, give such a run a mean that leaves out the new value. Other runs leave
+        // `redundantCount` nil, and the dashboard then uses the mean over all values.
         let doValuesComeSingly = !current.workload.isConcurrent
         if phase == .operating, doValuesComeSingly {
             cost?.redundantCount = settledRedundantCount(of: traffic, status: status)
@@ -85,13 +86,12 @@ extension WatchedCluster {
         // taken out of the totals, and so counts even if it is still spreading.
         let log = watchLog.redundancy
 
-        // A spreading value is unsettled. So is the newest value, even if its status is `.counted`,
-        // because redundant copies keep arriving after the last node has a value. It settles when
-        // the next value begins. `newestOfClients` is that newest value, even if the user has
-        // broadcast it by hand.
+        // A spreading value is unsettled. Redundant copies also keep arriving after the last node
+        // has a value. So while the clients broadcast, the newest value stays unsettled until the
+        // next value begins. That holds whether a client or the user has broadcast it.
         //
-        // If the clients are off (a `rate` of 0), no next value is due. The newest value then
-        // settles as soon as it has spread.
+        // If the clients are off (a `rate` of 0), no next value is due. `newestOfClients` is then
+        // nil, and the newest value settles as soon as it has spread.
         let doClientsBroadcast = current.workload.rate > 0
         let newestOfClients = doClientsBroadcast ? log.newestValues.last : nil
         let unsettled = log.newestValues.map(ValueID.init).filter { value in

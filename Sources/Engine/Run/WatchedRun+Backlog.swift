@@ -1,5 +1,5 @@
-/// The values of a period (the part of a run between two changes of settings) that have met neither
-/// a fault nor such a change so far.
+/// The *undisturbed* values of a period: those that have met neither a fault nor a change of
+/// settings so far. A *period* is a part of a run that ends when the settings or the load change.
 package struct UndisturbedValues: Hashable, Sendable {
     /// The number of these values, complete or not.
     package fileprivate(set) var count: Int
@@ -13,8 +13,9 @@ package struct UndisturbedValues: Hashable, Sendable {
 /// arrival of one value at one node, and a `Backlog` counts the deliveries that have not happened.
 /// A value is *complete* once every live node holds it.
 ///
-/// The missing deliveries of a value nest as follows. If the value has stopped for good, the
-/// backlog shows them all as never to happen instead.
+/// A fault may block the normal route to a node, but leave another way open. The delivery is then
+/// on a *detour*. The missing deliveries of a value nest as follows. If the value has stopped for
+/// good, the backlog shows them all as never to happen instead.
 ///
 ///     lacking: the live nodes that do not hold the value
 ///     ├─ not delayed by any fault                          shown as under way
@@ -36,8 +37,9 @@ extension WatchedRun {
 
         // Adds `lackingCount` missing deliveries of `value`, which include all its delayed ones.
         func add(_ value: IncompleteValue, lackingCount: Int) {
-            // A detour needs a fault that still lasts. Once the faults have ended, each delayed
-            // delivery shows as held up until it happens, even if a message is already bringing it.
+            // A delayed delivery is on a detour if the value can reach its node despite the faults.
+            // Detours are counted only while a fault is in the way. So when the faults end, a
+            // delivery on a detour changes from under way to held up, until it happens.
             let reachable =
                 hasObstacles ? snapshot.valueStates.reachableNodes(of: value.entry) : NodeSet()
             let detourCount = value.delayedNodes.intersection(reachable).count
@@ -62,13 +64,15 @@ extension WatchedRun {
     package func undisturbedValues(of period: RunPeriod, in snapshot: ClusterSnapshot)
         -> UndisturbedValues
     {
-        // 1. The complete values. The period has already summed up those that were undisturbed.
+        // 1. The complete values. The period has already summed up the undisturbed ones in
+        //    `timely`. Its name for a complete, undisturbed value is a *whole* value.
         let completeCount = period.timely.propagation.count
         let latenciesOfComplete = period.timely.deliveriesOfWholeValues
         var undisturbed = UndisturbedValues(count: completeCount, deliveries: latenciesOfComplete)
 
-        // 2. The incomplete values. Those that began under earlier settings were still spreading
-        //    when the settings changed, so they are disturbed. Look only at the later ones.
+        // 2. The incomplete values. If the settings have changed since `period`, its incomplete
+        //    values have met that change, and `candidates` is empty. A new load does not count as
+        //    such a change.
         let latenciesByValue = cluster.measurements.undisturbedLatencies
         let valuesOfPresentSettings = cluster.measurements.periods.firstValueOfSettings..<Int.max
         let candidates = period.values.clamped(to: valuesOfPresentSettings)
@@ -123,7 +127,9 @@ extension WatchedRun {
 }
 
 extension ClusterSnapshot {
-    /// True if a cut, a paused node or a crashed node is in the way of values.
+    /// True if a cut (a fault that blocks links), a paused node or a crashed node is in the way of
+    /// values. A paused node is live, so values must still reach it. A crashed node need not get
+    /// any value, so a crash counts only if it blocks one.
     package var blocksDeliveries: Bool {
         !blockedLinks.isEmpty || nodeStates.contains(.paused)
             || valueStates.incomplete.contains { $0.state == .blocked(by: .crash) }

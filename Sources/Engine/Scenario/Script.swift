@@ -30,16 +30,20 @@ package struct Script: Hashable, Sendable {
     /// The number of events after which the run stops, even if more are due at its `end`; nil to
     /// run them all. A stored session may have ended between two events of one instant.
     package var lastEventCount: Int?
-    /// The time of the last command, if the run may rely on there being no later one; otherwise
-    /// nil.
+    /// The time after which the run may treat the faults of commands as permanent; nil if the
+    /// script allows no such time.
     ///
-    /// Some runs wait until every node that can still get a value has it. Such a run needs to know
-    /// that no later command will heal a fault (see `hasFinalScriptedFaults`).
+    /// After `kill 30%@0s` as the last command, no command will restart those nodes. Once the clock
+    /// has passed this time (`areCommandsOver`), the run need not wait for them, and may end
+    /// sooner.
     ///
-    /// The initializer sets the time of the last step, or nil if the script has an `end`. A session
-    /// of the dashboard is saved with an `end`. Its user could have healed a fault at any time, so
-    /// its replay must not rely on a last command either. The code that loads a stored run may
-    /// reset this, for example to nil if the original run did not rely on it.
+    /// A live session of the dashboard has to wait, because its user could still heal the fault.
+    /// The replay of that session must wait just as long, although all its commands are known. Such
+    /// a session is saved with an `end`. So the initializer sets nil if there is an `end`, and
+    /// otherwise the time of the last step.
+    ///
+    /// A replay must follow the original run in this. `RunFile` therefore sets nil when it loads a
+    /// session that did not treat its faults as permanent.
     package var finalCommandTime: Instant?
 
     package init(_ text: String, lines: [String] = [], steps: [Step], end: Instant?) {

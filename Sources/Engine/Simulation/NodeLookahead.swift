@@ -5,8 +5,9 @@
 ///
 /// It works on the imitation of Maelstrom's network. There, a message enters the `Inbox` of its
 /// receiver as soon as it is sent. An inbox without messages is *idle*. A *busy* inbox has taken
-/// one message, which it will deliver at its `wakeTime`, and which no other can overtake. So that
-/// node's next message is known, whatever other nodes do.
+/// one message, and sleeps until it delivers that message at its `wakeTime`. All other messages
+/// wait meanwhile, even those with a shorter latency. So that node's next message is known,
+/// whatever other nodes do.
 ///
 /// The methods take the simulation as `inout` only to avoid copying it.
 struct NodeLookahead: Sendable {
@@ -17,8 +18,9 @@ struct NodeLookahead: Sendable {
     /// `announceEvent` could pass it on to the runner.
     private var predictedTimes: [Instant] = []
     /// The time of the next command or other event that may change any node, such as a fault. Only
-    /// earlier events are announced. It starts at zero, and is renewed when the clock has passed
-    /// it. A fault that is queued in the meantime can at worst make a prediction wrong.
+    /// earlier events are announced. It is renewed when the clock has passed it. It starts at zero,
+    /// so announcements begin only after time zero. A fault that is queued between two renewals can
+    /// at worst make a prediction wrong.
     private var horizon = Instant.zero
     /// The simulation's `eventCount` at which all nodes are looked at again.
     private var nextSweep = 0
@@ -39,15 +41,13 @@ struct NodeLookahead: Sendable {
             predictedTimes = Array(repeating: .zero, count: nodes.all.count)
         }
 
-        // No message is on its way to a node with an idle inbox. Its next input is therefore a
-        // client's next request, or a message that has yet to be sent. Such a message takes at
-        // least `shortestTrip`, since this network may deliver a millisecond early, as Maelstrom's
-        // does:
+        // The timer of a node with an idle inbox can be predicted if no input can come before it.
+        // That input would be a client's next request, or a message that has yet to be sent. This
+        // network may deliver 1 ms early, as Maelstrom's does. So with a constant latency of 100
+        // ms, no new message arrives before now + 99 ms.
         //
-        //     constant latency of 100 ms   no such message arrives before now + 99 ms
-        //     no constant latency          assume 0 ms, which gives now - 1 ms
-        //
-        // No timer precedes now - 1 ms, so in the second case nothing is announced for idle nodes.
+        // Without a constant latency, a new message may arrive at once, so no timer of an idle node
+        // is safe to predict. `shortestTrip` is then -1 ms, which rules out all such timers.
         let shortestTrip = (simulation.network.constantLatency ?? .zero) - .milliseconds(1)
         let earliestNewInput = min(
             simulation.now + shortestTrip, simulation.nextOperation ?? .distantFuture)
@@ -97,8 +97,8 @@ extension Simulation {
         guard let file = current.broadcastProtocol.traits.file else { return false }
 
         // Announced events are computed out of order, which a handler with side effects would
-        // notice. A file with `hasLegacyCopying` may have such effects too, because changing a
-        // global variable is not an error there.
+        // notice. A file with `hasLegacyCopying` runs under the looser rules of version 0.8.0.
+        // Those let a handler change a global variable, which is a side effect.
         let mayHaveSideEffects = file.declarations?.hasSideEffects ?? true
         let needsOrder = mayHaveSideEffects || file.hasLegacyCopying
 
@@ -133,9 +133,11 @@ extension Simulation {
         if !isTimer {
             guard let queued = inboxes[node.index].taken?.message, !queued.isRequest else { return }
             let content = messages.content(queued.content)
-            // A message calls a handler once for each value that is new to the node, but a forecast
-            // describes exactly one call. So announce only a single new value, or a control message
-            // (a message of the protocol's own, such as a request).
+            // A forecast describes one call of a handler. Two kinds of message are announced:
+            //
+            // - A message with a single value, if that value is new to the node.
+            // - A control message: a message of the protocol's own, such as a request. Its handler
+            //   gets all the values of the message in one call.
             let callsOneHandler =
                 if let value = queued.content.value {
                     !holdings.contains(value, at: node)

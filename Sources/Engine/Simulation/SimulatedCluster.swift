@@ -15,8 +15,8 @@ struct SimulatedCluster: Sendable {
     private(set) var simulation: Simulation
     private(set) var nodes: SimulatedNodes
     private let scriptedCommands: [ScriptedCommand]
-    /// The course of the script so far. It has one event count for each command that has been
-    /// given.
+    /// The course of the script so far. Each command that is given appends one entry to
+    /// `eventCounts`, so the length of that list is the number of commands given.
     private var scriptProgress = ScriptResult()
     /// The time of the script's next command, or of its end; `.distantFuture` if there is neither.
     private var nextCommandTime = Instant.distantFuture
@@ -102,6 +102,7 @@ struct SimulatedCluster: Sendable {
         guard simulation.phase != .finished else { return false }
 
         while true {
+            // `convergence` holds the protocol's monitor, and the time of its next sample.
             let nextSample = simulation.convergence.nextSample
             if simulation.step(until: min(limit, min(nextCommandTime, nextSample)), &nodes) {
                 break
@@ -128,9 +129,10 @@ struct SimulatedCluster: Sendable {
 
     /// Handles all events that are due at `instant` or before, and moves the clock there.
     ///
-    /// There are three ways to handle events. Each takes the events that the previous way has left.
+    /// The three loops below handle the events. A run of a built-in protocol that has neither a
+    /// script nor samples goes straight to the third, which is the fastest.
     mutating func run(until instant: Instant) {
-        // 1. A protocol file looks ahead. This handles all due events, and leaves none for 2 and 3.
+        // 1. A protocol file looks ahead. This loop handles all due events.
         //    An observed run skips this, because on the dashboard a command may come at any time.
         if !simulation.isObserved,
             let runner = simulation.current.broadcastProtocol.traits.file?.runner
@@ -138,14 +140,14 @@ struct SimulatedCluster: Sendable {
             runWithLookahead(by: runner, until: instant)
         }
 
-        // 2. The cluster's own `step` takes samples and gives commands, which way 3 does not. Use
-        //    it while a sample is due, or while the script has anything left, however far ahead.
+        // 2. The cluster's own `step` also takes samples and gives commands. Use it until no sample
+        //    is due before `instant`, and the script has neither a command nor its end left.
         while simulation.convergence.nextSample < instant || nextCommandTime < .distantFuture {
             guard step(until: instant) else { break }
         }
 
-        // 3. Only the simulation's events remain. `allowsFastFlood` lets it deliver many messages
-        //    of a flood in a single step, which is faster.
+        // 3. Once loop 2 has no such work left, the simulation can handle the remaining events
+        //    alone. `allowsFastFlood` lets it deliver many messages of a flood in a single step.
         while simulation.phase != .finished {
             guard simulation.step(until: instant, allowsFastFlood: true, &nodes) else { break }
         }
@@ -223,8 +225,9 @@ struct SimulatedCluster: Sendable {
     /// five events at 3 s. This method is then called at 2.999999 s, the `lastWholeInstant`, and
     /// runs just those two events.
     private mutating func stopAtEnd(of script: Script) {
-        // Only a stored session has a `lastEventCount`. Clear `nextCommandTime` first, or the steps
-        // of `run` would find the script's end due again, and call this method once more.
+        // Only a stored session has a `lastEventCount`. `run` calls `step`, and `step` calls this
+        // method whenever the script's end is due. So clear `nextCommandTime` first, to avoid an
+        // endless recursion.
         if let end = script.end, let lastEventCount = script.lastEventCount {
             nextCommandTime = .distantFuture
             run(to: end, eventCount: lastEventCount)
@@ -239,12 +242,14 @@ struct SimulatedCluster: Sendable {
     // MARK: Protocol files
 
     /// Handles the events of a protocol file. A round trip to Python is slow, so between the steps
-    /// `lookahead` tells the `runner` of coming events, which it can compute several at a time. It
-    /// combines two ways to do so:
+    /// `lookahead` predicts coming events. The `runner` computes several of them in one trip, and
+    /// keeps the results until the events happen. There are two ways to predict:
     ///
-    /// - `prefetch` passes on the coming events of the whole cluster, when `update` asks for that.
-    /// - In between, `update` itself passes on the next event of single nodes. Those may be
-    ///   computed out of order, which not every run allows (`allowsNodeLookahead`).
+    /// - `prefetch` finds the coming events of the whole cluster, in a dry run on a copy of it.
+    ///   `update` returns true when it is time for that.
+    /// - In between, `update` reads the next event of single nodes from their timers and inboxes.
+    ///   Those events may be computed out of order. That is safe only if the handlers have no side
+    ///   effects, which is one condition of `allowsNodeLookahead`.
     private mutating func runWithLookahead(by runner: any ProtocolRunner, until instant: Instant) {
         let allowsNodeLookahead = simulation.allowsNodeLookahead
         while step(until: instant) {
@@ -285,6 +290,8 @@ extension SimulatedCluster {
 
     /// Stops the cluster's own requests, apart from the final reads.
     mutating func dismissClients() {
+        // A request can come from three sources: the schedule of values that are sent one at a time
+        // (`pacer`), the next queued request, and a request that waits for a free client.
         simulation.pacer = nil
         simulation.nextOperation = nil
         simulation.isOperationOverdue = false

@@ -49,8 +49,10 @@ extension Simulation {
         }
         faults.removeAll(where: \.isEmpty)
 
-        // As at every change of faults, refresh the links that values normally take, which the
-        // protocol may have changed. The dashboard tells from them which deliveries are late.
+        // The dashboard marks the deliveries that a fault delays. For that it needs the *routes*,
+        // the links that values take while nothing goes wrong. A protocol may choose new links at
+        // any time, without a change of settings. So read the routes anew whenever the faults
+        // change.
         updateRoutes(of: nodes)
         applyNodeFaults(&nodes)
     }
@@ -94,10 +96,12 @@ extension Simulation {
 
     /// Times the operations by the current workload. The wait for the next operation begins now.
     private mutating func adoptWorkload() {
-        // There is a pacer only if values are sent one at a time. A new pacer assumes the start of
-        // a run, so tell it to wait from now on for its first value, and how many nodes are live.
+        // A *pacer* schedules values that are sent one at a time. It is nil for other workloads.
         pacer = ValuePacer(current)
+        // A new pacer assumes the start of a run, so let its wait begin now.
         pacer?.postpone(at: now)
+        // A pacer may wait until its latest value has reached all live nodes. So it counts the live
+        // nodes, and the holders of that value. A new pacer has no latest value yet, and counts 0.
         pacer?.count(outages.states, holdings)
         clients.setRate(current.workload.rate, at: now)
 

@@ -3,6 +3,10 @@
 /// One simulation hosts all nodes, so each call refers to `actingNode`, the node whose code is
 /// running. `stores` is empty unless the nodes are durable, that is, keep their clients' values
 /// through a crash.
+///
+/// `scenario` has the settings with which the run began. `current` has the present settings, which
+/// commands may have changed since. The properties that read `scenario` keep their values for the
+/// whole run.
 extension Simulation: NodeHost {
     // MARK: Values and settings
 
@@ -14,7 +18,9 @@ extension Simulation: NodeHost {
         stores.isEmpty ? nil : stores[actingNode.index].sequenceNumbers[value]
     }
 
-    /// Returns true, for "stored". `serve` has already simulated the time that this takes.
+    /// Stores a client's value if the nodes are durable, and otherwise does nothing. Returns true,
+    /// for "no error", because a simulated write cannot fail. The time for the write has already
+    /// passed: the simulation has delayed the client's request by `storingTime`.
     mutating func store(_ value: ValueID, _ request: RequestID) -> Bool {
         if !stores.isEmpty { stores[actingNode.index].append(value) }
         return true
@@ -47,8 +53,11 @@ extension Simulation: NodeHost {
         if let deadline { queue.insert(.timer(actingNode, timer), at: max(now, deadline)) }
     }
 
+    /// Tells a client that its broadcast was accepted.
     mutating func acknowledge(_ request: RequestID) { complete(request, at: actingNode) }
 
+    /// Replies to a client's read. `request` identifies the operation, so `complete` serves for
+    /// both kinds of reply.
     mutating func answer(_ request: RequestID) { complete(request, at: actingNode) }
 
     // MARK: Connections and membership
@@ -60,6 +69,8 @@ extension Simulation: NodeHost {
             && !network.isCut(from: node, to: actingNode)
     }
 
+    /// Returns true if the connection to `node` has closed since `connectionVersion` was `version`.
+    /// That counter rises when links or the states of nodes change.
     func hasLostConnection(to node: NodeID, since version: Int) -> Bool {
         connectionHistory.hasClosed(from: actingNode, to: node, since: version)
     }
@@ -76,6 +87,8 @@ extension Simulation: NodeHost {
         stream(content, from: actingNode, to: destination)
     }
 
+    /// Records a *verdict* of the acting node's failure detector: it now believes that `node` has
+    /// `status`, such as dead. `effort` has the counts from which the run's work is estimated.
     mutating func note(_ status: MemberStatus, of node: NodeID) {
         effort.verdictCount += 1
         record(.believed(actingNode, status, of: node))

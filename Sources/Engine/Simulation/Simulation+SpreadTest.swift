@@ -71,12 +71,15 @@ extension Simulation {
 
         // Only rounds of the dissemination rule itself count here, not those of anti-entropy.
         let hasRounds = current.broadcastProtocol.rule.roundInterval != nil
-        // A node that gossips in rounds may stop only when replies tell it to. An *isolated* node,
-        // one that can reach no running peer, gets no replies. If the faults will never end
-        // (`areFaultsFinal`), that node would send for ever, so the run must not wait for it.
+        // A node that gossips in rounds may stop only when replies tell it to. Under faults that
+        // will never end (`areFaultsFinal`), it may get no replies, and send for ever. The run then
+        // ignores two things, each in one of the tests below:
+        //
+        // 1. The later rounds of an *isolated* node, one that can reach no running peer.
+        // 2. The messages to nodes that are down or paused, whoever has sent them.
         let ignoresFailedPeers = hasRounds && areFaultsFinal
 
-        // Between two rounds nothing is in flight, although nodes may have more to send.
+        // 1. Will a node send in a later round? It may, even if nothing is in flight now.
         if hasRounds {
             for index in live where nodes.all[index].unsent.contains(value) {
                 let isIsolatedForGood = ignoresFailedPeers && !canReachPeer(NodeID(index))
@@ -84,11 +87,11 @@ extension Simulation {
             }
         }
 
+        // 2. Is a message in flight?
         let inFlight = messagesInFlight().messages
         guard ignoresFailedPeers else { return inFlight.isEmpty }
-        // An isolated node goes on sending, so ignore the messages to nodes that are down or
-        // paused. Only the receiver is tested here, not the link. A message over a cut link to a
-        // running node therefore delays the verdict for as long as it is in flight.
+        // A receiver that is down or paused for good will never handle its message. A message to a
+        // running node counts while it is in flight, even if its link is cut.
         return inFlight.allSatisfy { outages.isStopped($0.message.destination) }
     }
 }

@@ -2,7 +2,8 @@
 /// conclusions. There are two sources: the messages in flight, and the nodes' *plans*, which are
 /// the values that they will send on a timer (`PlannedSend`).
 ///
-/// Each value keeps its strongest sign as its state: in flight, waiting, or blocked by a fault.
+/// Each value keeps its strongest sign as its state. From strongest to weakest, the signs are: in
+/// flight, waiting for a timer, and blocked by a fault.
 ///
 /// The *holders* of a value are the nodes that have it. A *cut* is a fault that blocks links. A
 /// *protocol file* is a protocol in Python, whose reactions cannot be foreseen.
@@ -94,11 +95,12 @@ final class ValueEvidence {
             runsProtocolFile && named.isEmpty && content.valueCount == 0
         let mayBringAnyValue = content.kind == .request || isFileMessageWithoutValues
 
-        // The survey declares a value stopped if no message, plan or repair can spread it. This
-        // reply might spread it, but is not in flight yet, so the flag stands in for the reply. It
-        // is set even if the message is blocked. A protocol that repairs losses needs no flag,
-        // because the survey considers its repair anyway. (A request can be in flight without a
-        // repair, if the user has just switched anti-entropy off.)
+        // The reply to such a message is not in flight yet, so the survey could wrongly declare a
+        // value stopped. `hasUnforeseeableSends` prevents that. A blocked message counts too, since
+        // it may still be answered, for example when its paused receiver resumes.
+        //
+        // If the protocol repairs losses, the survey already allows for such replies. But a request
+        // can outlast the repair, if the user has just switched anti-entropy off.
         let isCoveredByRepair = protocolInUse.repairsLosses
         if mayBringAnyValue && !isCoveredByRepair { hasUnforeseeableSends = true }
     }
@@ -157,12 +159,14 @@ final class ValueEvidence {
         }
     }
 
-    /// Adds the evidence of one plan of `node`. For each value, every receiver that lacks it gives
-    /// one of three signs. A value that is both blocked and waiting counts as waiting.
+    /// Adds the evidence of one plan of `node`. For each value, every receiver that lacks it leads
+    /// to one of three results:
     ///
     /// - A fault is in the way: the value is blocked.
     /// - The plan skips that receiver for now: the value joins `valuesForSkippedPeers`.
     /// - Otherwise the plan will bring it there: the value is waiting.
+    ///
+    /// Waiting is a stronger sign than blocked, so one open way outweighs any blocked ones.
     private func addPlan(_ plan: PlannedSend, of node: NodeID, isPaused: Bool) {
         let destination = destination(of: plan, at: node)
         let waiting = ValueState.waiting(for: plan.event)
@@ -178,7 +182,8 @@ final class ValueEvidence {
         }
 
         for index in plan.values.compactMap(entries.index(of:)) {
-            // The best that this plan can show is `waiting`, so it may have nothing to add.
+            // This plan cannot improve on a value that is in flight, or already waits for the same
+            // event.
             let knownState = entries[index].state
             if knownState == .inFlight || knownState == waiting { continue }
 
@@ -217,8 +222,9 @@ final class ValueEvidence {
             return .unlisted
         }
 
-        // The protocol keeps its own list of peers, so add the skipped ones explicitly. A node that
-        // appears twice merely gives the same sign twice.
+        // The protocol follows the topology, so the neighbours may get the values. A skipped peer
+        // need not be among them: in a mesh, a node also sends back over a one-way link that leads
+        // to it. A node in both lists merely gives the same sign twice.
         return .nodes(simulation.links.neighbors(of: node) + plan.skippedPeers)
     }
 

@@ -77,9 +77,9 @@ final class ValueReach {
         }
     }
 
-    /// Answers whether a message of one of the `holders` can reach another node. This uses the test
-    /// of parts, or the test of pairs under a one-way cut. A wrong yes of the parts is left
-    /// unchecked, because the survey acts only on a no.
+    /// Answers whether a message of one of the `holders` can reach another node. Under a one-way
+    /// cut, direction matters, so the test of pairs answers. Otherwise the test of parts answers
+    /// alone, and a yes can be wrong.
     func canPush(from holders: NodeSet) -> Answer {
         guard hasOneWayCut else { return Answer(hasMixedGroup(in: parts, holders: holders)) }
         return examinePairs(across: holders, cache: &pushAnswers) { senderIsHolder, _ in
@@ -119,8 +119,13 @@ final class ValueReach {
     /// node. The protocol must have such a repair (`repairsLosses`). The usual one is anti-entropy,
     /// a periodic exchange with random peers.
     ///
-    /// On a yes, the survey tells the user that the value waits for its repair. So unlike
-    /// `canPush`, this method checks a doubtful yes of the parts with the test of pairs.
+    /// On a yes, the survey tells the user that the value waits for its repair, so a wrong yes
+    /// would mislead. The steps below therefore choose the test as follows:
+    ///
+    ///     the direction of links matters                     the pairs answer
+    ///     the parts say no                                   no
+    ///     the parts say yes, with a cut and a stopped node   the pairs may overrule them
+    ///     the parts say yes otherwise                        yes
     func canExchange(from holders: NodeSet) -> Answer {
         // 1. The `parts` ignore the direction of links, which decides who can begin an exchange. If
         //    direction matters, only the pairs can answer.
@@ -152,9 +157,10 @@ final class ValueReach {
             return canRepairWithoutAntiEntropy(from: holders)
         }
 
-        // Memberlist has an exchange of its own, over TCP. `exchangesValues` is true if
-        // anti-entropy uses that exchange. A TCP connection needs both directions of the link. All
-        // nodes have the same settings, so the first node stands for them.
+        // Memberlist has an exchange of its own, over TCP, which needs both directions of the link.
+        // `exchangesValues` is true if anti-entropy uses that exchange. It does so only in the mode
+        // `.pushPull`, so the other modes need no connection. All nodes have the same settings, so
+        // the first node stands for them.
         let needsConnection = cluster.nodes.all.first?.member?.gossip.exchangesValues == true
         // Some protocols push their values to a peer that does not answer their summary (a
         // version vector).
@@ -179,11 +185,13 @@ final class ValueReach {
     /// Answers `canExchange` for a protocol that repairs losses, as that method requires, but not
     /// by anti-entropy. There are two: push-sum and the hub.
     private func canRepairWithoutAntiEntropy(from holders: NodeSet) -> Answer {
-        // Push-sum computes an average (its `goal`), and repairs by pushing again in each round.
+        // Push-sum is the only protocol with a `goal`: it computes an average. It repairs by
+        // pushing again in each round.
         let isPushSum = protocolInUse.traits.goal != nil
         if isPushSum { return canPush(from: holders) }
 
-        // The hub repairs through the node that is its leader, which the links do not reveal.
+        // That leaves the hub. It repairs through its leader, and the links do not show which node
+        // that is.
         return .unknown
     }
 
@@ -196,8 +204,9 @@ final class ValueReach {
         let canSpreadWithinSide = hasMixedGroup(in: splitBrainSides, holders: holders)
         if canSpreadWithinSide { return nil }
 
-        // In the legacy model of memberlist, which is kept to replay old runs, nodes exchange
-        // values even with the nodes that they have declared dead.
+        // Old runs are replayed with a legacy model of memberlist. There, nodes exchange values
+        // even with the nodes that they have declared dead, so a split brain confines no value. All
+        // nodes have the same settings, so the first node stands for them.
         guard let member = cluster.nodes.all.first?.member, !member.gossip.isLegacy else {
             return nil
         }

@@ -87,8 +87,8 @@ final class ValueSurvey {
         // 1. A message is on its way.
         if apparentState == .inFlight { return .inFlight }
 
-        // 2. A node plans to send the value. That is futile if a fault keeps the messages of all
-        // holders from the others.
+        // 2. A plan is set to bring the value to a node that lacks it. That is futile if a fault
+        //    keeps the messages of all holders from the others.
         let others = spread.holders.complement(nodeCount: nodes.count)
         if case .waiting = apparentState {
             if reach.canPush(from: spread.holders) == .no, let obstacle = obstacle(before: others) {
@@ -100,8 +100,9 @@ final class ValueSurvey {
         // 3. The protocol's repair may spread the value without any plan.
         if let state = stateUnderRepair(holders: spread.holders, others: others) { return state }
 
-        // 4. A plan skips a reachable peer that lacks the value, but may include it by the time the
-        //    timer fires. (GossipSub chooses its receivers from a changing set.) The value may thus
+        // 4. A plan has the value, but at present skips the reachable peers that lack it. Such a
+        //    plan does not make the value `.waiting`, so rule 2 has not applied. But GossipSub, for
+        //    example, may choose a skipped peer by the time its timer fires. So the value may
         //    spread, even if rule 5 would find another of its paths blocked.
         if evidence.valuesForSkippedPeers.contains(spread.value) { return .unknown }
 
@@ -136,8 +137,10 @@ final class ValueSurvey {
         return protocolInUse.antiEntropy != nil ? .antiEntropy : .hubLeader
     }
 
-    /// Returns the state of a value that only the protocol's repair can spread; nil if the repair
-    /// never will.
+    /// Returns the state of a value that only the protocol's repair can spread.
+    ///
+    /// Nil means that no repair will spread the value, so the caller goes on to its next rule.
+    /// `.unknown` is a final state: the repair may or may not spread the value.
     private func stateUnderRepair(holders: NodeSet, others: NodeSet) -> ValueState? {
         guard let repair = repairKind, !holders.isEmpty else { return nil }
 
@@ -150,6 +153,7 @@ final class ValueSurvey {
 
         // Can the repair get from a holder to any other node?
         switch reach.canExchange(from: holders) {
+        // `reach` cannot tell, for example because the cluster is too large to examine.
         case .unknown:
             return .unknown
 
@@ -163,8 +167,9 @@ final class ValueSurvey {
         case .yes:
             if isUnpredictable(repair, holders: holders) { return .unknown }
 
-            // The links are open, but a split brain has to end first. Its state is `.waiting` or
-            // `.unknown` here: `.splitBrain` has led to one of the returns above.
+            // The links are open, but a split brain has to end first. `splitBrainState` cannot be
+            // `.splitBrain` here. Without unforeseeable sends, `isSplitForGood` has caught that
+            // state. With them, `isUnpredictable` was true.
             if let splitBrainState { return splitBrainState }
             return .waiting(for: spreadsByExchanges ? .round : .antiEntropy)
         }

@@ -42,8 +42,9 @@ extension ChangeDetector {
 
         switch change.kind {
         case .topology(let topologies):
-            // `topologies` has the old and the new topology. Its `origin` is the node from which
-            // the worse of the two is slowest, so a value from there shows the difference best.
+            // Each topology has a node from which a value spreads most slowly. `topologies.origin`
+            // is that node for the slower of the old and the new topology. A value from there shows
+            // their difference best.
             var shown = latestBroadcast ?? firstValue(since: start, from: topologies.origin)
 
             // Playback pauses for a wholly new topology, but not for an edit such as an added link.
@@ -86,21 +87,19 @@ extension ChangeDetector {
 
     // MARK: Broadcasts
 
-    /// The demonstration of the run's first value; nil unless that value starts in the corner of a
-    /// grid, plays in slow motion, and no other command has followed.
+    /// The demonstration of the run's first value; nil unless the dashboard has moved its origin to
+    /// the corner of a grid, it plays in slow motion, and no other command has followed.
     ///
-    /// This is the opening of the dashboard. Playback pauses on the finished flood, because the
-    /// user's next topology will be compared with this grid. Such a comparison floods both
-    /// topologies from the worse one's slowest origin. If the grid is worse, that is its corner,
-    /// so the control run of the comparison is the flood that the user has just watched.
+    /// This is the opening of the dashboard. The user's next topology will be compared with this
+    /// grid. So playback pauses on the finished flood, to let the user read the grid's result.
     private var openingDemonstration: Demonstration? {
         let scenario = run.scenario
         let isSlowMotion = !state.clock.speed.isAtLeastRealTime
         guard commands.count == 1, isSlowMotion else { return nil }
 
-        // `firstBroadcast` is the default, from the usual origin. `openingBroadcast` is the one
-        // that the dashboard really sends. The two differ only if the dashboard has moved the
-        // origin to the corner of a grid.
+        // By default, a run begins with a broadcast at its usual origin (`firstBroadcast`). On a
+        // plain grid, the dashboard begins in the corner instead (`openingBroadcast`). If the usual
+        // origin is already that corner, the two are equal, and there is no demonstration.
         let opensInCorner = scenario.openingBroadcast != scenario.firstBroadcast
         guard opensInCorner, commands.first?.liveCommand == scenario.openingBroadcast else {
             return nil
@@ -115,8 +114,9 @@ extension ChangeDetector {
     /// A broadcast that the dashboard adds to a command counts as the user's. The broadcast with
     /// which the run opens does not, and neither do those scripted by a lesson or a race.
     private var latestBroadcast: Demonstration? {
-        // `commandCount` ends with the intervention's own commands. An added broadcast follows them
-        // in the list, so it is kept even though it has the same time.
+        // `commandCount` is the number of commands up to and including the intervention. If the
+        // dashboard has added a broadcast to the intervention, it comes next, and so is not
+        // dropped.
         let commandsSinceChange = commands.dropFirst(survey.lastIntervention.commandCount)
         for entry in commandsSinceChange.reversed() {
             guard case .broadcast(let origin) = entry.liveCommand, cluster.isByUser(entry) else {

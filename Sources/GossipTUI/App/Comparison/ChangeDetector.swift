@@ -61,12 +61,14 @@ struct ChangeDetector {
 
     /// The change to compare, and the value for the map to follow.
     ///
-    ///     last intervention        the change to compare
-    ///     a setting                that setting
-    ///     a partition              that partition
-    ///     a healing                that healing, and later a setting made during the partition
-    ///     another fault            none
-    ///     the end of such a fault  the latest setting, unless a fault has begun since
+    ///     last intervention        its kind       the change to compare
+    ///     a setting                .settings      that setting
+    ///     a partition              .cutOrHealing  that partition
+    ///     a healing                .cutOrHealing  it, then a setting made during the partition
+    ///     another fault            .otherFault    none
+    ///     the end of such a fault  .otherFault    the latest setting, if no fault has begun since
+    ///
+    /// After a fault or its end, `comparedAfterFault` decides whether a setting is compared.
     ///
     /// A partition or a healing is compared only if `isPlainPlayground`. A comparison that the user
     /// has closed is not shown again.
@@ -108,11 +110,12 @@ struct ChangeDetector {
 
     // MARK: After a fault
 
-    /// Returns the change to compare when the last intervention has begun or ended a fault: a
-    /// setting that has outlasted the fault, or else `partition`.
+    /// Returns the change to compare when the last intervention has begun or ended a fault. That is
+    /// the latest setting if its comparison should come back, and otherwise `partition`.
     ///
-    /// Here and below, `partition` is the change that the last intervention has made: a partition,
-    /// or the healing of one. It is nil for any other fault.
+    /// Here and below, `partition` is `latestChange`, the intervention's own change. Of all faults
+    /// only a partition has such a change, both when it begins and when it heals. For other faults,
+    /// `partition` is nil.
     private func comparedAfterFault(partition: LatestChange?, isBeingRepaired: Bool)
         -> LatestChange?
     {
@@ -144,12 +147,12 @@ struct ChangeDetector {
     /// Returns true if the latest partition had already begun when `setting` was changed.
     private func wasMadeDuringCut(_ setting: SettingChange) -> Bool {
         guard let cutStart = run.latestPartition?.periodSinceCut.start else { return false }
+        // The setting has the later time, so the cut came first, whatever faults have followed.
         if setting.start > cutStart { return true }
 
-        // While the clock is paused, a setting and a cut get the same time, so the order of the
-        // commands must decide. The cut came first if no fault has begun since the setting. This
-        // test could not replace the one above: it fails for `partition`, a setting, a crash, and
-        // `heal`.
+        // The setting has an earlier time than the cut, or the same time because the clock was
+        // paused. In both cases the order of the commands decides. A command that made the cut
+        // after the setting counts as a fault since the setting, and so gives false.
         return !survey.hasFaultSinceSetting
     }
 
