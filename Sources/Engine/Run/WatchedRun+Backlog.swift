@@ -1,5 +1,6 @@
 /// The *undisturbed* values of a period: those that have met neither a fault nor a change of
-/// settings so far. A *period* is a part of a run that ends when the settings or the load change.
+/// settings so far. A *period* is a part of a run that ends when the settings or the load change
+/// (see `beginsPeriod` for the exceptions).
 package struct UndisturbedValues: Hashable, Sendable {
     /// The number of these values, complete or not.
     package fileprivate(set) var count: Int

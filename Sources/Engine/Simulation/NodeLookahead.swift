@@ -46,8 +46,8 @@ struct NodeLookahead: Sendable {
         // network may deliver 1 ms early, as Maelstrom's does. So with a constant latency of 100
         // ms, no new message arrives before now + 99 ms.
         //
-        // Without a constant latency, a new message may arrive at once, so no timer of an idle node
-        // is safe to predict. `shortestTrip` is then -1 ms, which rules out all such timers.
+        // Without a constant latency, assume that a new message may arrive at once. `shortestTrip`
+        // is then -1 ms, so no timer of an idle node is predicted.
         let shortestTrip = (simulation.network.constantLatency ?? .zero) - .milliseconds(1)
         let earliestNewInput = min(
             simulation.now + shortestTrip, simulation.nextOperation ?? .distantFuture)

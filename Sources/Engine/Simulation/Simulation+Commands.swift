@@ -101,7 +101,7 @@ extension Simulation {
         // A new pacer assumes the start of a run, so let its wait begin now.
         pacer?.postpone(at: now)
         // A pacer may wait until its latest value has reached all live nodes. So it counts the live
-        // nodes, and the holders of that value. A new pacer has no latest value yet, and counts 0.
+        // nodes, and the holders of that value. A new pacer has no such value, and so no holders.
         pacer?.count(outages.states, holdings)
         clients.setRate(current.workload.rate, at: now)
 

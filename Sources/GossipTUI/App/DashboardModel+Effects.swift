@@ -13,8 +13,8 @@ import Search
 /// as an `Effect`, because that needs the clusters or files, which only the model has. One kind of
 /// effect is a list of *commands* for the running cluster, such as a new topology or a partition.
 ///
-/// The screen shows one notice at a time, and each replaces the one before. The user sees the last
-/// of these that exists:
+/// The screen shows one notice at a time, and each replaces the one before. An action can show
+/// these, in order:
 ///
 /// 1. The action's own notice, `result.response`, which the state shows.
 /// 2. That notice with "a new run" added, which `prepare` shows if commands need a new run.

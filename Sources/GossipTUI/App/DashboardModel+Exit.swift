@@ -8,8 +8,8 @@ import Text
 /// The message that is printed on exit, and its screenshot.
 ///
 /// The program calls `stop()` first. If the user has quit, it then calls `exitMessage(after:)`.
-/// Both begin with `returnToUserRun()`, which leaves a lesson or a minimal failing run for the run
-/// that the user had before it.
+/// Both call `returnToUserRun()`, which leaves a lesson or a minimal failing run for the run that
+/// the user had before it.
 ///
 /// *Real nodes* are programs under test. Their `store` is the folder for their results. Three
 /// properties tell the kinds of run apart:

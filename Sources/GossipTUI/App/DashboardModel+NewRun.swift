@@ -157,9 +157,8 @@ extension DashboardModel {
 
         let earlier = previous.cluster.snapshot
         let edited = clusters.first.scenario
-        // `counterpart` finds the old origin among the new nodes. It needs both topologies to be
-        // edits of the same graph of the same size, as they are after adding or removing a node. In
-        // any other case, the new run has just the values that its scenario sends.
+        // The broadcast is repeated only after an edit of a topology with a fixed size. Adding or
+        // removing a node fixes the size; editing the links of a grid does not.
         guard edited.extendsFixedTopology(of: earlier.scenario) else { return }
 
         let origin = earlier.spread(of: previous.selection.value)?.origin ?? previous.selection.node
