@@ -148,7 +148,7 @@ package struct MeteredRun: Sendable {
     /// end.
     ///
     /// A `restart` in the scenario's script takes a node out of its fault without raising
-    /// `faultCount`. Its effect on the lists is therefore recorded late, with the next sample.
+    /// `faultCount`. Its effect on the lists is therefore recorded only with the next such change.
     package mutating func sampleMembers() {
         let changeCount =
             cluster.simulation.effort.verdictCount + cluster.simulation.effort.faultCount

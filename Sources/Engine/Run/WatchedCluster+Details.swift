@@ -59,7 +59,7 @@ extension WatchedCluster {
             return isHeldUp ? .counted : .spreading
         }
 
-        // `mean` divides the messages by the number of values, and its two flags decide that
+        // `mean` divides the messages by the number of values, and its two flags affect that
         // number. With `isSinceChange`, the values from before the last change of settings are left
         // out. With `isOver`, each requested broadcast counts, even if no node accepted it.
         var cost = watchLog.costs.mean(

@@ -9,7 +9,7 @@
 ///     changed side    gets the new setting, and so repeats the live run
 ///     baseline side   keeps the old setting; it is the experiment's *control*
 ///
-/// The user's other commands, such as a crash, are replayed on both sides.
+/// Faults that the user causes, such as a crash, are replayed on both sides.
 ///
 /// Both sides run ahead of the live run's clock, because a value's course depends on later
 /// requests, which may share its batches. The sides cannot know the user's future commands. So when

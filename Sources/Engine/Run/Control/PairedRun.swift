@@ -202,11 +202,12 @@ struct PairedRun: Sendable {
     /// Returns the command that gives the baseline the protocol that it should have, now that the
     /// changed side has switched its own; nil if the baseline has that protocol already.
     ///
-    /// The baseline should differ from the changed side in the measured change alone. So
-    /// `change.difference` takes the changed side's present scenario, and undoes that change.
+    /// The baseline keeps the protocol from before the measured `change`, with one exception. If
+    /// the changed side has added anti-entropy and kept its rule of spreading, the baseline gets
+    /// the anti-entropy too, because the dashboard adds it by itself at the first fault.
     ///
-    /// For example, the user changes the fanout, and the dashboard later adds anti-entropy at the
-    /// first fault. The baseline keeps the old fanout, but gets the anti-entropy too.
+    /// For example, the user changes the topology, and later crashes a node. The baseline keeps the
+    /// old topology, but both sides gain anti-entropy.
     private mutating func protocolChangeForBaseline() -> LiveCommand? {
         let difference = change.difference(in: changed.cluster.current)
         let dueProtocol = difference.scenarios.baseline.broadcastProtocol

@@ -11,7 +11,7 @@
 /// if too many values have missed a node.
 ///
 /// A goal on a cost, such as the messages per operation, has no variant. If no goal demands any
-/// reach (`boundsReach`), the search keeps only the settings with the highest reach.
+/// reach (`boundsReach`), the search keeps only the settings within 1 % of the highest reach.
 ///
 /// In this file, `share` means a quantile: 0.5 for the median, and 1 for the maximum.
 extension Metric {
