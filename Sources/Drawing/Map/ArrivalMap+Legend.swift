@@ -2,9 +2,9 @@ import Engine
 
 /// The line below the map that explains the colours, digits or marks of the arrival times.
 ///
-/// Arrivals on time have six blue colours, with unequal ranges. `blueSpan` is the time by which the
-/// value should have reached all nodes. The last range ends a sixteenth later, so that it includes
-/// an arrival at exactly that time. With a `blueSpan` of 800 ms, it ends at 850 ms:
+/// Arrivals on time have six blue colours, with unequal ranges. They cover `blueSpan`: the expected
+/// time to reach all nodes, doubled as often as these arrivals require. The last range ends a
+/// sixteenth later, to include an arrival at exactly that time. With a `blueSpan` of 800 ms:
 ///
 /// ```
 /// colour   0      1        2         3         4         5

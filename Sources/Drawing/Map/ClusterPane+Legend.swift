@@ -87,9 +87,9 @@ extension ClusterPane {
         // Otherwise, a node of a single cell shows its time as a digit.
         if layout.size == .dot { return arrivalMap.legends(timeDisplay) }
 
-        // A larger node shows its time as a mark beside it, such as `+4`. Two crowded layouts have
-        // no room for marks, and so need no scale. In one, the names are shortened. In the other,
-        // the nodes are in groups, without a margin of free cells around each node.
+        // A larger node shows its time as a mark beside it, such as `+4`. Two crowded layouts get
+        // no scale. With shortened names, no marks are drawn. Nodes in groups without a margin of
+        // free cells have little room for them.
         let areNamesShortened = layout.showsNumbers  // `12` for `n12`
         let areNodesPackedInGroups = layout.isGrouped && !layout.hasTileMargins
         if areNamesShortened || areNodesPackedInGroups { return .none }

@@ -56,10 +56,8 @@ extension Scenario {
 
         // `guessedHops` can be too high, since it rests on the longest distance in the graph. *Slow
         // senders* have a bandwidth limit or a validation time, so each surplus hop adds much time.
-        // With slow senders, the guess is therefore dropped for an irregular graph, such as a
-        // random one. A regular graph keeps it: a grid's guess is only the way from its middle to a
-        // corner. The `outline`, the shape in which a graph is drawn, serves to tell the two kinds
-        // apart: `.free` counts as irregular.
+        // With slow senders, the guess is therefore dropped if the graph is drawn without a fixed
+        // shape (`.free`), as most random graphs are.
         let isGuessRisky = hasSlowSenders && overlay.outline == .free
         if isGuessRisky { return max(Self.leastHopCount, knownHops) }
 

@@ -43,9 +43,9 @@ extension ClusterPicture {
         }
         for link in plan.links where link.isAdded { drawAdded(link) }
         for link in plan.links where isTravelled(link) { restyle(link, .tree) }
-        // Where nodes choose their peers, a link to a node that is down takes the colour of a cut.
-        // For the line, only the link's `destination` is tested, even if the link is mutual. The
-        // arrowheads are drawn per direction, so each tests the node at which it points.
+        // If the nodes of a protocol file choose their peers, a link to a node that is down takes
+        // the colour of a cut, without its gaps. For the line, only `destination` is tested, even
+        // if the link is mutual. Each arrowhead tests the node at which it points.
         for link in plan.links where snapshot.isStalePeer(link.destination) { restyle(link, .cut) }
         for link in plan.links where isCut(link, by: snapshot.blockedLinks) { drawCut(link) }
         for link in plan.links { drawArrowheads(of: link) }

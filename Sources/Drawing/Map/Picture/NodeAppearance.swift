@@ -20,6 +20,8 @@ import Engine
 ///     tile, not filled                    textStyle
 ///     dot, filled and with a colorIndex   fillStyle
 ///     any other dot                       lineStyle
+///
+/// A tile that `isPresumed` and has no `colorIndex` is drawn without `fillStyle`.
 struct NodeAppearance {
     /// True if the node has no outage, and holds the value in focus or, without a focus, is up to
     /// date.
