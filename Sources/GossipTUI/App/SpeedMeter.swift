@@ -7,8 +7,7 @@ import Engine
 struct SpeedMeter {
     /// The wall time of one measurement.
     private static let window = Duration.milliseconds(500)
-    /// The share of the wanted progress that still counts as keeping up. It is below 1 because
-    /// an occasional frame is cut short, for example by its time budget.
+    /// The share of the wanted progress that still counts as keeping up.
     private static let tolerance = 0.9
 
     // The sums over the present window: the wanted and the actual progress of the simulated time,

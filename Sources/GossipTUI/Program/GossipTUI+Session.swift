@@ -78,10 +78,10 @@ extension GossipTUI {
 
     /// Returns the speed at which `session` plays from its start.
     ///
-    ///     the session                                   speed
-    ///     `--do`, on the dashboard's default scenario   slow motion (`.opening`)
-    ///     `--do`, on the scenario of a `--preset`       real time
-    ///     a file with a bare scenario                   real time
+    ///     the session                   speed
+    ///     `--do` without `--preset`     slow motion (`.opening`), which suits the default scenario
+    ///     `--do` with `--preset`        real time
+    ///     a file with a bare scenario   real time
     ///
     /// The test for the first row is only "recorded, and no preset". So a file with a recording but
     /// no digest plays in slow motion too, whatever its scenario.

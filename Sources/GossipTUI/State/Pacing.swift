@@ -54,7 +54,7 @@ struct Pacing {
 
     /// Returns true if playback should fast-forward: all values that the repair has yet to deliver
     /// are *stranded*. A stranded value does not move by itself. It waits for the repair, is
-    /// blocked, or has stopped for good.
+    /// blocked, or has stopped.
     ///
     /// Blocked and stopped values do not prolong the fast-forward. Once they alone are left, the
     /// demonstration's `isBeingRepaired` is false, and `plan` clears `newestUnrepairedValue`.

@@ -91,8 +91,8 @@ extension RaceCourse.Heat {
         // Keep it, unless a rewind has gone back to before it.
         if let interruption, interruption <= clusters[0].now { return }
 
-        // In a scored heat, the value has finished or stopped without any fault that begins later.
-        // So such a fault cannot take the result away. The end of an older fault still can.
+        // Once an earlier update has scored the heat, a new fault cannot take the result away. The
+        // end of an older fault still can, because it may let a stopped value go on.
         let byNewFault = wasAlreadyScored ? [] : interruptingStarts(of: faults, within: horizon)
         let byEndOfFault = interruptingEnds(of: faults, within: horizon)
         interruption = (byNewFault + byEndOfFault).min()

@@ -13,8 +13,8 @@ import Engine
 /// has added or removed nodes. For these, `baseNodeCount` is the size before the edits. If the user
 /// adds a node to a grid of 25, the fixed size is 26, and `baseNodeCount` is 25.
 ///
-/// An overlay also holds a seed for random links, and overlays with different seeds are unequal. So
-/// overlays get a common seed before they are compared:
+/// A random overlay also holds a seed, and is unequal to the same topology with another seed. So
+/// random overlays get a common seed before they are compared:
 ///
 ///     `rows`, `tried`   the seed of the present scenario
 ///     `own`             the default seed, which `unseeded` sets
@@ -139,7 +139,7 @@ struct TopologyTable: Hashable {
         var variants: [Scenario] = []
         for overlay in overlays {
             var variant = scenario
-            // The setter gives the overlay the seed of `scenario`.
+            // The setter gives a random overlay the seed of `scenario`.
             variant.overlay = overlay
             variant.nodeCount = overlay.fixedNodeCount ?? nodeCount
             // All variants now have the same seed. So a random topology that was tried with two
