@@ -103,14 +103,14 @@ struct ComparisonHeading {
         ]
     }
 
-    /// `3 values`; with `first` before it if the control run has reached its limit of values.
+    /// `3 values`; with `first` before it if the control run takes no more values.
     private var countedValues: String {
         let omitsLaterValues = comparison.controlResult?.isFull ?? false
         return (omitsLaterValues ? "first " : "") + compared.valueCount.grouped("value")
     }
 
     /// ` from n0`, with its leading blank, as in `1 value from n0`. A side has an `origin` only if
-    /// it consists of a single value: it is the node at which that value began.
+    /// all its values began at that node.
     private var fromOrigin: String? { compared.origin.map { " from \(snapshot.names[$0])" } }
 
     /// The names of the time before or since a cut, with any setting that has changed since it.

@@ -31,9 +31,8 @@ struct HistogramPairPane: Pane {
         guard let comparison = cluster.comparison, let sides = comparison.sides else { return nil }
 
         // After a rewind and a change, the run as it went before the rewind is a second possible
-        // baseline, which `LatencyPane` can show. That earlier run had other values, so for a
-        // changed setting it is less fair than a control run. A cut or a healing has no control
-        // run, and there the earlier run is shown.
+        // baseline, which `LatencyPane` can show. For a changed setting, this pane keeps its own
+        // baseline. A cut or a healing has no control run, and there the earlier run is shown.
         let hasRunBeforeRewind = cluster.details.earlierRun != nil
         if hasRunBeforeRewind && comparison.change.isAboutPartition { return nil }
 

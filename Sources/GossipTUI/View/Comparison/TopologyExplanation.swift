@@ -85,10 +85,9 @@ struct TopologyExplanation {
         ]
     }
 
-    /// The origin of the measured value, and the hops from there in each graph; nil unless exactly
-    /// one value was measured, and those hops explain its times.
+    /// The only origin of the measured values, and the hops from there in each graph; nil if there
+    /// is no single origin, or if those hops do not explain the times.
     private var hopsFromOrigin: (name: String, hops: Pair<Int>)? {
-        // A side has an `origin` only if it has measured exactly one value.
         guard let origin = comparison.sides?.changed.origin else { return nil }
 
         // An undisturbed flood takes the fastest paths, and over equal links those have the fewest
@@ -96,7 +95,8 @@ struct TopologyExplanation {
         let takesFewestHops = hasEqualLinks && nodesFlood && !hasFault
         guard takesFewestHops else { return nil }
 
-        // With one value, `slowestFlood` has at most one flood to choose from: that from `origin`.
+        // All measured values began at `origin`, so `slowestFlood` can only choose the flood from
+        // there.
         guard let hops = graphs.mapBoth({ slowestFlood(in: $0)?.hopCount }) else { return nil }
         return (snapshot.names[origin], hops)
     }

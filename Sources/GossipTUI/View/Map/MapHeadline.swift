@@ -119,9 +119,8 @@ struct MapHeadline {
             return ProtocolState.Headline(heading, notes: ["Shown once clients have read a value."])
         }
 
-        // A value that some node lacks is *missing*. The note warns of missing values only while
-        // the run lasts. So `countsAllValues` just means "no warning": a finished run may still
-        // have missing values.
+        // The note warns of values that are stuck, but only while the run lasts. So
+        // `countsAllValues` just means "no warning": a finished run may still have missing values.
         let countsAllValues = snapshot.missingValues.isEmpty || snapshot.phase == .finished
         let note =
             "median \(median.wholeMilliseconds) ms"

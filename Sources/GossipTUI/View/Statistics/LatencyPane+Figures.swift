@@ -74,11 +74,8 @@ extension LatencyPane {
     /// It stands in for the quantiles at the start of a run and after a change of the settings.
     /// Only the quickest deliveries have happened then, so quantiles would be too low.
     ///
-    /// `firstValues` describes the values sent under the present settings, and its `backlog` counts
-    /// their deliveries that are still due. A value *finishes* spreading in one of two ways:
-    ///
-    ///     it reaches every node   `firstValues` becomes nil
-    ///     it dies out earlier     `firstValues` stays, and `hasFinishedValue` becomes true
+    /// `firstValues` describes the values sent under the present settings, and becomes nil once one
+    /// of them has reached every node. Its `backlog` counts the deliveries that are still due.
     var outstandingDeliveriesLine: StyledText? {
         guard let firstValues else { return nil }
         let pending = firstValues.backlog.pending
@@ -91,7 +88,6 @@ extension LatencyPane {
             return StyledText(words(heldUp, firstValues.heldUpWord), .lagging)
         }
 
-        // Once a value has died out, the quantiles are shown despite pending deliveries.
         let isSpreading = pending.deliveries > 0 && !firstValues.hasFinishedValue
         return isSpreading ? .label(words(pending, "pending")) : nil
     }

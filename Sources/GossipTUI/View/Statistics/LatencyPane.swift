@@ -33,15 +33,14 @@ struct LatencyPane: Pane {
     var chosenMeasure: LatencyMeasure?
 
     // The remaining inputs are for the figures below the chart and for the one-line form.
-    // `LatencyPane+Figures.swift` explains how they combine.
 
     /// True to show only the median and the maximum of the histogram's own measure.
     var isBrief = false
     /// True if the pane stands beside a lesson's text.
     var isNarrated = false
-    /// True to give the histogram's maximum without its median, whatever the other flags say. A
-    /// lesson sets this while its question is open, if the run has no steady load. Such a run has
-    /// few values, and their median could pass for the answer.
+    /// True to give only the maximum in the histogram's own line of figures. A lesson sets this
+    /// while its question is open, if the run has no steady load. Such a run has few values, and
+    /// their median could pass for the answer.
     var omitsMedian = false
     /// True if the statistics count per delivery of a value to a node, and not per client
     /// operation. The figures of the deliveries then begin with their mean.
