@@ -54,8 +54,8 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         }
 
         // 2. Choose the final span. Bars of `hopSpan` keep the hops apart, so they stay if they
-        // fit. If they do not, `spanForHops` looks for the finest multiple of `hopSpan` that leaves
-        // little of the width unused. Without a constant hop, `roundSpan` is final.
+        // fit. If they do not, `spanForHops` looks for a multiple of `hopSpan` that leaves little
+        // of the width unused. Without a constant hop, `roundSpan` is final.
         var span = roundSpan
         if hasConstantHop, roundSpan > hopSpan {
             span = Self.spanForHops(of: hopSpan, near: roundSpan, upTo: maximum, columns: columns)

@@ -106,7 +106,8 @@ package struct HopScale {
         let rowCount = max(1, lines - 2)
         // In a picture of a single line, a tree of depth 1 is too deep, yet gets 1 hop per row
         // here. `SpreadPicture` would take that to mean that each hop has a row of its own, and
-        // might draw branches to a row that does not fit. So return at least 2.
+        // might draw branches to a row that does not fit. So return at least 2. In a picture of
+        // under three lines, the rows that still do not fit are cut off.
         return max(2, roundHopsPerRow(toFit: depth, into: rowCount))
     }
 

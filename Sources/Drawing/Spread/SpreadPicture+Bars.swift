@@ -8,9 +8,9 @@ import Text
 /// if both are in the same row.
 ///
 /// ```
-/// hop  ms new
-/// 1-2 200   2  n1──n2
-/// 3-4 400   2  n3──n4
+/// hop   ms new
+/// 1-2 ≤200   2  n1──n2
+/// 3-4 ≤400   2  n3──n4
 /// ```
 ///
 /// Otherwise each row is a bar:

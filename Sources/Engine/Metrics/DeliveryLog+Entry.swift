@@ -24,9 +24,9 @@ extension DeliveryLog {
     ///   the value.
     ///
     /// The last two are for faults whose victims the log cannot list, as with random losses or
-    /// random peers. Such a fault sets both if it drops a copy, or begins while the value spreads.
-    /// A value that merely begins during the fault gets just the `deadline`, because repairs also
-    /// deliver values when nothing is wrong.
+    /// random peers. A dropped copy then sets both. With random peers, so does a cut or an outage
+    /// that begins while the value spreads. A value that merely begins during one gets just the
+    /// `deadline`, because repairs also deliver values when nothing is wrong.
     struct Entry: Sendable {
         // MARK: Sets of nodes
 

@@ -70,8 +70,8 @@ extension Measurements {
         statistics.nodeCount = participantCount
         statistics.slowestValue = period.slowest?.value
 
-        // Count the period's values that a node which is down lacks. A crash erases everything, so
-        // these are all of its accepted values. The count is nil if no node is down.
+        // Count the period's values that a node which is down lacks. Such a node holds nothing, so
+        // these are all accepted values of the period. The count is nil if no node is down.
         statistics.countIfAnyNodeIsDown = ledger.countIfAnyNodeIsDown(among: period.values)
 
         // Add the incomplete values.

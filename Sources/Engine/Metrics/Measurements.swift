@@ -45,7 +45,7 @@ public struct Measurements: Sendable {
     var periods: PeriodLog
     /// The record of late deliveries; nil unless the run is watched, as on the dashboard.
     var deliveryLog: DeliveryLog?
-    /// The delivery latencies of each incomplete value that is *undisturbed*: none of its
+    /// The delivery latencies of each recent incomplete value that is *undisturbed*: none of its
     /// deliveries has been late so far. There are none without a `deliveryLog`.
     var undisturbedLatencies = UndisturbedLatencies()
 

@@ -64,10 +64,9 @@ struct SetFullChecker: Sendable {
     private var hasReads = false
     /// The values that each node has learned since its latest read.
     ///
-    /// All nodes share one list of learnings, which is faster than a list per node. Searching that
-    /// list at each read would be slow, so a read removes nothing. The log instead notes the place
-    /// of each read and each learning in the history, and ignores the learnings before a node's
-    /// latest read.
+    /// All nodes share one list of learnings, from which a read removes nothing. The log instead
+    /// notes the place in the history of each learning and of each node's latest read, and ignores
+    /// the learnings before that read.
     private var unread: UnreadLog
 
     /// The holders of the values that are not known yet. A read at a holder makes its value known.

@@ -87,9 +87,9 @@ struct GossipSubNode: DisseminationStrategy {
         var gossip = PlannedSend(gossipedValues, awaiting: AwaitedEvent(noun: "the next heartbeat"))
 
         // List the peers that the gossip cannot reach, so that none is said to be waiting for it.
-        // Gossip goes to *outsiders*: connected neighbours outside the mesh. Their number,
-        // `gossipDegree`, is at least the setting `lazyDegree`. If that number is 0, the gossip
-        // skips the outsiders as well as the mesh.
+        // Gossip goes to *outsiders*: connected neighbours outside the mesh. It picks up to
+        // `gossipDegree` of them, a limit that is at least the setting `lazyDegree`. If the limit
+        // is 0, the gossip skips the outsiders as well as the mesh.
         let hasReceivers =
             parameters.lazyDegree > 0 || gossipDegree(among: mesh.outsiders().count) > 0
         gossip.skippedPeers = hasReceivers ? mesh.peers : mesh.peers + mesh.outsiders()
