@@ -6,9 +6,9 @@
 ///     let body: JSONValue = ["type": "broadcast", "message": 7]
 ///     body.description  // {"type":"broadcast","message":7}
 ///
-/// Equality ignores whitespace, the spelling of escapes and the order of an object's members.
-/// Numbers are compared by their text, so 1 and 1.0 differ; strings by their Unicode scalars, so é
-/// as one scalar differs from an e with a combining accent.
+/// Equality ignores whitespace, the spelling of escapes and the order of members with different
+/// keys. Numbers are compared by their text, so 1 and 1.0 differ; strings by their Unicode scalars,
+/// so é as one scalar differs from an e with a combining accent.
 public enum JSONValue: Sendable {
     case null
     case bool(Bool)

@@ -1,6 +1,6 @@
 /// The defaults for a simple `NodeHost`, the environment in which a node runs. Such a host persists
 /// nothing, considers all nodes reachable, and runs no protocol file (a protocol written in
-/// Python).
+/// Python). `NodeHost.swift` explains each requirement.
 ///
 /// Keep the defaults `mutating`, like the requirements, although they change nothing. Suppose that
 /// `valueSize` had a non-mutating default. After `let host = …`, the expression `host.valueSize`

@@ -39,6 +39,7 @@ extension Workload {
     /// True if clients broadcast at a fixed interval that is long enough to watch each value.
     package var hasSeparateValues: Bool { valueInterval != nil && !isStream }
 
-    /// True if values overlap, because they come at random times (`isConcurrent`) or in a stream.
+    /// True if values may overlap, because they come at random times (`isConcurrent`) or in a
+    /// stream.
     package var isUnderLoad: Bool { isConcurrent || isStream }
 }

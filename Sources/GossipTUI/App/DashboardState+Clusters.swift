@@ -33,9 +33,9 @@ extension DashboardState {
         let previousTime = run.cluster.snapshot.now
         let previousDemonstration = run.cluster.demonstration
 
-        // A snapshot lists only the newest values, and its argument `columns` says how many. It has
-        // that name because the pane of values draws one value in each column of the terminal. The
-        // first cluster may need more values than that, to include its demonstration.
+        // A snapshot lists only the newest values: at least as many as its argument `columns` says,
+        // which is usually the terminal's width. The first cluster may need more values than that,
+        // to include its demonstration.
         let terminalWidth = columns
         let recentValueCount = max(terminalWidth, valueCountToIncludeDemonstration)
         run.cluster.snapshot = clusters.first.snapshot(

@@ -35,7 +35,7 @@ struct ComparedValues: Hashable {
     let valueCount: Int
     /// The number of values of the period that are not compared; 0 for `.paired`.
     let omittedCount: Int
-    /// The node at which the only value began; nil unless there is exactly one value.
+    /// The node at which the only value began or, on a paired side, all the values; otherwise nil.
     let origin: NodeID?
     /// The latencies of the timely deliveries of the selected values.
     let deliveries: LatencyHistogram

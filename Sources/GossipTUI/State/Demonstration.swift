@@ -1,6 +1,7 @@
 import Engine
 
-/// The value that shows the effect of the `LatestChange`, or that the user has broadcast since.
+/// The progress of the value that shows the effect of the `LatestChange`, or that the user has
+/// broadcast since.
 ///
 /// A new topology or a cut is visible only when a value spreads through it. So the dashboard
 /// broadcasts a value after such a command, and the map follows that value. `ChangeDetector` finds

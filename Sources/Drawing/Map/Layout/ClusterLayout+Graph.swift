@@ -92,7 +92,8 @@ extension ClusterLayout {
 
     /// The largest graph that is laid out. Larger graphs are territories.
     private static let largestLaidOut = 2_000
-    /// The smallest graph whose layout takes so long that the answer to a key press would lag.
+    /// The number of nodes from which a layout counts as slow, so that the main loop does not wait
+    /// for it.
     private static let smallestSlowGraph = 200
     private static let graphs = Cache<GraphKey, ClusterLayout?>()
 

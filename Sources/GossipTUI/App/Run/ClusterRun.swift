@@ -126,8 +126,8 @@ struct ClusterRun: Sendable {
     /// The mistake in that file that has stopped the run at the moment shown; nil if none has.
     var failure: ProtocolFailure? { history.run.failure }
 
-    /// Returns the state at the moment shown. It lists enough recent values for one in each of the
-    /// screen's `columns`, and also has `value` if that is older than those.
+    /// Returns the state at the moment shown. It lists the newest values, up to the larger of
+    /// `columns` and `minRecentValueCount`, and also has `value` if that is older.
     func snapshot(columns: Int, including value: ValueID? = nil) -> ClusterSnapshot {
         var snapshot = history.run.snapshot(newest: max(Self.minRecentValueCount, columns))
         if let value, let oldestRecent = snapshot.recentValues.first,

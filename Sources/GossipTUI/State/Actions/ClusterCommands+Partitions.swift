@@ -96,7 +96,6 @@ extension ClusterCommands {
     /// Partitions the cluster in halves, or heals it, according to `toggleMeaning`.
     ///
     /// While the notice is shown, the digits of the partition menu work without opening the menu.
-    /// Keep that shortcut: the manuals of released versions describe it.
     func toggleCut() -> ActionResult {
         switch toggleMeaning {
         case .cutInHalves:

@@ -15,8 +15,8 @@ struct SettingName: Hashable {
     let short: String
     /// The form within a sentence, after words such as "the same values": `in 50 ms batches`.
     let phrase: String
-    /// True if the sides differ in several independent settings, so that none of them alone
-    /// explains the result. Both sides have the same value here.
+    /// True if the sides differ in several independent settings, so that the result cannot be put
+    /// down to one of them. Both sides have the same value here.
     var differsInSeveralSettings = false
 }
 

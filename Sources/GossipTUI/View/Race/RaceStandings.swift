@@ -16,7 +16,7 @@ struct RaceStandings {
     /// Entry i is the number of values with which cluster i alone was first.
     private let winCounts: [Int]
     private let tieCount: Int
-    /// True if some cluster has lost values, and gossip would deliver them.
+    /// True if some cluster has lost values, and gossip may deliver them.
     private let needsRepair: Bool
 
     init(race: Race, in cluster: ClusterState) {

@@ -170,7 +170,7 @@ extension ClusterSnapshot {
     /// no contact.
     var needsRejoin: Bool { valueStates.incomplete.contains { $0.state == .splitBrain } }
 
-    /// True if values have stopped, and switching on gossip would deliver them.
+    /// True if values have stopped, and switching on gossip may deliver them.
     var needsGossip: Bool {
         if needsRejoin || scenario.broadcastProtocol.repairsLosses { return false }
 
