@@ -1,6 +1,6 @@
 /// The JSON texts of numbers and strings, for code that writes a line without building a
 /// `JSONValue`.
-extension [UInt8] {
+extension Array where Element == UInt8 {
     /// Appends a whole number in decimal digits, such as `-42`.
     package mutating func append(decimal number: Int) {
         if number < 0 { append(UInt8(ascii: "-")) }

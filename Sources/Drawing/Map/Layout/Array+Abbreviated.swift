@@ -1,7 +1,7 @@
 import Text
 
 /// The shortening of node labels, for a graph whose nodes have no room for their full names.
-extension [String] {
+extension Array where Element == String {
     /// Returns the labels in at most `columns` each, so that they still differ if possible.
     ///
     /// If a label is too long and all labels end in the same part of a domain name, such as `.com`,
