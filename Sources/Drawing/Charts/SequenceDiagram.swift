@@ -37,7 +37,7 @@ package struct SequenceDiagram: Sendable {
     }
 
     /// The index of each participant's lifeline, from the left. The sender and the receiver of
-    /// every record have an entry. Each access builds the dictionary anew.
+    /// every record have an entry. Each access builds the dictionary again.
     package var columns: [Participant: Int] {
         Dictionary(uniqueKeysWithValues: zip(participants, participants.indices))
     }

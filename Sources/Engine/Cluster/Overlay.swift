@@ -12,7 +12,7 @@
 /// run, stays small.
 ///
 /// An overlay describes its links, and does not store those of a built-in or generated topology.
-/// `graph(nodeCount:)` builds them anew on each call. A sweep, which runs many combinations of
+/// `graph(nodeCount:)` builds them again on each call. A sweep, which runs many combinations of
 /// settings, can thus hold thousands of scenarios without holding thousands of graphs.
 ///
 /// An edited topology keeps its *base*, the topology without edits, and the list of edits, so that

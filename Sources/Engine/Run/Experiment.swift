@@ -1,7 +1,7 @@
 /// A simulation that runs a scenario to its end and reports the results.
 ///
 /// Nobody can intervene in it or rewind it; `WatchedRun` is the interactive counterpart. Each
-/// method simulates the scenario anew from its start.
+/// method simulates the scenario again from its start.
 ///
 /// A run produces a *trace*, the sequence of its events. An observer builds up its results by
 /// taking each event in with its method `fold`. The *digest* is a hash of the trace.

@@ -302,7 +302,7 @@ package struct MeteredRun: Sendable {
 
     /// Charges the faults that have begun or ended, and the crashes.
     private mutating func chargeFaults(since old: Counts, inFlightCount: Int) {
-        // Each time, the simulation works out the combined effect of the active faults anew. The
+        // Each time, the simulation works out the combined effect of the active faults again. The
         // estimate covers each pair of nodes, whose link a fault may block, each node once more
         // for each fault, and the messages in flight.
         let nodePairSteps = nodeCount * nodeCount
@@ -315,7 +315,7 @@ package struct MeteredRun: Sendable {
         if crashCount > 0 { steps += crashCount * valueSteps }
     }
 
-    /// Measures `backlog` anew, and charges the steps for doing so.
+    /// Measures `backlog` again, and charges the steps for doing so.
     private mutating func measureBacklog() {
         // Measuring visits every node, so a large cluster is measured less often.
         nextBacklogActivity = cluster.activity + max(2_000, 10 * nodeCount)

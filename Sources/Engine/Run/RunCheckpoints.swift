@@ -84,7 +84,7 @@ struct RunCheckpoints: Sendable {
     }
 
     private mutating func removeEveryOther() {
-        // Each checkpoint is created anew, because its `bytes` depend on its predecessor.
+        // Each checkpoint is created again, because its `bytes` depend on its predecessor.
         var kept: [Checkpoint] = []
         for index in all.indices where index.isMultiple(of: 2) {
             let checkpoint = all[index]

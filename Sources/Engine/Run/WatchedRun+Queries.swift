@@ -64,7 +64,7 @@ extension WatchedRun {
         (cluster as? SimulatedCluster)?.failureRumor(about: favorite, memory: memory)
     }
 
-    /// Entry i has the numbers of messages that node i has sent and received. The counts start anew
-    /// when the topology, protocol, network or rate changes.
+    /// Entry i has the numbers of messages that node i has sent and received. The counts start
+    /// again when the topology, protocol, network or rate changes.
     public var loads: [NodeLoad] { cluster.watchLog.loads }
 }

@@ -53,7 +53,7 @@ package struct FaultShare: Hashable, Sendable {
     /// True if the share has no node.
     package var isEmpty: Bool { nodes.isEmpty }
 
-    /// Returns the same percentage, with its nodes chosen anew for this cluster size and seed.
+    /// Returns the same percentage, with its nodes chosen again for this cluster size and seed.
     func drawn(of nodeCount: Int, seed: UInt64) -> FaultShare {
         FaultShare(
             NodeShare(percent: share.percent, of: nodeCount, seed: seed),

@@ -51,7 +51,7 @@ extension Simulation {
 
         // The dashboard marks the deliveries that a fault delays. For that it needs the *routes*,
         // the links that values take while nothing goes wrong. A protocol may choose new links at
-        // any time, without a change of settings. So read the routes anew whenever the faults
+        // any time, without a change of settings. So read the routes again whenever the faults
         // change.
         updateRoutes(of: nodes)
         applyNodeFaults(&nodes)

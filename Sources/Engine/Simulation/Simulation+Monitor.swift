@@ -46,7 +46,7 @@ extension Simulation {
 
     /// Tells `node` and the monitor of a broadcast by the user, which may move the protocol's goal.
     /// In push-sum, it raises the node's input and so the average, and the monitor must count the
-    /// rounds until convergence anew.
+    /// rounds until convergence again.
     ///
     /// A broadcast at time zero is the one that opens the run, and is not reported.
     mutating func reportManualBroadcast(at node: NodeID, _ nodes: inout some ClusterNodes) {

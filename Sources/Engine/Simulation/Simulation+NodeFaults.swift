@@ -2,7 +2,7 @@
 ///
 /// Each change is recorded in the trace, and reported to the nodes with `carryOut`. That method
 /// also gets `current`, the scenario with its present settings, from which it builds a restarted
-/// node anew. Messages and requests for a paused node wait in `outages`.
+/// node again. Messages and requests for a paused node wait in `outages`.
 extension Simulation {
     /// Updates the states of nodes. A node is down or paused as long as at least one fault keeps it
     /// so.

@@ -29,7 +29,7 @@ struct ValuePacer: Sendable {
     private let mode: Mode
     /// The earliest time for the first value.
     private let endOfWarmUp: Instant
-    /// The time from which the wait for the next value is measured. The wait starts anew when a
+    /// The time from which the wait for the next value is measured. The wait starts again when a
     /// value is sent or postponed and, in the mode `afterSpread`, when a node learns `latest`.
     private var waitStart = Instant.zero
     /// True once a value was sent or postponed.
@@ -106,7 +106,7 @@ struct ValuePacer: Sendable {
             node: node, valueCount: remainingCount, nextValueAt: now + Self.burst.gap)
     }
 
-    /// Ends any burst, and starts the wait for the next value anew, for example because no node is
+    /// Ends any burst, and starts the wait for the next value again, for example because no node is
     /// running.
     mutating func postpone(at now: Instant) {
         waitStart = now

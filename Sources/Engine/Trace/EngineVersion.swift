@@ -1,7 +1,7 @@
 /// The version of the simulation engine. A stored run records it, so that a later engine knows how
 /// to replay that run, and whether to compare its *digest*, the hash of its events.
 ///
-/// The number increases when a scenario and its commands, entered anew, give other events or
+/// The number increases when a scenario and its commands, entered again, give other events or
 /// another digest than before. A mere correction of a bug in one protocol keeps the number. A new
 /// meaning of a protocol's options does not, because a replay must know which meaning applies.
 ///

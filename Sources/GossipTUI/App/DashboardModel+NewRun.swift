@@ -192,7 +192,7 @@ extension Scenario {
     ///
     /// The *base* is the topology before any edits. Its size, `baseNodeCount`, is fixed in a given
     /// graph, and in any topology once a node has been added or removed. A grid with only edited
-    /// links has no fixed size: it is built anew for any number of nodes.
+    /// links has no fixed size: it is built again for any number of nodes.
     fileprivate func extendsFixedTopology(of earlier: Scenario) -> Bool {
         let old = earlier.overlay
         let new = overlay

@@ -46,7 +46,7 @@ struct Race: Hashable {
     private static let maxNameLength = 32
 
     /// Returns the names after a change of the scenarios. If the names were derived from the
-    /// `previous` scenarios, they are derived anew. If the user has given any, they all stay.
+    /// `previous` scenarios, they are derived again. If the user has given any, they all stay.
     func names(changing previous: [Scenario], to scenarios: [Scenario]) -> [String] {
         let unnamed: [String?] = previous.map { _ in nil }
         let areDerived = names == Self.names(of: previous, given: unnamed)

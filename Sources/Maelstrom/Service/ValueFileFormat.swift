@@ -125,7 +125,7 @@ enum ValueFileFormat {
         let line = trimmed(bytes)
         if line.isEmpty || line.elementsEqual(header.utf8) { return .separator }
 
-        // The checksum is right if writing `text` anew gives the same line.
+        // The checksum is right if writing `text` again gives the same line.
         let text = line.dropFirst(textOffset)
         var rewritten: [UInt8] = []
         append(Array(text), to: &rewritten)

@@ -122,7 +122,8 @@ extension LinkRouter {
     private func stepCost(at cell: Point, _ heading: Direction, _ next: Direction, mayOverlap: Bool)
         -> Int?
     {
-        var cost = (next.isHorizontal ? 1 : 2) + (heading == next ? 0 : Self.bendCost)
+        var cost = next.isHorizontal ? 1 : 2
+        if heading != next { cost += Self.bendCost }
 
         // The line enters and leaves through two sides of the cell. Boxes at the others are close.
         let usedSides = heading.opposite.bit | next.bit

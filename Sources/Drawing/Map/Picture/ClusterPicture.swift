@@ -26,7 +26,7 @@ struct ClusterPicture {
     /// Nodes that are cut off from most of their group or cluster, if no wall shows the cut.
     let isolatedNodes: NodeSet
     /// The nodes that have the value in focus or, without one, are up to date. They are stored
-    /// here because the pane computes them anew on each access.
+    /// here because the pane computes them again on each access.
     let filledNodes: NodeSet
     let layout: ClusterLayout
     /// The picture so far.

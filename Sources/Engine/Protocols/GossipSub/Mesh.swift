@@ -79,7 +79,7 @@ struct Mesh: Sendable {
 
         // A connection closes when the peer crashes, or when a *cut* (a fault) blocks the link.
         // Even if the fault is over by now, the peer may have missed pushes, or lost its own mesh.
-        // So a peer must leave the mesh after either fault, and be grafted anew:
+        // So a peer must leave the mesh after either fault, and be grafted again:
         //
         //     the fault                     the peer
         //     has come and gone unnoticed   is lost, returns and is grafted, all in this call

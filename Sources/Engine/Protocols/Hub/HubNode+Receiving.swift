@@ -225,7 +225,7 @@ extension HubNode {
         }
 
         // A report is timed to reach the hub just before a batch leaves. The times of the batches
-        // may have shifted, so forget the planned time of the next report; `schedule` picks anew.
+        // may have shifted, so forget the planned time of the next report; `schedule` picks again.
         discardSendingPlan()
     }
 

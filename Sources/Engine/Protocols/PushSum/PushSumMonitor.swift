@@ -31,7 +31,7 @@ struct PushSumMonitor: ProtocolMonitor {
     /// A sample of each of the latest rounds, oldest first; empty unless a dashboard shows the run.
     private(set) var history: [Averaging.Sample] = []
 
-    /// Starts counting the rounds until convergence anew.
+    /// Starts counting the rounds until convergence again.
     mutating func restart(at now: Instant) {
         startTime = now
         convergedAfter = nil

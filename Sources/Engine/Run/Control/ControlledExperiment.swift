@@ -141,7 +141,7 @@ package struct ControlledExperiment: Sendable {
             // After a rewind, the tally may contain values that have not finished yet.
             let isFromFuture = old.lastDelivery > now
             // An empty tally may date from before the first compared value began. Its result then
-            // has a placeholder for the number of that value (see `emptyResult`), so make it anew.
+            // has a placeholder for the number of that value (see `emptyResult`), so make it again.
             let isEmpty = old.sampleCount == 0
             if isFromFuture || isEmpty { tally = nil }
         }

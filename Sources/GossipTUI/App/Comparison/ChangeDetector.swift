@@ -7,7 +7,7 @@ import Formats
 /// The screen shows the effect of that change in two ways. A *comparison* has the latencies with
 /// and without the change, and `ComparisonRunner` measures it. A `Demonstration` is a value that
 /// the map follows. The detector only chooses the change and the value, and returns them as its
-/// `findings`. It is created anew for each update of the state, and keeps nothing.
+/// `findings`. It is created again for each update of the state, and keeps nothing.
 ///
 /// A comparison opens with its change, and stays until the user closes it, or until the next
 /// *intervention*: a new setting, a fault, or the end of a fault. The comparison of a setting also

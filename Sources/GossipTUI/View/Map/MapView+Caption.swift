@@ -116,7 +116,7 @@ extension MapView {
     /// Returns true if the caption should add "before the last change", so that a time from the old
     /// settings is not taken for a result of the new ones.
     private static func mentionsLastChange(in pane: ClusterPane, _ state: DashboardState) -> Bool {
-        // The statistics begin anew at each change of settings.
+        // The statistics begin again at each change of settings.
         let statistics = pane.snapshot.statistics
         let lastChange = statistics.since
         guard let lastArrival = pane.arrivals?.arrivals.last, lastArrival.at < lastChange

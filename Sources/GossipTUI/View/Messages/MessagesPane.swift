@@ -164,7 +164,9 @@ struct MessagesPane: Pane {
     private func drawSeparator(on canvas: inout Canvas, atTopOf area: Rect) {
         canvas.fill(area.line(0), with: Cell(glyph: "─", style: .frame))
 
-        let more = (window.hasEarlier ? " ↑ earlier " : "") + (window.hasLater ? " ↓ later " : "")
+        var more = ""
+        if window.hasEarlier { more += " ↑ earlier " }
+        if window.hasLater { more += " ↓ later " }
         guard more.columns < area.columns else { return }
         canvas.write(more, column: area.endColumn - more.columns - 1, row: area.row, style: .label)
     }

@@ -174,7 +174,7 @@ extension LatencyPane {
             "\(count.grouped("value is", plural: "values are")) \(isFinal ? "missing" : "held up")"
         // A value that has died out, with no message lost and no link cut, gets the milder style.
         let hasDiedOutByItself = largest.state == .diedOut(isCutOff: false)
-        return StyledText(
-            detailed.columns <= width ? detailed : brief, hasDiedOutByItself ? .warning : .fail)
+        let style: Style = hasDiedOutByItself ? .warning : .fail
+        return StyledText(detailed.columns <= width ? detailed : brief, style)
     }
 }
