@@ -27,14 +27,14 @@ public struct JSONObject: Sendable {
     /// Setting a value replaces that of the last member with this key, or appends a new member.
     /// Setting nil removes all members with this key.
     public subscript(key: String) -> JSONValue? {
-        // `isName` is a fast test for equality. If `key` is not ASCII, it also accepts another
+        // `equalsASCII` is a fast test for equality. If `key` is not ASCII, it also accepts another
         // Unicode spelling of `key` with the same number of bytes.
-        get { members.last { $0.key.isName(key) }?.value }
+        get { members.last { $0.key.equalsASCII(key) }?.value }
         set {
-            guard let newValue else { return members.removeAll { $0.key.isName(key) } }
+            guard let newValue else { return members.removeAll { $0.key.equalsASCII(key) } }
 
             let member = Member(key: key, value: newValue)
-            if let index = members.lastIndex(where: { $0.key.isName(key) }) {
+            if let index = members.lastIndex(where: { $0.key.equalsASCII(key) }) {
                 members[index] = member
             } else {
                 members.append(member)

@@ -16,7 +16,7 @@ extension String {
     /// The result is that of `hasSameScalars`, but this is several times as fast. A few non-ASCII
     /// characters equal ASCII characters under `==`, as the Kelvin sign equals K. They take more
     /// than one byte, so comparing the lengths first rules them out.
-    package func isName(_ name: String) -> Bool {
+    package func equalsASCII(_ name: String) -> Bool {
         utf8.count == name.utf8.count && self == name
     }
 

@@ -105,7 +105,7 @@ struct MaelstromBroadcast: DocumentedCommand {
     private static func serve(_ scenario: Scenario, with nodeOptions: NodeOptions) throws {
         let settings = nodeOptions.settings(in: scenario)
         var process = NodeProcess(
-            settings: settings, introduction: nodeOptions.introduction(of: settings),
+            settings: settings, introduction: nodeOptions.startupLogLines(of: settings),
             folder: try nodeOptions.dataFolder.map(folder))
         do {
             try process.run()

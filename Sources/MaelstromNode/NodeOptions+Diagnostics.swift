@@ -93,8 +93,8 @@ extension NodeOptions {
         // `ambiguities` needs the usual time, and `scenario` has only the typed one. So it looks
         // the usual time up in the *preset*, the named set of defaults among the options. But
         // `--gossip-interval 50` alone runs the preset `default-node` without naming it.
-        // `withImpliedPreset` adds the name in such cases.
-        let options = withImpliedPreset.given
+        // `withDefaultPresetIfImplied` adds the name in such cases.
+        let options = withDefaultPresetIfImplied.given
 
         // `ambiguities` would also warn about an ambiguous topology. That is left to
         // `topologyWarning`, whose advice fits a real node.
@@ -125,14 +125,14 @@ extension NodeOptions {
     // MARK: The start of the log
 
     /// Returns the first lines of the node's log: what it runs, and a warning if that loses values.
-    func introduction(of settings: NodeSettings) -> [String] {
+    func startupLogLines(of settings: NodeSettings) -> [String] {
         let chosen = settings.broadcastProtocol
         // This scenario serves only to describe the protocol.
         var scenario = Scenario()
         scenario.broadcastProtocol = chosen
 
         var summary = "running \(scenario.protocolSummary)"
-        let followsTopology = chosen.routing == .given
+        let followsTopology = chosen.routing == .scenarioTopology
         if followsTopology {
             summary += ", over \(settings.overlay?.title ?? "Maelstrom's topology")"
         }

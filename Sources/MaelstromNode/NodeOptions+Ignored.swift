@@ -51,7 +51,7 @@ extension NodeOptions {
         let chosen = scenario.broadcastProtocol
         var ignored: [IgnoredOption] = []
 
-        let usesNodeBatchTimer = chosen.batchTick != nil
+        let usesNodeBatchTimer = chosen.batchTimerInterval != nil
         if given.text(of: "send-empty-batches") == "on", !usesNodeBatchTimer {
             let reason = "\(scenario.protocolName) times its own batches"
             ignored.append(IgnoredOption(option: "--send-empty-batches", reason: reason))

@@ -70,10 +70,10 @@ extension NodeOptions {
     /// The first attempt: a tested repair without adding the push; nil if there is none. Options
     /// that name no design are tried on the default node.
     private var withRepairButNoAddedPush: NodeOptions? {
-        // `changesProtocol` is true if an option is about spreading or repair. Such options may run
+        // `hasSpreadingOrRepairOption` is true if an option is about spreading or repair. Such options may run
         // a flood now, but without a design, the user has not asked for one. So this attempt is
         // free to switch to the default node: `withDefaultPreset` adds that preset unconditionally.
-        let leavesDesignOpen = changesProtocol && !namesDesign
+        let leavesDesignOpen = hasSpreadingOrRepairOption && !namesPresetProtocolOrTopology
         let options = leavesDesignOpen ? withDefaultPreset : self
         return options.hasTestedRepair ? options : nil
     }
@@ -88,11 +88,11 @@ extension NodeOptions {
     /// Returns these options with the tested push in place of their own anti-entropy.
     ///
     /// Unlike the first attempt, this keeps the protocol that runs now. Without a design,
-    /// `--gossip-mode push` would turn the default node into a flood. So `withImpliedPreset` adds
+    /// `--gossip-mode push` would turn the default node into a flood. So `withDefaultPresetIfImplied` adds
     /// the name `default-node` if the options run that node without naming it. A flood stays a
     /// flood.
     private func withPush() throws -> NodeOptions {
-        try withImpliedPreset.removing(Self.repairSettings).adding(Self.pushArguments)
+        try withDefaultPresetIfImplied.removing(Self.repairSettings).adding(Self.pushArguments)
     }
 
     /// True if the node accepts these options, and then runs one of the two tested repairs.

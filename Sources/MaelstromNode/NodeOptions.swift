@@ -35,7 +35,8 @@ struct NodeOptions {
     /// The simulator's code calls them "inactive".
     func scenario(skipsRefused: Bool = false) throws -> Scenario {
         // The size of the cluster is not known until Maelstrom's `init` request.
-        try withImpliedPreset.given.scenario(knowsNodeCount: false, skipsInactive: skipsRefused)
+        try withDefaultPresetIfImplied.given.scenario(
+            knowsNodeCount: false, skipsInactive: skipsRefused)
     }
 
     /// Returns the node's settings in `scenario`. A scenario always has a seed and a topology, but
@@ -76,13 +77,13 @@ struct NodeOptions {
     var namesTopology: Bool { given.contains("topology") }
 
     /// True if the options name a design: a preset, a protocol or a topology.
-    var namesDesign: Bool { namesPreset || namesProtocol || namesTopology }
+    var namesPresetProtocolOrTopology: Bool { namesPreset || namesProtocol || namesTopology }
 
     /// True if an option is about how values spread, or how losses are repaired.
-    var changesProtocol: Bool { Self.protocolSettings.contains(where: given.contains) }
+    var hasSpreadingOrRepairOption: Bool { Self.protocolSettings.contains(where: given.contains) }
 
     /// These options, with the preset of the default node if they imply it.
-    var withImpliedPreset: NodeOptions { impliesDefaultNode ? withDefaultPreset : self }
+    var withDefaultPresetIfImplied: NodeOptions { impliesDefaultNode ? withDefaultPreset : self }
 
     /// True if the preset `default-node` must be added to the options. False if they need no
     /// addition: they name their own preset or protocol, or else they get the simulator's flood.
@@ -93,7 +94,7 @@ struct NodeOptions {
         if let mode = given.text(of: "gossip-mode") { return mode == AntiEntropyMode.vectorsName }
         if namesTopology { return false }
         // Row 4 (no change) or row 5 (a refused change). If neither holds, row 6 gives a flood.
-        return !changesProtocol || hasOptionThatFloodRefuses
+        return !hasSpreadingOrRepairOption || hasOptionThatFloodRefuses
     }
 
     /// True if a plain flood refuses one of the options that change the protocol. False if the

@@ -82,7 +82,7 @@ struct NodeProcess {
 
     /// Serves a last line that has no line break, stops the node, and writes the remaining output.
     private mutating func finish() throws {
-        if let line = splitter.takeRest() { serve(line) }
+        if let line = splitter.takeUnterminatedLine() { serve(line) }
         service.stop(at: now)
         try service.flush()
     }

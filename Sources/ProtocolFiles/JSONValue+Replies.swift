@@ -22,15 +22,15 @@ extension ProtocolFile.Declarations {
         handlers = json.value(at: "handlers")?.elements.map(\.text) ?? []
         reliableVerbs = json.value(at: "reliable_verbs")?.elements.map(\.text) ?? []
         repairVerbs = json.value(at: "repair_verbs")?.elements.map(\.text) ?? []
-        records = json.value(at: "records")?.elements.map(\.text) ?? []
+        recordNames = json.value(at: "records")?.elements.map(\.text) ?? []
         className = json.value(at: "class")?.text ?? ""
         pythonVersion = json.value(at: "python")?.text ?? ""
         legacyHash = json.value(at: "legacy_hash")?.text ?? ""
         hasSideEffects = json.value(at: "has_side_effects") == true
-        starts = json.value(at: "starts") != false
+        needsStartEvent = json.value(at: "starts") != false
         readsNeighbors = json.value(at: "reads_neighbors") != false
         setsTimers = json.value(at: "sets_timers") != false
-        stops = json.value(at: "stops") == true
+        handlesStopEvent = json.value(at: "stops") == true
         spreadsValues = json.value(at: "spreads") != false
         if case .object(let sources)? = json.value(at: "sources") {
             paths = sources.members.map(\.key)

@@ -36,32 +36,32 @@ extension NodeContext {
         frame.append(event.kindNumber)
         frame.append(Int(now.microseconds))
         frame.append(Int(seed >> 4))
-        frame.append(valueLimit)
+        frame.append(knownValueCount)
         appendChangedWords(to: &frame)
         appendConnections(to: &frame)
         event.appendDetails(to: &frame)
         return frame
     }
 
-    /// Appends the index and the bits of each of the `heldWords` that the runner does not know yet.
+    /// Appends the index and the bits of each of the `heldValueBits` that the runner does not know yet.
     private func appendChangedWords(to frame: inout Frame) {
-        let known = state.heldWords
+        let known = state.heldValueBits
         var changed: [Int] = []
-        for index in heldWords.indices
-        where heldWords[index] != (index < known.count ? known[index] : 0) {
+        for index in heldValueBits.indices
+        where heldValueBits[index] != (index < known.count ? known[index] : 0) {
             changed.append(index)
         }
         frame.begin(.tuple, count: changed.count)
         for index in changed {
             frame.begin(.tuple, count: 2)
             frame.append(index)
-            frame.append(Int(truncatingIfNeeded: heldWords[index]))
+            frame.append(Int(truncatingIfNeeded: heldValueBits[index]))
         }
     }
 
     /// Appends the node's connections if they are new. Consecutive neighbours make one range.
     private func appendConnections(to frame: inout Frame) {
-        guard hasNewConnections else { return frame.append(.absent) }
+        guard mayHaveChangedConnections else { return frame.append(.absent) }
         var bounds: [Int] = []
         for neighbor in neighbors {
             if bounds.last == neighbor.index {
@@ -105,7 +105,7 @@ extension NodeEvent {
             frame.append(source.index)
             frame.append(new)
             frame.append(values)
-            frame.append(control.named)
+            frame.append(control.namedValues)
             frame.append(control.fileNumbers)
             frame.append(control.data, as: .text)
         }

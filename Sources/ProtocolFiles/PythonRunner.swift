@@ -44,14 +44,14 @@ final class PythonRunner: ProtocolRunner {
             node.state.checkpoint = result.checkpoint
             node.state.history = []
         }
-        node.state.heldWords = node.heldWords
+        node.state.heldValueBits = node.heldValueBits
         node.state.version = transition.after
         return result.effects
     }
 
     /// Returns the result of an event that a watched run has had before; nil if it is not kept.
     private func recall(_ transition: Transition, at node: inout NodeContext) -> EventResult? {
-        guard node.isWatched, let result = recent.withLock({ $0[transition.after] }) else {
+        guard node.isObserved, let result = recent.withLock({ $0[transition.after] }) else {
             return nil
         }
         if node.slot == nil { node.state.cache = try? newSlot(seed: node.runSeed) }
@@ -70,7 +70,7 @@ final class PythonRunner: ProtocolRunner {
                     try nodes.result(of: transition, at: node, in: slot.number)
                 }
                 if let result {
-                    if node.isWatched {
+                    if node.isObserved {
                         recent.withLock { $0.insert(result, leadingTo: transition.after) }
                     }
                     return result

@@ -62,7 +62,7 @@ struct SequenceDiagramTests {
         let whole = diagram(latencies: Array(repeating: 100, count: 2_000))
         let part = whole.fittingMermaid(keepsNewest: keepsNewest)
         #expect((49_900..<50_000).contains(part.mermaid.utf16.count))
-        #expect(part.mermaid.contains("\(part.extent). The others are left out"))
+        #expect(part.mermaid.contains("\(part.countAndTimesText). The others are left out"))
         #expect((part.records.last == whole.records.last) == keepsNewest)
         #expect((part.records.first == whole.records.first) != keepsNewest)
     }
@@ -71,7 +71,8 @@ struct SequenceDiagramTests {
         let names = ["+", "*"].map { String(repeating: $0, count: 60_000) }
         let part = diagram(latencies: [1, 2], names: names).fittingMermaid(keepsNewest: true)
         #expect(
-            part.mermaid.utf16.count < 50_000 && part.records.count == 2 && part.omission == nil)
+            part.mermaid.utf16.count < 50_000 && part.records.count == 2 && part.omissionNote == nil
+        )
     }
 
     @Test func `A message that took longer has a longer arrow in the picture`() throws {

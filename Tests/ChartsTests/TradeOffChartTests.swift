@@ -48,7 +48,7 @@ import Testing
     @Test(arguments: layouts)
     func `A point is placed by its metrics`(layout: ChartLayout) {
         for series in Self.chart.series {
-            let places = series.points.map { layout.place(of: $0.place) }
+            let places = series.points.map { layout.place(of: $0.tradeOff) }
             #expect(places.map(\.x) == places.map(\.x).sorted())
             #expect(places.map(\.y) == places.map(\.y).sorted())
         }
@@ -83,7 +83,7 @@ import Testing
                     TradeOff(latency: latency, messages: Double(1 + step % 20)))
             }
             var chosen = TradeOffChart.Point(TradeOff(latency: latency, messages: 5), label: "this")
-            (chosen.rank, chosen.claim) = (.front, .absolute)
+            (chosen.rank, chosen.labelPriority) = (.front, .absolute)
             return CellChart(
                 TradeOffChart(
                     [
@@ -121,8 +121,8 @@ import Testing
         }
         let chart = CellChart(
             TradeOffChart(series, isChallenge: false), columns: 40, rows: 10, isASCII: false)
-        #expect(chart.cover(ofSeries: 0) == "b")
-        #expect(chart.cover(ofSeries: 1) == nil)
+        #expect(chart.characterCovering(ofSeries: 0) == "b")
+        #expect(chart.characterCovering(ofSeries: 1) == nil)
     }
 
     // MARK: SVG

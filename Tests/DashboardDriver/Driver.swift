@@ -101,7 +101,7 @@ struct Driver {
             press([.mouse(Mouse(action: gesture, column: point.column, row: point.row))])
         }
         if !isBusy { takeTurn(finishingSearch: verb == "search") }
-        let canvas = ClusterLayout.$avoidsWaiting.withValue(isBusy) { render(shown) }
+        let canvas = ClusterLayout.$skipsSlowLayouts.withValue(isBusy) { render(shown) }
         precondition(canvas.columns == shown.columns && canvas.rows == shown.rows)
     }
 
@@ -116,10 +116,10 @@ struct Driver {
         precondition(seen.valueStates == expected.valueStates, "the states of values differ")
         let (periods, report) = (replay.stretches.map(\.statistics), replay.report)
         precondition(
-            periods.map(\.deliveries.count).reduce(0, +) == report.deliveries.count,
+            periods.map(\.deliveries.count).reduce(0, +) == report.deliveryLatencies.count,
             "a delivery is in no period, or in two")
         precondition(
-            periods.compactMap(\.deliveries.maximum).max() == report.deliveries.maximum,
+            periods.compactMap(\.deliveries.maximum).max() == report.deliveryLatencies.maximum,
             "the slowest delivery differs")
         precondition(
             periods.map(\.traffic.serverSendCount).reduce(0, +) == report.traffic.serverSendCount,
@@ -208,7 +208,7 @@ struct Driver {
     private mutating func press(_ keys: [Key]) {
         input.keys += keys
         guard isBusy else { return }
-        ClusterLayout.$avoidsWaiting.withValue(true) { for key in keys { _ = shown.preview(key) } }
+        ClusterLayout.$skipsSlowLayouts.withValue(true) { for key in keys { _ = shown.preview(key) } }
     }
 
     /// Returns the cell of a node, or the cell at a share of the screen's width and height.
@@ -217,7 +217,7 @@ struct Driver {
             return Point(
                 column: shown.columns * percents[0] / 100, row: shown.rows * percents[1] / 100)
         }
-        let picture = ClusterLayout.$avoidsWaiting.withValue(isBusy) {
+        let picture = ClusterLayout.$skipsSlowLayouts.withValue(isBusy) {
             ScreenGeometry(state: shown).pictures.last
         }
         guard let (area, layout) = picture else { return Point(column: 0, row: 0) }

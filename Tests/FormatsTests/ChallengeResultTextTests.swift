@@ -25,7 +25,7 @@ struct ChallengeResultTextTests {
                 == "in 2 of 2 runs, not passed: 22.00 msgs/op, limit 20; "
                 + "the run is not valid (in 1 run)")
         #expect(
-            text(.notJudged([.changed, .faults]), .notJudged([.changed]))
+            text(.notJudged([.settingsChanged, .faults]), .notJudged([.settingsChanged]))
                 == "in 2 of 2 runs, not judged: settings were changed; "
                 + "the run has faults (in 1 run)")
     }

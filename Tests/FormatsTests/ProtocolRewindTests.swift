@@ -73,7 +73,7 @@ import Testing
             history.advance(to: fork)
             history.apply(LiveCommand.broadcast(at: NodeID(0)))
             history.advance(to: end)
-            try #require(history.run.failure == nil)
+            try #require(history.run.protocolFailure == nil)
             return history.run.digest
         }
         #expect(digests[0] == digests[1])
@@ -88,7 +88,7 @@ import Testing
             straight.run(until: instant(step))
             return straight
         }
-        try #require(straight.failure == nil)
+        try #require(straight.protocolFailure == nil)
         var random = RandomStream(seed: UInt64(seed), purpose: .node)
         for _ in 0..<10 {
             let start = Int.random(in: 0..<30, using: &random)

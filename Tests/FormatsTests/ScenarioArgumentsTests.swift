@@ -51,7 +51,7 @@ import Testing
         scenario.topology = Topology.allCases[random.integer(below: Topology.allCases.count)]
         scenario.workload.rate = Double(random.integer(below: 100_000)) / 64
         if scenario.workload.rate < 0.001 { scenario.workload.rate = 0 }
-        if random.coin() { scenario.workload.rest = span(upTo: 1_000_000_000, &random) }
+        if random.coin() { scenario.workload.pauseAfterSpread = span(upTo: 1_000_000_000, &random) }
         scenario.workload.timeLimit = span(upTo: 1_000_000_000, &random) + .milliseconds(1)
         let distributions = LatencyModel.Distribution.allCases
         scenario.network.latency = LatencyModel(

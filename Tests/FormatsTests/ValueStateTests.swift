@@ -127,7 +127,8 @@ import Testing
     ])
     func `A value that has stopped has one cause`(options: String, cause: String) throws {
         #expect(
-            Self.state(in: try Self.run(options, "broadcast n0", for: 20_000)).predicate() == cause)
+            Self.state(in: try Self.run(options, "broadcast n0", for: 20_000)).verbPhrase() == cause
+        )
     }
 
     @Test(arguments: [
@@ -186,7 +187,7 @@ import Testing
         let options =
             "--protocol acked-flood --topology star --batch-interval 500ms --batch-clock synchronous"
         let median = try #require(
-            Metric.stable(0.5).value(in: Experiment(try Self.scenario(options)).run()))
+            Metric.stableLatency(0.5).value(in: Experiment(try Self.scenario(options)).run()))
         #expect(abs(median / 745 - 1) < 0.1, "\(median)")
     }
 
@@ -195,7 +196,7 @@ import Testing
             "--dissemination acked-flood", "cut n0-n9|*", "broadcast n0", for: 2_900)
         #expect(Self.state(in: run) == .blocked(by: .cut))
         run.apply(LiveCommand.heal)
-        #expect(Self.state(in: run).predicate() == "waits for a retry")
+        #expect(Self.state(in: run).verbPhrase() == "waits for a retry")
         run.run(until: .zero + .seconds(5))
         #expect(Self.state(in: run) == .complete)
     }

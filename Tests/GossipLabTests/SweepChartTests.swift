@@ -17,7 +17,7 @@ import Testing
         let report = SweepReport(of: try exampleRuns())
         let chart = TradeOffChart(report)
         let svg = chart.svg
-        for best in chart.points where !best.bestFor.isEmpty {
+        for best in chart.points where !best.bestForChallenges.isEmpty {
             let label = svg.split(separator: "\n").first { $0.hasSuffix(">\(best.label)</text>") }
             #expect(label?.contains("strong") == true, "\(best.name)")
         }
@@ -118,15 +118,19 @@ import Testing
         // the order of the plan. Challenge 3d needs a median below 400 ms, challenge 3e less than
         // 20 msgs/op and a median below 1 s.
         let report = SweepReport(of: try exampleRuns())
-        let best = TradeOffChart(report).points.filter { !$0.bestFor.isEmpty }
+        let best = TradeOffChart(report).points.filter { !$0.bestForChallenges.isEmpty }
         #expect(
             Set(best.map(\.name)) == [
                 "grid, loss 0, batch-interval 0ms", "tree4, loss 0, batch-interval 100ms",
             ])
         #expect(
-            best.first { $0.name.hasPrefix("grid") }?.bestFor == [ChallengeLimits.challenge3d.name])
+            best.first { $0.name.hasPrefix("grid") }?.bestForChallenges == [
+                ChallengeLimits.challenge3d.name
+            ])
         #expect(
-            best.first { $0.name.hasPrefix("tree4") }?.bestFor == [ChallengeLimits.challenge3e.name]
+            best.first { $0.name.hasPrefix("tree4") }?.bestForChallenges == [
+                ChallengeLimits.challenge3e.name
+            ]
         )
         #expect(report.text(columns: 80).contains("both         none, in no run"))
     }

@@ -104,7 +104,7 @@ import Workloads
                 run.nodes.apply(.change(.rate(1)))
                 hasChanged = true
             }, BroadcastNodes.flood)
-        #expect(run.outcome.result?.verdict == .notJudged([.changed]))
+        #expect(run.outcome.result?.overallVerdict == .notJudged([.settingsChanged]))
     }
 
     @Test func `A partition that leaves the nodes connected tests nothing`() throws {

@@ -52,19 +52,19 @@ import Testing
     @Test func `A pass that suspensions can explain is repeated, and stored as not judged`() throws
     {
         let run = try run("3e", under: Self.usual, BroadcastNodes.batches(every: .seconds(2)))
-        let verdict = try #require(run.outcome.result?.verdict)
+        let verdict = try #require(run.outcome.result?.overallVerdict)
         #expect(verdict.text.contains(/^not judged: median .* which can hide a miss$/))
         #expect(run.rerun?.plan.isSecondAttempt == true)
         // The first attempt was in real time already.
         #expect(run.rerun?.note.hasSuffix("It is repeated.") == true)
-        #expect(try run.part(until: .distantFuture).judgement.ownResult?.verdict == verdict)
+        #expect(try run.part(until: .distantFuture).judgement.ownResult?.overallVerdict == verdict)
 
         // Earlier releases stored no hidden amounts, and called this run passed.
         let lines = try run.log.replacing("hidden-", with: "unknown-").split(separator: "\n")
             .map { try JSONValue(parsing: Array($0.utf8)[...]) }
         var reader = try TestRecord.Reader(lines[0])
         for line in lines.dropFirst() { _ = try reader.read(line) }
-        #expect(reader.record.judgement.ownResult?.verdict == .passed)
+        #expect(reader.record.judgement.ownResult?.overallVerdict == .passed)
     }
 
     @Test(.longTier)
@@ -95,7 +95,9 @@ import Testing
             }
         }
         let lateness = try #require(run.record.lateness)
-        #expect(lateness.hidden.median == .zero && lateness.hidden.maximum == .zero)
+        #expect(
+            lateness.possibleUnderstatement.median == .zero
+                && lateness.possibleUnderstatement.maximum == .zero)
         #expect(run.outcome.gaps == [.doubtfulPass(lateness, [.messagesPerOperation])], run.comment)
     }
 
@@ -116,10 +118,10 @@ import Testing
                 }
             }
         }
-        let verdict = try #require(run.outcome.result?.verdict)
+        let verdict = try #require(run.outcome.result?.overallVerdict)
         #expect(verdict.excesses.map(\.metric) == [.messagesPerOperation], run.comment)
         #expect(run.record.trafficFindings?.predictedCost != nil)
-        #expect(try run.part(until: .distantFuture).judgement.ownResult?.verdict == verdict)
+        #expect(try run.part(until: .distantFuture).judgement.ownResult?.overallVerdict == verdict)
     }
 
     @Test(.longTier)

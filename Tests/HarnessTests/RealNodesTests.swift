@@ -95,7 +95,8 @@ struct RealNodesTests {
             _ = live.perform(action, at: .now)
             #expect(live.notice.text?.hasSuffix("another program over a socket") == true)
         }
-        #expect(live.perform(.run(.again), at: .now).effect != nil && live.run.clock.speed == .real)
+        #expect(
+            live.perform(.run(.again), at: .now).effect != nil && live.run.clock.speed == .realTime)
     }
 
     @Test func aStepEndsWithNews() {

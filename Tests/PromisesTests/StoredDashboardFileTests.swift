@@ -94,9 +94,10 @@ import Testing
 
     @Test func `A stored file is replaced by its own kind only`() throws {
         let kinds: [String: [FileKind]] = [
-            "session": Exports.Kind.json.replaced, "table": Exports.Kind.csv.replaced,
-            "screen": Exports.Kind.svg.replaced, "trace": NDJSONTrace.kinds,
-            "mermaid": [DiagramExport.mermaid], "diagram": [DiagramExport.picture],
+            "session": Exports.Kind.json.replaceableFileKinds,
+            "table": Exports.Kind.csv.replaceableFileKinds,
+            "screen": Exports.Kind.svg.replaceableFileKinds, "trace": NDJSONTrace.kinds,
+            "mermaid": [DiagramExport.mermaidFileKind], "diagram": [DiagramExport.svgFileKind],
         ]
         let files: [String: [String]] = [
             "0.4.0/session.json": ["session"], "0.5.0/session.json": ["session"],

@@ -175,7 +175,7 @@ import Testing
 
     @Test func aConfigurationWithKeysIsRead() throws {
         let configuration = try Configuration(path: StoredFile.path("0.6.0/config.toml"))
-        #expect(configuration.speed == .real && configuration.framesPerSecond == 20)
+        #expect(configuration.speed == .realTime && configuration.framesPerSecond == 20)
         let scenario = try configuration.scenario?.scenario(with: .parse([]))
         #expect(scenario?.overlay.name == "chords" && scenario?.seed == 7)
     }
@@ -185,7 +185,7 @@ import Testing
         let scenario = try configuration.scenario?.scenario(with: .parse([]))
         #expect(scenario?.overlay.name == "small-world:4:0.1" && scenario?.nodeCount == 16)
         let actions: [Action] = [
-            .cluster(.toggleLink), .message(.alter(.drop)), .display(.histogram(nil)),
+            .cluster(.pickLinkEnd), .message(.alter(.drop)), .display(.histogram(nil)),
             .output(.saveTopology(nil)),
         ]
         let labels = actions.map(configuration.keys.label)
@@ -228,7 +228,7 @@ import Testing
     @Test func theConfigurationIsRead() throws {
         let configuration = try Configuration(path: StoredFile.path("0.4.0/config.toml"))
         #expect(configuration.theme == .highContrast && !configuration.hasIntro)
-        #expect(configuration.speed == .real)
+        #expect(configuration.speed == .realTime)
         let scenario = try configuration.scenario?.scenario(with: .parse([]))
         #expect(scenario?.topology == .heap)
     }

@@ -52,7 +52,7 @@ import Testing
         pages += GossipLab.configuration.subcommands.filter { $0.configuration.shouldDisplay }.map {
             GossipLab.page(of: $0.configuration.commandName)
         }
-        pages += (screens + LeadingCommands.commands.filter { $0.word == "lesson" }).map {
+        pages += (screens + FirstWordCommands.commands.filter { $0.word == "lesson" }).map {
             $0.page()
         }
         var titles = Set(["Test"])

@@ -27,7 +27,7 @@ struct SettingSearchTests {
         return scenario
     }
 
-    private static let goal = Goal(Quantity(.untilAll(0.99)), .atMost, .number(600))
+    private static let goal = Goal(Quantity(.timeToAllNodes(0.99)), .atMost, .number(600))
 
     /// Every setting, one by one.
     private static func cheapest(of search: SettingSearch, _ space: SearchSpace) throws -> Double {
@@ -64,7 +64,7 @@ struct SettingSearchTests {
     }
 
     @Test func `a goal that nothing meets has a nearest answer`() throws {
-        let goal = Goal(Quantity(.untilAll(1)), .atMost, .number(50))
+        let goal = Goal(Quantity(.timeToAllNodes(1)), .atMost, .number(50))
         let advice = try Self.search(Self.flood, [goal]).advice(with: RunCache { _ in true })
         #expect(advice.best == nil)
         #expect(advice.rows.allSatisfy { $0.limitRatio > 1 })

@@ -7,50 +7,51 @@
 /// backgrounds, and the colours with other meanings: green for complete values, and red for faults.
 package struct ArrivalColor: Hashable, Sendable {
     /// The index in the 256-colour palette.
-    package let number: Int16
+    package let paletteIndex: Int16
     /// The ANSI number of the colour for terminals without that palette: 3 is yellow, 6 is cyan,
     /// and 7 is white.
-    package let basic: Int16
-    /// The density, 0...2, of the dots that such a terminal draws over the `basic` colour to make
+    package let ansiNumber: Int16
+    /// The density, 0...2, of the dots that such a terminal draws over the `ansiNumber` colour to make
     /// it look darker. Denser dots would hide the colour.
-    package let dots: Int
+    package let dotDensity: Int
     /// True if dark text can be read on this colour.
     package let isBright: Bool
 
     /// The blue scale, followed by the orange scale.
-    package static let all = usual + late
+    package static let all = onTime + late
 
     /// The grey of a node at which the value has not arrived.
-    static let absent = ArrivalColor(number: 238, basic: 7, dots: 0, isBright: false)
+    static let absent = ArrivalColor(
+        paletteIndex: 238, ansiNumber: 7, dotDensity: 0, isBright: false)
     /// The turquoise of a message whose batch includes the value that the dashboard follows. It
     /// must not look like a node.
-    static let batch = ArrivalColor(number: 50, basic: 6, dots: 0, isBright: true)
+    static let batch = ArrivalColor(paletteIndex: 50, ansiNumber: 6, dotDensity: 0, isBright: true)
     /// All colours that serve as backgrounds.
     package static let backgrounds = all + [absent, batch]
 
     /// The blue scale, for arrivals that no fault has delayed; earliest first.
-    package static let usual = [
-        ArrivalColor(number: 189, basic: 6, dots: 0, isBright: true),
-        ArrivalColor(number: 81, basic: 6, dots: 0, isBright: true),
-        ArrivalColor(number: 39, basic: 6, dots: 1, isBright: true),
-        ArrivalColor(number: 33, basic: 6, dots: 1, isBright: true),
-        ArrivalColor(number: 27, basic: 6, dots: 2, isBright: false),
-        ArrivalColor(number: 25, basic: 6, dots: 2, isBright: false),
+    package static let onTime = [
+        ArrivalColor(paletteIndex: 189, ansiNumber: 6, dotDensity: 0, isBright: true),
+        ArrivalColor(paletteIndex: 81, ansiNumber: 6, dotDensity: 0, isBright: true),
+        ArrivalColor(paletteIndex: 39, ansiNumber: 6, dotDensity: 1, isBright: true),
+        ArrivalColor(paletteIndex: 33, ansiNumber: 6, dotDensity: 1, isBright: true),
+        ArrivalColor(paletteIndex: 27, ansiNumber: 6, dotDensity: 2, isBright: false),
+        ArrivalColor(paletteIndex: 25, ansiNumber: 6, dotDensity: 2, isBright: false),
     ]
 
     /// The orange scale, for arrivals that a fault has delayed; earliest first.
     package static let late = [
-        ArrivalColor(number: 215, basic: 3, dots: 0, isBright: true),
-        ArrivalColor(number: 208, basic: 3, dots: 0, isBright: true),
-        ArrivalColor(number: 137, basic: 3, dots: 1, isBright: true),
-        ArrivalColor(number: 130, basic: 3, dots: 2, isBright: false),
+        ArrivalColor(paletteIndex: 215, ansiNumber: 3, dotDensity: 0, isBright: true),
+        ArrivalColor(paletteIndex: 208, ansiNumber: 3, dotDensity: 0, isBright: true),
+        ArrivalColor(paletteIndex: 137, ansiNumber: 3, dotDensity: 1, isBright: true),
+        ArrivalColor(paletteIndex: 130, ansiNumber: 3, dotDensity: 2, isBright: false),
     ]
 
     /// The palette index for text on this background: black (16) or white (231).
-    package var ink: Int16 { isBright ? 16 : 231 }
+    package var textPaletteIndex: Int16 { isBright ? 16 : 231 }
 
     /// The colour in RGB notation: `#00af87`.
-    package var hexadecimal: String { Self.hexadecimal(number) }
+    package var hexadecimal: String { Self.hexadecimal(paletteIndex) }
 
     /// Returns the RGB notation of a colour in the palette's cube or grey ramp, 16...255.
     package static func hexadecimal(_ number: Int16) -> String {

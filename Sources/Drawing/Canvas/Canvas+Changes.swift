@@ -49,7 +49,8 @@ extension Canvas {
             output += "\u{1b}[\(change.row + 1);\(change.column + 1)H"
             for cell in change.cells where cell.glyph != Cell.covered {
                 if cell.style != currentStyle {
-                    let sequence = sequences[cell.style] ?? theme.look(of: cell.style).sequence
+                    let sequence =
+                        sequences[cell.style] ?? theme.appearance(of: cell.style).sequence
                     sequences[cell.style] = sequence
                     output += sequence
                     currentStyle = cell.style
@@ -66,7 +67,9 @@ extension Appearance {
     fileprivate var sequence: String {
         // Each sequence begins with the code 0, which resets the previous appearance. The codes
         // 38;5 and 48;5 choose the colours of the text and the background from the palette of 256.
-        if let background { return "\u{1b}[0;38;5;\(background.ink);48;5;\(background.number)m" }
+        if let background {
+            return "\u{1b}[0;38;5;\(background.textPaletteIndex);48;5;\(background.paletteIndex)m"
+        }
 
         var codes = [0]
         if attributes.contains(.bold) { codes.append(1) }

@@ -129,7 +129,7 @@ package struct Canvas: Hashable, Sendable {
         // bottom rows, and `│` in the first and last columns.
         fill(area, with: Cell(glyph: "─", style: style))
         fill(area.inset(columns: 0, rows: 1), with: Cell(glyph: "│", style: style))
-        fill(area.inner, with: .blank)
+        fill(area.insideBorder, with: .blank)
 
         self[area.column, area.row] = Cell(glyph: "╭", style: style)
         self[right, area.row] = Cell(glyph: "╮", style: style)

@@ -22,7 +22,7 @@ package enum PaneFrame {
 
     /// Returns the content area of a pane: `frame` without the border, and without one column of
     /// padding on each side.
-    package static func inside(of frame: Rect) -> Rect { frame.inset(columns: 2, rows: 1) }
+    package static func contentArea(of frame: Rect) -> Rect { frame.inset(columns: 2, rows: 1) }
 }
 
 extension Canvas {

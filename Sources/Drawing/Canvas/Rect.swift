@@ -10,7 +10,7 @@ package struct Point: Hashable, Sendable {
 }
 
 /// A rectangle of cells: its top left cell is at `column` and `row`, and its size is `columns` by
-/// `rows`. Views divide their area with its methods: `area.droppingRows(1).leftmost(10)`.
+/// `rows`. Views divide their area with its methods: `area.droppingRows(1).leftColumns(10)`.
 package struct Rect: Hashable, Sendable {
     package var column: Int
     package var row: Int
@@ -36,10 +36,10 @@ package struct Rect: Hashable, Sendable {
     package var middle: Point { Point(column: column + columns / 2, row: row + rows / 2) }
 
     /// The rectangle without a border one cell wide.
-    package var inner: Rect { inset(columns: 1, rows: 1) }
+    package var insideBorder: Rect { inset(columns: 1, rows: 1) }
 
     /// The left and the right half.
-    package var halves: [Rect] { [leftmost(columns / 2), droppingColumns(columns / 2)] }
+    package var halves: [Rect] { [leftColumns(columns / 2), droppingColumns(columns / 2)] }
 
     /// Returns the rectangle without `across` columns at the left and at the right, and without
     /// `down` rows at the top and at the bottom.
@@ -62,15 +62,15 @@ package struct Rect: Hashable, Sendable {
     }
 
     /// Returns the top `count` rows, or all rows if there are fewer.
-    package func highest(_ count: Int) -> Rect {
+    package func topRows(_ count: Int) -> Rect {
         Rect(column: column, row: row, columns: columns, rows: max(0, min(count, rows)))
     }
 
     /// Returns the bottom `count` rows, or all rows if there are fewer.
-    package func lowest(_ count: Int) -> Rect { droppingRows(max(0, rows - count)) }
+    package func bottomRows(_ count: Int) -> Rect { droppingRows(max(0, rows - count)) }
 
     /// Returns the first `count` columns, or all columns if there are fewer.
-    package func leftmost(_ count: Int) -> Rect {
+    package func leftColumns(_ count: Int) -> Rect {
         Rect(column: column, row: row, columns: max(0, min(count, columns)), rows: rows)
     }
 

@@ -24,7 +24,7 @@ package enum Theme: String, CaseIterable, Hashable, Sendable {
 /// terminal's own background, because that background may have just such a colour.
 extension Theme {
     /// Returns the colours and attributes with which this theme shows `style`.
-    package func look(of style: Style) -> Appearance {
+    package func appearance(of style: Style) -> Appearance {
         if self != .monochrome, let background = Self.background(of: style) {
             return Appearance(background: background)
         }
@@ -100,7 +100,7 @@ extension Theme {
         case .warning: Appearance(.yellow, .underline)
         case .notice: Appearance(nil, .underline)
         case .selected: Appearance(nil, .reverse)
-        // `tile`, `batch` and the `heard` styles, which `look(of:)` gives a background instead.
+        // `tile`, `batch` and the `heard` styles, which `appearance(of:)` gives a background instead.
         default: Appearance(nil)
         }
     }

@@ -7,7 +7,7 @@ extension TimeSpan {
     package var wholeMilliseconds: String { Int((microseconds + 500) / 1_000).grouped }
 
     /// The time in few digits: `340 ms`, `5.4 s` or, from 100 seconds on, `120 s`.
-    var brief: String {
+    var briefText: String {
         if self < .seconds(1) { return "\(wholeMilliseconds) ms" }
 
         // The time is rounded to the nearest tenth of a second.
@@ -18,28 +18,28 @@ extension TimeSpan {
 
     /// The number and the unit with which a measured time is shown. Milliseconds have at most four
     /// digits, `1,200 ms`; from 9,999 ms on, the time is in seconds, `12.3 s`.
-    package var reading: (number: String, unit: String) {
+    package var numberAndUnit: (number: String, unit: String) {
         self < .milliseconds(9_999) ? (wholeMilliseconds, "ms") : (inSeconds.fixed(1), "s")
     }
 
-    /// The `reading` as one text.
-    package var readingText: String { "\(reading.number) \(reading.unit)" }
+    /// The `numberAndUnit` as one text.
+    package var textWithUnit: String { "\(numberAndUnit.number) \(numberAndUnit.unit)" }
 }
 
 /// Times of a run as the dashboard's clock shows them.
 extension Instant {
     /// Minutes and seconds since the start: `0:12`.
-    package var clock: String {
+    package var clockText: String {
         let seconds = Int(microseconds / 1_000_000)
         return "\(seconds / 60):\(seconds % 60 < 10 ? "0" : "")\(seconds % 60)"
     }
 
     /// Minutes and seconds, with hundredths only in the first second: `0:12`, `0:00.34`.
-    package var briefClock: String { microseconds < 1_000_000 ? fineClock : clock }
+    package var briefClockText: String { microseconds < 1_000_000 ? preciseClockText : clockText }
 
     /// Minutes, seconds and hundredths since the start: `0:12.34`.
-    package var fineClock: String {
+    package var preciseClockText: String {
         let hundredths = Int(microseconds / 10_000) % 100
-        return "\(clock).\(hundredths < 10 ? "0" : "")\(hundredths)"
+        return "\(clockText).\(hundredths < 10 ? "0" : "")\(hundredths)"
     }
 }

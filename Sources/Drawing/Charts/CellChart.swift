@@ -77,13 +77,13 @@ package struct CellChart {
         drawVerticalTicks()
         drawHorizontalTicks()
         drawChallengeBorders()
-        for place in layout.reference { draw("·", at: place, .reference) }
+        for place in layout.referenceCurve { draw("·", at: place, .reference) }
         if chart.hasChosenAxes { connectPoints() }
         for mark in layout.marks { draw(mark) }
 
         // If the points' labels are short, each follows its sign directly: `a16` is a point of
         // series `a` with the label `16`. All other labels have their places in `layout.labels`.
-        if layout.joinsLabels { writeLabelsAfterSigns() }
+        if layout.appendsLabelsToSigns { writeLabelsAfterSigns() }
         write(chart.caption, column: Self.columnsLeftOfPlot + 1, row: 0, .tickLabel)
         for label in layout.labels { write(label) }
     }
@@ -97,7 +97,7 @@ package struct CellChart {
 
     /// Returns the character that hides the first point of the series at `index`, if the whole
     /// series is hidden; nil if a part of the series is visible, or if it has no points.
-    package func cover(ofSeries index: Int) -> Character? {
+    package func characterCovering(ofSeries index: Int) -> Character? {
         guard !rows.joined().contains(where: { $0?.part == .series(index) }),
             let mark = layout.marks.first(where: { $0.series == index })
         else { return nil }

@@ -36,7 +36,7 @@ struct ChartLabeler {
 
         // If `CellChart` joins the labels to the points' signs, as in `a16`, they leave no room for
         // the names of the series. The legend shows those names too.
-        if layout.joinsLabels { return }
+        if layout.appendsLabelsToSigns { return }
 
         let visible = visibleMarks
         addNamesOfLines(among: visible)
@@ -65,11 +65,11 @@ struct ChartLabeler {
         }
     }
 
-    /// Labels the points whose `claim`, the priority of their label, is above the usual, even if
+    /// Labels the points whose `labelPriority`, the priority of their label, is above the usual, even if
     /// another mark covers them. An absolute claim may put its label on top of obstacles.
     private mutating func addPriorityLabels() {
-        for claim in [TradeOffChart.Point.Claim.absolute, .high] {
-            for mark in layout.marks where mark.point.claim == claim {
+        for claim in [TradeOffChart.Point.LabelPriority.absolute, .high] {
+            for mark in layout.marks where mark.point.labelPriority == claim {
                 addLabel(
                     mark.point.label, in: layout.boxes(for: mark.point.label, beside: mark),
                     owner: .series(mark.series), isBold: true, force: claim == .absolute)
@@ -80,11 +80,11 @@ struct ChartLabeler {
     /// Labels the remaining points of the Pareto front, which no other point beats, and then the
     /// points that are not on it.
     private mutating func addUsualLabels(among visible: [Mark]) {
-        var marks = visible.filter { $0.point.rank == .front && $0.point.claim == .usual }
+        var marks = visible.filter { $0.point.rank == .front && $0.point.labelPriority == .usual }
 
         // Cells have no room for the labels of all points. There, the points off the front are
         // labelled only if the labels are the values of one option, such as the fanout.
-        let areLabelsOptionValues = chart.labelName != nil
+        let areLabelsOptionValues = chart.labelOptionName != nil
         if unit == .pixel || areLabelsOptionValues {
             marks += visible.filter { $0.point.rank != .front }
         }

@@ -9,30 +9,32 @@ extension ChartLayout {
     /// `limits` allow, the best first.
     func boxes(for name: String, atBorderOf limits: ChallengeLimits) -> [Box] {
         let corner = corner(of: limits)
-        let width = Double(name.count) * unit.letter.width
+        let width = Double(name.count) * unit.characterSize.width
 
         // In cells, the name goes on the border, whose row begins half a cell above the corner. In
         // pixels, it goes a little below the border or, failing that, above it.
         let halfCell = 0.5
         let padding = 4.0
-        let yOffsets = unit == .cell ? [-halfCell] : [padding, -padding - unit.letter.height]
+        let yOffsets =
+            unit == .cell ? [-halfCell] : [padding, -padding - unit.characterSize.height]
 
         // At each height, there are five candidates, from right to left:
         //
         //     ╌╌╌╌[ 5 ][ 4 ][ 3 ][ 2 ][ 1 ]┐
-        let right = corner.x - unit.letter.width / 2
+        let right = corner.x - unit.characterSize.width / 2
         return yOffsets.flatMap { yOffset in
             (1...5).map { count in
                 let left = right - Double(count) * width
-                return Box(x: left, y: corner.y + yOffset, width: width, height: unit.letter.height)
+                return Box(
+                    x: left, y: corner.y + yOffset, width: width, height: unit.characterSize.height)
             }
         }
     }
 
     /// Returns boxes for `text` beside `mark`, a plotted point, the best first.
     func boxes(for text: String, beside mark: Mark) -> [Box] {
-        let width = Double(text.count) * unit.letter.width
-        let height = unit.letter.height
+        let width = Double(text.count) * unit.characterSize.width
+        let height = unit.characterSize.height
         func box(_ x: Double, _ y: Double) -> Box {
             unit == .cell
                 ? Box(x: x.rounded(), y: y.rounded(), width: width, height: height)
@@ -86,7 +88,7 @@ extension ChartLayout {
         }
         guard chart.isSmall, !isInRowOfBox(mark.place) else { return false }
 
-        let nearDistance = 8 * unit.letter.width
+        let nearDistance = 8 * unit.characterSize.width
         return marks.contains { other in
             guard other.place != mark.place, !chart.series[other.series].isBackground,
                 isInRowOfBox(other.place)

@@ -17,7 +17,7 @@ struct ChartLayout {
         /// The side of the squares into which the plot is divided. Points snap to their middles.
         var step: Double { self == .cell ? 1 : 0.5 }
         /// The size of a character of a label.
-        var letter: (width: Double, height: Double) { self == .cell ? (1, 1) : (7, 13) }
+        var characterSize: (width: Double, height: Double) { self == .cell ? (1, 1) : (7, 13) }
         /// The distance from the middle of a point to its label.
         var gap: (x: Double, y: Double) { self == .cell ? (1.5, 0.5) : (8, 7) }
     }
@@ -76,12 +76,12 @@ struct ChartLayout {
     let unit: Unit
     /// True if `CellChart` writes the label of each point right after its sign, as in `a16`. These
     /// labels are then not among the `labels`.
-    let joinsLabels: Bool
+    let appendsLabelsToSigns: Bool
     /// The marks in the order to draw them: those on the Pareto front, which no other point beats,
     /// are last, and so on top.
     private(set) var marks: [Mark] = []
     /// The visible points of the reference curve, about one character apart.
-    private(set) var reference: [Point] = []
+    private(set) var referenceCurve: [Point] = []
     private(set) var labels: [Label] = []
 
     /// Creates the layout of `chart` with its axes around `plot`.
@@ -89,20 +89,20 @@ struct ChartLayout {
         self.chart = chart
         self.plot = plot
         self.unit = unit
-        joinsLabels = unit == .cell && chart.joinsLabels
+        appendsLabelsToSigns = unit == .cell && chart.appendsLabelsToSigns
 
         let all = chart.series.enumerated().flatMap { index, series in
             series.points.map { point in
-                let values = point.place
+                let values = point.tradeOff
                 return Mark(place: place(of: values), series: index, point: point)
             }
         }
         marks = all.filter { $0.point.rank != .front } + all.filter { $0.point.rank == .front }
 
         // Sample the reference curve once for each character across the plot.
-        let columns = Int((plot.width - unit.step) / unit.letter.width)
-        reference = (0...columns).compactMap { column in
-            chart.reference(at: Double(column) / Double(max(1, columns))).map(place)
+        let columns = Int((plot.width - unit.step) / unit.characterSize.width)
+        referenceCurve = (0...columns).compactMap { column in
+            chart.referenceCurvePoint(at: Double(column) / Double(max(1, columns))).map(place)
         }
 
         labels = ChartLabeler(self).labels
@@ -133,7 +133,7 @@ struct ChartLayout {
     /// The values and positions of the horizontal ticks: at most one for every 8 characters of
     /// width, with that limit kept between 2 and 10.
     var xTicks: [(tick: Double, x: Double)] {
-        let fittingCount = Int(plot.width / unit.letter.width / 8)
+        let fittingCount = Int(plot.width / unit.characterSize.width / 8)
         return chart.xScale.ticks(atMost: min(10, max(2, fittingCount)))
             .map { ($0, x(of: $0)) }
     }
@@ -141,14 +141,14 @@ struct ChartLayout {
     /// The values and positions of the vertical ticks: at most one for every 2 lines of height,
     /// with that limit kept between 2 and 8.
     var yTicks: [(tick: Double, y: Double)] {
-        let fittingCount = Int(plot.height / unit.letter.height / 2)
+        let fittingCount = Int(plot.height / unit.characterSize.height / 2)
         return chart.yScale.ticks(atMost: min(8, max(2, fittingCount)))
             .map { ($0, y(of: $0)) }
     }
 
     /// The line through the points of each series; empty if the chart has no lines.
     var lines: [[Point]] {
-        chart.hasLines ? chart.series.map { $0.points.map { place(of: $0.place) } } : []
+        chart.hasLines ? chart.series.map { $0.points.map { place(of: $0.tradeOff) } } : []
     }
 
     /// Returns the corner of the area that `limits` allow.
@@ -156,11 +156,11 @@ struct ChartLayout {
 
     /// Returns the two ends of the confidence interval of `point` in x; empty if it has none.
     func horizontalErrorBar(of point: TradeOffChart.Point) -> [Point] {
-        point.xBounds.map { place(of: TradeOff(x: $0, y: point.place.y)) }
+        point.xBounds.map { place(of: TradeOff(x: $0, y: point.tradeOff.y)) }
     }
 
     /// Returns the two ends of the confidence interval of `point` in y; empty if it has none.
     func verticalErrorBar(of point: TradeOffChart.Point) -> [Point] {
-        point.yBounds.map { place(of: TradeOff(x: point.place.x, y: $0)) }
+        point.yBounds.map { place(of: TradeOff(x: point.tradeOff.x, y: $0)) }
     }
 }

@@ -26,7 +26,7 @@ struct ChartObstacles {
     mutating func reserveLabel(_ box: Box) {
         // In the small chart of the dashboard, two labels with a single blank between them would
         // read as one label, so the margin is three characters.
-        let margin = (chart.isSmall ? 3 : 1) * unit.letter.width
+        let margin = (chart.isSmall ? 3 : 1) * unit.characterSize.width
         reservedBoxes.append(
             Box(x: box.x - margin, y: box.y, width: box.width + 2 * margin, height: box.height))
     }
@@ -48,8 +48,10 @@ struct ChartObstacles {
         guard !chart.caption.isEmpty else { return }
         let blanksBefore = 1
         let blanksAfter = 2
-        let width = Double(blanksBefore + chart.caption.count + blanksAfter) * unit.letter.width
-        reservedBoxes.append(Box(x: plot.x, y: plot.y, width: width, height: unit.letter.height))
+        let width =
+            Double(blanksBefore + chart.caption.count + blanksAfter) * unit.characterSize.width
+        reservedBoxes.append(
+            Box(x: plot.x, y: plot.y, width: width, height: unit.characterSize.height))
     }
 
     /// Keeps labels off the chart's lines.
@@ -80,7 +82,7 @@ struct ChartObstacles {
     private mutating func reserveCurvesAndErrorBars() {
         // The reference curve shows, for comparison, the messages that an efficient hub needs. It
         // is given as closely spaced points, and a line from a point to itself reserves just that.
-        for place in layout.reference { reserveLine(from: place, to: place) }
+        for place in layout.referenceCurve { reserveLine(from: place, to: place) }
 
         // These lines connect the points of each series.
         for line in layout.lines { reserveLine(through: line) }
@@ -100,7 +102,7 @@ struct ChartObstacles {
         let width = end.x - start.x
         let height = end.y - start.y
         let count = max(
-            1, (max(width.magnitude, height.magnitude) / unit.letter.width).rounded(.up))
+            1, (max(width.magnitude, height.magnitude) / unit.characterSize.width).rounded(.up))
         for part in stride(from: 0, through: count, by: 1) {
             let x = start.x + part / count * width
             let y = start.y + part / count * height

@@ -33,7 +33,7 @@ package struct MessageLatencies {
         let halfMedian = TimeSpan(microseconds: median.microseconds / 2)
         let slowThreshold = median + max(halfMedian, Self.minExcess)
         isSlow = zip(records, values).map { record, latency in
-            let isDelayedByCommand = record.delay > .zero
+            let isDelayedByCommand = record.commandedDelay > .zero
             if isDelayedByCommand { return true }
             guard let latency else { return false }
             return latency >= slowThreshold

@@ -33,7 +33,7 @@ extension MessageRecord {
             case .dropped(.lost): [isDroppedByCommand ? "dropped" : "lost"]
             }
         if duplicateCount > 0 { words.append("duplicated") }
-        if delay > .zero { words.append("delayed") }
+        if commandedDelay > .zero { words.append("delayed") }
         return words
     }
 
@@ -47,7 +47,7 @@ extension MessageRecord {
     /// itself is never shortened.
     package func label(within columns: Int) -> String {
         guard let type else { return payload(within: columns) }
-        if let summary = body?.words {
+        if let summary = body?.shortDescription {
             return Self.label(type: type, summary: summary, within: columns)
         }
         guard showsValues else { return type }
@@ -65,7 +65,7 @@ extension MessageRecord {
     }
 
     /// The values that a control message mentions without carrying them, as `graft {17}` does.
-    private var namedValues: [ValueID] { content.controlMessage?.named ?? [] }
+    private var namedValues: [ValueID] { content.controlMessage?.namedValues ?? [] }
 
     /// Returns the label of a real node's message from the `summary` of its body. A label that is
     /// too long is cut and ends in an ellipsis or, if even that does not fit, is only the type.

@@ -8,30 +8,30 @@ struct SVGArrowLook {
     /// The CSS class of the arrow's label, and the ID of its head.
     let name: String
     /// The text in the legend.
-    let words: String
+    let legendText: String
     let color: String
     /// The SVG attributes of the line.
     let stroke: String
 
     /// A delivered message that brought its receiver a new value.
     static let useful = SVGArrowLook(
-        name: "useful", words: "new values", color: "#048b3f", stroke: #"stroke-width="2""#)
+        name: "useful", legendText: "new values", color: "#048b3f", stroke: #"stroke-width="2""#)
     /// A delivered message whose values the receiver already had.
     static let redundant = SVGArrowLook(
-        name: "redundant", words: "redundant", color: "#8a8a8a",
+        name: "redundant", legendText: "redundant", color: "#8a8a8a",
         stroke: #"stroke-width="0.8" stroke-dasharray="6 3""#)
     /// Any other message that was delivered from node to node.
     static let other = SVGArrowLook(
-        name: "other", words: "no values", color: "#333333", stroke: #"stroke-width="1""#)
+        name: "other", legendText: "no values", color: "#333333", stroke: #"stroke-width="1""#)
     /// A client's request, or the reply to it.
     static let client = SVGArrowLook(
-        name: "client", words: "client", color: "#1577e0", stroke: #"stroke-width="1""#)
+        name: "client", legendText: "client", color: "#1577e0", stroke: #"stroke-width="1""#)
     static let inFlight = SVGArrowLook(
-        name: "flight", words: "in flight", color: "#ba5f02",
+        name: "flight", legendText: "in flight", color: "#ba5f02",
         stroke: #"stroke-width="1.2" stroke-dasharray="2 3""#)
     /// A message that was dropped, or a reply that never came.
     static let lost = SVGArrowLook(
-        name: "lost", words: "lost or cut", color: "#dd3b33", stroke: #"stroke-width="1.2""#)
+        name: "lost", legendText: "lost or cut", color: "#dd3b33", stroke: #"stroke-width="1.2""#)
 
     /// All looks, in the order of the legend.
     static let all = [useful, redundant, other, client, inFlight, lost]

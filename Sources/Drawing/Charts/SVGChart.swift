@@ -69,7 +69,7 @@ private struct SVGChart {
                 width: Self.right - Self.left, height: height)
             let layout = ChartLayout(panel.chart, in: plot, unit: .pixel)
             draw(layout, called: panel.name, isLast: index == panels.count - 1)
-            lastPlotHasCurve = !layout.reference.isEmpty
+            lastPlotHasCurve = !layout.referenceCurve.isEmpty
             nextLineY = plot.y + height + Self.legendOffset
         }
 
@@ -103,7 +103,7 @@ private struct SVGChart {
             svg.write(chart.xHeading, at: end, as: "end")
         }
 
-        drawReferenceCurve(through: layout.reference)
+        drawReferenceCurve(through: layout.referenceCurve)
 
         for (index, line) in layout.lines.enumerated() where !line.isEmpty {
             svg.draw(SVGDocument.line(line), as: "line", color: SVGDocument.color(ofSeries: index))
@@ -145,8 +145,8 @@ private struct SVGChart {
     /// Names the points that meet a challenge with the fewest messages, below the subtitle.
     private mutating func drawBest() {
         let best = chart.points.filter(\.isBest).map { point in
-            "\(point.name) for \(point.bestFor.joined(separator: " and ")) "
-                + "(\(point.place.y.fixed(2)) msgs/op)"
+            "\(point.name) for \(point.bestForChallenges.joined(separator: " and ")) "
+                + "(\(point.tradeOff.y.fixed(2)) msgs/op)"
         }
         if best.isEmpty { return }
         let text = "Best: \(best.joined(separator: ", "))"
@@ -187,7 +187,9 @@ private struct SVGChart {
                 + "median below \(limits.median.inMilliseconds.fixed(0)) ms, "
                 + "maximum below \(limits.maximum.inMilliseconds.fixed(0)) ms."
         }
-        if let name = chart.labelName { notes.append("Beside each point: the value of \(name).") }
+        if let name = chart.labelOptionName {
+            notes.append("Beside each point: the value of \(name).")
+        }
 
         // A symbol is explained only if some point has it.
         let points = chart.points

@@ -27,7 +27,7 @@ struct SVGChartMark {
     /// The name of the point and its two measured values. Unless the user chose other quantities
     /// for the axes, these are the messages per operation and the latency.
     private var tooltip: String {
-        let mean = point.place
+        let mean = point.tradeOff
         let values =
             chart.hasChosenAxes
             ? "\(chart.yHeading): \(mean.y.fixed(2)); \(chart.xHeading): \(mean.x.fixed(2))"

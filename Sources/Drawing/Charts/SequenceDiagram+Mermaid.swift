@@ -25,9 +25,9 @@ extension SequenceDiagram {
         }
 
         // The note about omitted messages spans all lifelines.
-        if let omission, !participants.isEmpty {
+        if let omissionNote, !participants.isEmpty {
             let span = participants.count > 1 ? "p0,p\(participants.count - 1)" : "p0"
-            lines.append("Note over \(span): \(omission.escapedForMermaid)")
+            lines.append("Note over \(span): \(omissionNote.escapedForMermaid)")
         }
 
         for record in records {
@@ -60,8 +60,8 @@ extension SequenceDiagram {
         func shortened(to count: Int) -> SequenceDiagram {
             let kept = keepsNewest ? records.suffix(count) : records.prefix(count)
             var diagram = SequenceDiagram(title: title, Array(kept), names: names)
-            diagram.omission =
-                "\(diagram.extent). The others are left out, because Mermaid draws at most "
+            diagram.omissionNote =
+                "\(diagram.countAndTimesText). The others are left out, because Mermaid draws at most "
                 + "\(Self.maxMermaidLength.grouped) characters."
             return diagram
         }

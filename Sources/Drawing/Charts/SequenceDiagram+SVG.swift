@@ -52,8 +52,8 @@ extension SequenceDiagram {
         let timeline = Timeline(records)
 
         var elements = [Self.text(title, x: Self.headingX, y: 30, style: "title")] + Self.legend
-        if let omission {
-            elements.append(Self.text(omission, x: Self.headingX, y: 52, style: "note"))
+        if let omissionNote {
+            elements.append(Self.text(omissionNote, x: Self.headingX, y: 52, style: "note"))
         }
         elements += lifelineElements(at: lifelines, in: timeline)
         elements += Self.timeLabels(of: timeline)
@@ -77,7 +77,7 @@ extension SequenceDiagram {
     /// The width that the title and the note below it need, with a margin on both sides.
     private var headingWidth: Double {
         let titleWidth = Double(title.columns) * CharacterWidth.title
-        let noteWidth = Double(omission?.columns ?? 0) * CharacterWidth.note
+        let noteWidth = Double(omissionNote?.columns ?? 0) * CharacterWidth.note
         return 2 * Self.headingX + max(titleWidth, noteWidth)
     }
 
@@ -225,7 +225,7 @@ extension SequenceDiagram {
 
     /// A short arrow and its meaning for each look, and for a duplicated message.
     private static var legend: [String] {
-        var entries = SVGArrowLook.all.map { (look: $0, head: $0.name, words: $0.words) }
+        var entries = SVGArrowLook.all.map { (look: $0, head: $0.name, words: $0.legendText) }
         entries.append((look: .other, head: SVGArrowLook.doubleHead, words: "duplicated"))
 
         let entryWidth = 118.0

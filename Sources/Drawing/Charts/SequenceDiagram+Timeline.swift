@@ -104,7 +104,8 @@ extension SequenceDiagram {
             endYs = zip(records, messages).map { record, rows -> Double in
                 if let end = rows.end { return rowYs[end] }
                 // A message in flight ends below the last row, and further below if it is delayed.
-                let delay = min(Self.maxDelayStretch, pixelsPerSecond * record.delay.inSeconds)
+                let delay = min(
+                    Self.maxDelayStretch, pixelsPerSecond * record.commandedDelay.inSeconds)
                 return belowLastRow + delay.rounded()
             }
             bottom = max(endYs.max() ?? 0, belowLastRow) + Self.lifelineOverhang

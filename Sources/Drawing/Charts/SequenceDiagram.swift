@@ -18,7 +18,7 @@ package struct SequenceDiagram: Sendable {
     /// The lifelines from left to right: clients, nodes, services.
     package let participants: [Participant]
     /// A note for the reader that the diagram shows only some of the messages; nil for no note.
-    package var omission: String?
+    package var omissionNote: String?
 
     /// Creates the diagram of `records`. The participants in `others` get a lifeline even if they
     /// have no message.
@@ -44,7 +44,7 @@ package struct SequenceDiagram: Sendable {
 
     /// The number of messages, and the times at which the first and the last were sent:
     /// `12 messages from 0.100 s to 0.800 s`.
-    package var extent: String {
+    package var countAndTimesText: String {
         let first = (records.first?.sentAt ?? .zero).timestamp
         let last = (records.last?.sentAt ?? .zero).timestamp
         return "\(records.count.grouped("message")) from \(first) s to \(last) s"

@@ -19,7 +19,7 @@ extension TradeOffChart {
         }
 
         /// The priority of a point's label when labels compete for space.
-        package enum Claim: Int {
+        package enum LabelPriority: Int {
             case usual
             case high
             /// The label is shown even if it covers something.
@@ -27,7 +27,7 @@ extension TradeOffChart {
         }
 
         /// The values of the two metrics, in the units of the axes.
-        package let place: TradeOff
+        package let tradeOff: TradeOff
         /// The lower and the upper end of the 95 % confidence interval of `place` on each axis;
         /// empty if there is no interval, as for a single run.
         private(set) var xBounds: [Double] = []
@@ -40,15 +40,15 @@ extension TradeOffChart {
         /// The names of the challenges for which this point needs the fewest messages, among the
         /// points whose runs are all within the limits. A challenge is an exercise with limits on
         /// messages and latency. A name is like `challenge 3d`, or `both` for 3d and 3e at once.
-        package var bestFor: [String] = []
-        package var claim = Claim.usual
+        package var bestForChallenges: [String] = []
+        package var labelPriority = LabelPriority.usual
         /// The name of the plot that has the point; empty if the chart has a single plot.
         package var panel = ""
 
-        var isBest: Bool { !bestFor.isEmpty }
+        var isBest: Bool { !bestForChallenges.isEmpty }
 
         package init(_ place: TradeOff, label: String = "") {
-            self.place = place
+            self.tradeOff = place
             self.label = label
             name = label
         }
@@ -63,9 +63,9 @@ extension TradeOffChart {
             guard let xMean = x.mean, let yMean = y.mean else { return nil }
 
             // The factors that convert each metric to the unit of its axis.
-            let xFactor = axes.x.metric.scale
-            let yFactor = axes.y.metric.scale
-            place = TradeOff(x: xMean * xFactor, y: yMean * yFactor)
+            let xFactor = axes.x.metric.displayFactor
+            let yFactor = axes.y.metric.displayFactor
+            tradeOff = TradeOff(x: xMean * xFactor, y: yMean * yFactor)
             xBounds = x.interval.map { [$0.lowerBound * xFactor, $0.upperBound * xFactor] } ?? []
             yBounds = y.interval.map { [$0.lowerBound * yFactor, $0.upperBound * yFactor] } ?? []
             self.label = label

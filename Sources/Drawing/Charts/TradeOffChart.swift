@@ -49,7 +49,7 @@ package struct TradeOffChart {
     package let axes: SweepReport.Axes?
     /// The name of the option whose values label the points, such as the interval for a label
     /// `50ms`; nil if the labels need no explanation.
-    package var labelName: String?
+    package var labelOptionName: String?
 
     var hasChosenAxes: Bool { axes != nil }
     private var showsChallenge: Bool { !limits.isEmpty }
@@ -97,7 +97,7 @@ package struct TradeOffChart {
     private static func shownPlaces(in series: [Series]) -> [TradeOff] {
         let points = series.flatMap(\.points)
         let comparable = points.filter { $0.rank != .incomparable }
-        return (comparable.isEmpty ? points : comparable).map(\.place)
+        return (comparable.isEmpty ? points : comparable).map(\.tradeOff)
     }
 
     /// Returns the scale of an axis. `quantity` is nil for a default axis, which is logarithmic. An
@@ -144,8 +144,8 @@ package struct TradeOffChart {
 
     /// True if `CellChart` writes each label right after its point's sign, as in `a16`, instead of
     /// looking for a free place. That needs labels that are short values of one option.
-    package var joinsLabels: Bool {
-        let areOptionValues = labelName != nil
+    package var appendsLabelsToSigns: Bool {
+        let areOptionValues = labelOptionName != nil
         let maxJoinedLength = 3
         return areOptionValues && points.allSatisfy { $0.label.count <= maxJoinedLength }
     }
@@ -193,7 +193,7 @@ package struct TradeOffChart {
     /// The curve is shown only where it needs fewer messages than the points of the Pareto front
     /// that are at least as fast. Returns nil elsewhere, and also if the chart or that latency has
     /// no curve, or if the point is above or below the chart.
-    func reference(at position: Double) -> TradeOff? {
+    func referenceCurvePoint(at position: Double) -> TradeOff? {
         let milliseconds = xScale.value(at: position)
         guard showsChallenge else { return nil }
 
@@ -203,7 +203,7 @@ package struct TradeOffChart {
         else { return nil }
 
         let isDominated = points.contains {
-            $0.rank == .front && $0.place.x <= milliseconds && $0.place.y <= messages
+            $0.rank == .front && $0.tradeOff.x <= milliseconds && $0.tradeOff.y <= messages
         }
         if isDominated { return nil }
         return TradeOff(latency: milliseconds, messages: messages)

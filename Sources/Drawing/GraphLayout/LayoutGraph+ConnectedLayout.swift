@@ -19,7 +19,7 @@ extension LayoutGraph {
 
     /// Returns the best of several layouts. `timeShare`, from 0 to 1, is the part of the time for
     /// the whole graph that this component may take.
-    func freeLayout(timeShare: Double) -> [LayoutPoint] {
+    func layoutWithoutAnchors(timeShare: Double) -> [LayoutPoint] {
         guard nodeCount > 2 else { return (0..<nodeCount).map { LayoutPoint(x: Double($0), y: 0) } }
         var model = StressModel(self)
         var random = LayoutRandom()
@@ -71,7 +71,7 @@ extension LayoutGraph {
 
     /// Returns `given`, which has at least one position, with the missing positions filled in.
     /// The nodes with a given position are the *anchors*, and do not move.
-    func completing(_ given: [LayoutPoint?]) -> [LayoutPoint] {
+    func fillingInPositions(_ given: [LayoutPoint?]) -> [LayoutPoint] {
         var points = given.map { $0 ?? .zero }
         let isFixed = given.map { $0 != nil }
         let anchors = isFixed.indices.filter { isFixed[$0] }

@@ -16,7 +16,7 @@ extension LayoutGraph {
     /// `given` is empty, or has an entry for each node. Nodes with a position in it stay there, and
     /// the others are placed among their neighbours. If no position is given, links are about 1
     /// long, and components are side by side. The time is quadratic up to 700 nodes
-    /// (`StressModel.denseLimit`), and about linear above.
+    /// (`StressModel.maxDenseNodeCount`), and about linear above.
     package func points(keeping given: [LayoutPoint?] = []) -> [LayoutPoint] {
         precondition(
             given.isEmpty || given.count == nodeCount,
@@ -36,7 +36,7 @@ extension LayoutGraph {
             let isAnchored = !known.isEmpty && nodes.contains { given[$0] != nil }
             if isAnchored {
                 let givenInLinks = nodes.map { node in given[node].map { $0 * (1 / linkLength) } }
-                let placed = component.graph.completing(givenInLinks)
+                let placed = component.graph.fillingInPositions(givenInLinks)
                 // Given positions are copied, because converting them back could round them.
                 for (node, point) in zip(nodes, placed) {
                     points[node] = given[node] ?? point * linkLength
@@ -46,7 +46,8 @@ extension LayoutGraph {
                 let share = Double(nodes.count) / Double(nodeCount)
                 loose.append(
                     LooseComponent(
-                        nodes: nodes, points: component.graph.freeLayout(timeShare: share)))
+                        nodes: nodes, points: component.graph.layoutWithoutAnchors(timeShare: share)
+                    ))
             }
         }
 

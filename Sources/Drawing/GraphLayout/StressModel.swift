@@ -19,7 +19,7 @@ struct StressModel {
 
     /// The largest number of nodes for which the model is *dense*: it has terms for all pairs, and
     /// not only for nearby nodes and pivots.
-    static let denseLimit = 700
+    static let maxDenseNodeCount = 700
 
     /// The step size with which `relax` ends.
     private static let lastStep = 0.004
@@ -42,7 +42,7 @@ struct StressModel {
     /// (Ortmann, Klimenta and Brandes, "A sparse stress model", 2016).
     init(_ graph: LayoutGraph, isFixed: [Bool]? = nil, maxHops: Int = .max) {
         let isFixed = isFixed ?? [Bool](repeating: false, count: graph.nodeCount)
-        let isDense = graph.nodeCount <= Self.denseLimit
+        let isDense = graph.nodeCount <= Self.maxDenseNodeCount
 
         addNearTerms(of: graph, isFixed: isFixed, maxHops: maxHops, isDense: isDense)
         let hasHopLimit = maxHops != .max

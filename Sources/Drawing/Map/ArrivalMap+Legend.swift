@@ -2,9 +2,9 @@ import Engine
 
 /// The line below the map that explains the colours, digits or marks of the arrival times.
 ///
-/// Arrivals on time have six blue colours, with unequal ranges. They cover `blueSpan`: the expected
+/// Arrivals on time have six blue colours, with unequal ranges. They cover `onTimeSpan`: the expected
 /// time to reach all nodes, doubled as often as these arrivals require. The last range ends a
-/// sixteenth later, to include an arrival at exactly that time. With a `blueSpan` of 800 ms:
+/// sixteenth later, to include an arrival at exactly that time. With a `onTimeSpan` of 800 ms:
 ///
 /// ```
 /// colour   0      1        2         3         4         5
@@ -23,8 +23,8 @@ import Engine
 /// The text depends on the size of the node:
 ///
 /// - A node of one cell shows the number of its colour as a *digit*.
-/// - A larger node gets a *mark*, which gives its time in steps of `markUnit`, an eighth of
-///   `blueSpan`. Above, that is 100 ms, so the mark `+4` means about 400 ms.
+/// - A larger node gets a *mark*, which gives its time in steps of `timeNoteUnit`, an eighth of
+///   `onTimeSpan`. Above, that is 100 ms, so the mark `+4` means about 400 ms.
 ///
 /// Each legend comes in several versions, longest first, and the caller takes one that fits. A
 /// version has a part for the arrivals on time, and perhaps a part for the late ones.
@@ -55,13 +55,13 @@ extension ArrivalMap {
     /// reached after 0 ██████ 2.6 s   late: 4.8 s ████ over 7.0 s   ◆ anti-entropy
     /// latency digits: 3 = 1.0 s, 4-5 more   late: 6 = 4.8 s, 9 = over 7.0 s
     /// ```
-    package func legend(within columns: Int, _ form: ArrivalScale) -> StyledText {
+    package func legend(within columns: Int, _ form: ArrivalDisplay) -> StyledText {
         legends(form).longest(within: columns)
     }
 
     /// Returns the versions of the legend for nodes that show their time as a colour or a digit.
-    func legends(_ form: ArrivalScale) -> ScaleVersions {
-        guard namesTimes else { return orderLegends(form) }
+    func legends(_ form: ArrivalDisplay) -> ScaleVersions {
+        guard showsTimesInLegend else { return orderLegends(form) }
         return form == .colors ? colorLegends : digitLegends(form)
     }
 
@@ -97,10 +97,10 @@ extension ArrivalMap {
 
     /// Returns `reached after 0 ██████ 2.6 s`, with `width` cells for each colour.
     private func bluePart(_ heading: String, width: Int = 1) -> StyledText {
-        let blue = Self.bar(of: Style.heard.prefix(Self.blueCount), width: width)
+        let blue = Self.bar(of: Style.heard.prefix(Self.onTimeColorCount), width: width)
         // Only the map of a large tree has `hops`. Its colours count hops instead of time.
-        if let hops { return Self.hopRange(of: hops, around: blue) }
-        return .faint("\(heading)0 ") + blue + .faint(" \(blueSpan.brief)")
+        if let hopCounts { return Self.hopRange(of: hopCounts, around: blue) }
+        return .faint("\(heading)0 ") + blue + .faint(" \(onTimeSpan.briefText)")
     }
 
     /// Returns `hop 1-3 ██████ 8+`, given the bar of `blue` colours.
@@ -116,27 +116,27 @@ extension ArrivalMap {
     /// arrival was late.
     private func orangePart(width: Int = 1) -> StyledText {
         guard let lateTimes else { return .empty }
-        let orange = Self.bar(of: Style.heard.dropFirst(Self.blueCount), width: width)
-        return .faint("late: \(lateTimes.lowerBound.brief) ") + orange
-            + .faint(" over \(lateTimes.upperBound.brief)")
+        let orange = Self.bar(of: Style.heard.dropFirst(Self.onTimeColorCount), width: width)
+        return .faint("late: \(lateTimes.lowerBound.briefText) ") + orange
+            + .faint(" over \(lateTimes.upperBound.briefText)")
     }
 
     /// The text `████ late`.
     private static var orangeWithoutTimes: StyledText {
-        bar(of: Style.heard.dropFirst(blueCount)) + .faint(" late")
+        bar(of: Style.heard.dropFirst(onTimeColorCount)) + .faint(" late")
     }
 
     // MARK: Digits
 
     /// Returns the legend for digits. With `.digitsOnColors`, the sample digits are on colours.
-    private func digitLegends(_ form: ArrivalScale) -> ScaleVersions {
+    private func digitLegends(_ form: ArrivalDisplay) -> ScaleVersions {
         // Both stay empty if no arrival was late.
         var briefLate = StyledText.empty  // 6 = 4.8 s
         var late = StyledText.empty  // late: 6 = 4.8 s, 9 = over 7.0 s
         if let lateTimes {
-            let lastOrange = Self.blueCount + Self.orangeCount - 1
-            let last = Self.digitEntry(lastOrange, "over \(lateTimes.upperBound.brief)", form)
-            briefLate = Self.digitEntry(Self.blueCount, lateTimes.lowerBound.brief, form)
+            let lastOrange = Self.onTimeColorCount + Self.orangeCount - 1
+            let last = Self.digitEntry(lastOrange, "over \(lateTimes.upperBound.briefText)", form)
+            briefLate = Self.digitEntry(Self.onTimeColorCount, lateTimes.lowerBound.briefText, form)
             late = .faint("late: ") + briefLate + .faint(", ") + last
         }
 
@@ -155,20 +155,21 @@ extension ArrivalMap {
 
     /// Returns `latency digits: 3 = 1.0 s, 4-5 more`, where "4-5 more" says that the digits 4 and
     /// 5 mean more time than that. In a large tree, returns `digit: hop`, whatever the heading.
-    private func onTimeDigits(_ heading: String, _ form: ArrivalScale) -> StyledText {
-        if let hops {
+    private func onTimeDigits(_ heading: String, _ form: ArrivalDisplay) -> StyledText {
+        if let hopCounts {
             // From hop 10 on, letters take the place of digits.
-            let lastHop = max(hops.coloredHops.upperBound, hops.lastHopReached)
+            let lastHop = max(hopCounts.coloredHops.upperBound, hopCounts.lastHopReached)
             return .faint(lastHop < 10 ? "digit: hop" : "digit: hop (A = 10)")
         }
 
-        // The range of colour 3 is centred on three times `markUnit`: in the table at the top,
+        // The range of colour 3 is centred on three times `timeNoteUnit`: in the table at the top,
         // 250-350 ms is centred on 300 ms. The wider ranges of 4 and 5 follow no such rule.
-        return .faint(heading) + Self.digitEntry(3, "\((markUnit * 3).brief), 4-5 more", form)
+        return .faint(heading)
+            + Self.digitEntry(3, "\((timeNoteUnit * 3).briefText), 4-5 more", form)
     }
 
     /// Returns the digit for `colorIndex`, as the map draws it, and its meaning: `6 = 4.8 s`.
-    private static func digitEntry(_ colorIndex: Int, _ meaning: String, _ form: ArrivalScale)
+    private static func digitEntry(_ colorIndex: Int, _ meaning: String, _ form: ArrivalDisplay)
         -> StyledText
     {
         let cell = Self.cell(colorIndex: colorIndex, form)
@@ -178,12 +179,12 @@ extension ArrivalMap {
     // MARK: Other legends
 
     /// Returns the legend for marks: `+4` for a node that was reached after about four times
-    /// `markUnit`, and a sign for late nodes.
-    func markLegends(_ form: ArrivalScale) -> ScaleVersions {
-        guard namesTimes else { return orderLegends(form) }
+    /// `timeNoteUnit`, and a sign for late nodes.
+    func timeNoteLegends(_ form: ArrivalDisplay) -> ScaleVersions {
+        guard showsTimesInLegend else { return orderLegends(form) }
 
         // The mark `+4` serves as the example for all marks with a number.
-        let time = (markUnit * 4).brief
+        let time = (timeNoteUnit * 4).briefText
         let shortest = StyledText.faint("+4 = \(time)")
         let headed: [StyledText] = [
             .faint("+4: reached after about \(time)"), .faint("+4: after \(time)"),
@@ -193,7 +194,8 @@ extension ArrivalMap {
         // is orange and has no mark, so its sample is an orange cell.
         let lateSign: StyledText =
             form == .digits
-            ? .faint("++") : .sign(" ", Self.ground(colorIndex: Self.blueCount, form))
+            ? .faint("++")
+            : .sign(" ", Self.backgroundStyle(colorIndex: Self.onTimeColorCount, form))
         let late = hasLateArrivals ? lateSign + .faint(" late") : .empty
         return ScaleVersions(
             withHeading: headed.map { .joining([$0, late]) },
@@ -201,10 +203,11 @@ extension ArrivalMap {
     }
 
     /// Returns versions of the legend that show only the order of the arrivals. They are used while
-    /// times could give away the answer to a question, which turns `namesTimes` off.
-    private func orderLegends(_ form: ArrivalScale) -> ScaleVersions {
+    /// times could give away the answer to a question, which turns `showsTimesInLegend` off.
+    private func orderLegends(_ form: ArrivalDisplay) -> ScaleVersions {
         let steps =
-            form == .colors ? Self.bar(of: Style.heard.prefix(Self.blueCount)) : .faint("0 1 2")
+            form == .colors
+            ? Self.bar(of: Style.heard.prefix(Self.onTimeColorCount)) : .faint("0 1 2")
         func version(_ start: String) -> StyledText { .faint(start) + steps + .faint(" later") }
         return ScaleVersions(
             withHeading: [version("reached first ")],
@@ -225,17 +228,19 @@ extension ArrivalMap {
         styles.map { StyledText.sign(" ", $0, count: width) }.reduce(.empty, +)
     }
 
-    /// The number of orange colours. `orangeBounds` are the boundaries between them.
-    private static var orangeCount: Int { orangeBounds.count + 1 }
+    /// The number of orange colours. `lateColorBounds` are the boundaries between them.
+    private static var orangeCount: Int { lateColorBounds.count + 1 }
 
     private var hasLateArrivals: Bool { firstLateTime != nil }
 
     /// The times at which the first and the last orange colour begin; nil if no arrival was late.
     private var lateTimes: ClosedRange<TimeSpan>? {
-        guard let start = firstLateTime, let lastBound = Self.orangeBounds.last else { return nil }
-        // The last orange colour begins 14/16 of `blueSpan` after the first: `lastBound` is 14, and
+        guard let start = firstLateTime, let lastBound = Self.lateColorBounds.last else {
+            return nil
+        }
+        // The last orange colour begins 14/16 of `onTimeSpan` after the first: `lastBound` is 14, and
         // `partsPerSpan` is 16. With a span of 800 ms, that is 700 ms after `start`.
-        let offset = TimeSpan.microseconds(blueSpan.microseconds * lastBound / Self.partsPerSpan)
+        let offset = TimeSpan.microseconds(onTimeSpan.microseconds * lastBound / Self.partsPerSpan)
         return start...(start + offset)
     }
 }

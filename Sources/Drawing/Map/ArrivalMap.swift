@@ -9,7 +9,7 @@ package import Engine
 /// to 5 are blue, and 6 to 9 orange. Each stands for a range of times; see `blueBounds`.
 ///
 /// Not every terminal has ten such colours. So a cell can show its index in three *forms*, which
-/// are the cases of `ArrivalScale`:
+/// are the cases of `ArrivalDisplay`:
 ///
 /// ```
 /// form              terminal       text        background if on time   if late
@@ -33,22 +33,22 @@ package struct ArrivalMap: Hashable, Sendable {
     let origin: NodeID
     /// The time that the blue colours divide among them: the expected time to reach all nodes,
     /// doubled as often as the arrivals that are not late require.
-    let blueSpan: TimeSpan
+    let onTimeSpan: TimeSpan
     /// The time of the first late arrival, here or in a rival cluster; nil if there is none.
     let firstLateTime: TimeSpan?
     /// The nodes to which a fault has held the value up, however briefly.
     private let lateNodes: NodeSet
     /// False to leave all times out of the legend. While the user is asked to predict a result, the
     /// times could give the answer away.
-    package var namesTimes = true
+    package var showsTimesInLegend = true
     /// The hops that decide the blue colours in place of the times; nil unless the map is that of a
     /// large tree. There, the last few hops reach nearly all nodes, and ranges of time would merge
     /// them into one area.
-    private(set) var hops: HopCounts?
+    private(set) var hopCounts: HopCounts?
 
-    /// The bounds of the colours are given in sixteenths of `blueSpan`.
+    /// The bounds of the colours are given in sixteenths of `onTimeSpan`.
     static let partsPerSpan: Int64 = 16
-    /// The upper bound of each blue colour. With a `blueSpan` of 800 ms, a sixteenth is 50 ms:
+    /// The upper bound of each blue colour. With a `onTimeSpan` of 800 ms, a sixteenth is 50 ms:
     ///
     /// ```
     /// colorIndex   0    1     2     3     4     5
@@ -64,9 +64,9 @@ package struct ArrivalMap: Hashable, Sendable {
     private static let lastBlueBound: Int64 = 17
     /// The upper bounds of all but the last orange colour, measured from `firstLateTime`. The
     /// ranges widen, because a value may be late by a hop or by minutes.
-    static let orangeBounds: [Int64] = [2, 6, 14]
+    static let lateColorBounds: [Int64] = [2, 6, 14]
     /// The number of blue colours, which is also the index of the first orange colour.
-    static var blueCount: Int { blueBounds.count }
+    static var onTimeColorCount: Int { blueBounds.count }
 
     /// The character for each hop; `+` stands for 36 and more.
     private static let hopDigits = Array("0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ+".unicodeScalars)
@@ -76,7 +76,7 @@ package struct ArrivalMap: Hashable, Sendable {
     /// - Parameters:
     ///   - arrivals: The value's arrivals, in order of time.
     ///   - nodeCount: The number of nodes in the cluster.
-    ///   - expectedTime: The least `blueSpan`.
+    ///   - expectedTime: The least `onTimeSpan`.
     ///   - rivals: The arrivals in the other clusters of a race, which run side by side. They count
     ///     towards the scale, so that a time has the same colour in all maps.
     ///   - hasRepairs: False if the protocol spreads all values by its exchanges, whose deliveries
@@ -98,14 +98,14 @@ package struct ArrivalMap: Hashable, Sendable {
             if times[arrival.node.index] != nil { repairedNodes.remove(arrival.node) }
 
             times[arrival.node.index] = arrival.at - arrivals.acceptedAt
-            if hasRepairs && arrival.isByAntiEntropy { repairedNodes.insert(arrival.node) }
+            if hasRepairs && arrival.isByRepair { repairedNodes.insert(arrival.node) }
         }
         self.times = times
         self.repairedNodes = repairedNodes
 
         let extremes = Self.extremeTimes(in: [arrivals] + rivals)
         firstLateTime = extremes.firstLate
-        blueSpan = Self.scale(expectedTime, covering: extremes.lastOnTime)
+        onTimeSpan = Self.doubling(expectedTime, covering: extremes.lastOnTime)
     }
 
     /// Returns the times to which the blue and the orange colours are fitted: that of the last
@@ -134,14 +134,14 @@ package struct ArrivalMap: Hashable, Sendable {
     /// Gives the nodes of a large tree the colours of their hops. `arrivals` must be those from
     /// which this map was created.
     package mutating func colorByHop(_ arrivals: ValueArrivals, in snapshot: ClusterSnapshot) {
-        hops = HopCounts(
+        hopCounts = HopCounts(
             arrivals, nodeCount: times.count, expectedCount: snapshot.treeHopCount(from: origin))
     }
 
-    /// Returns a length of time to use as `blueSpan`: `expectedTime`, doubled until the blue
+    /// Returns a length of time to use as `onTimeSpan`: `expectedTime`, doubled until the blue
     /// colours cover `time`. A span that followed `time` exactly would recolour the map at each
     /// slow arrival.
-    package static func scale(_ expectedTime: TimeSpan, covering time: TimeSpan) -> TimeSpan {
+    package static func doubling(_ expectedTime: TimeSpan, covering time: TimeSpan) -> TimeSpan {
         var span = max(expectedTime, .milliseconds(1))
         while !isBelow(time, bound: lastBlueBound, of: span) { span = span * 2 }
         return span
@@ -153,7 +153,7 @@ package struct ArrivalMap: Hashable, Sendable {
     }
 
     /// True if a repair has brought the value to a node that was late.
-    package var isRepaired: Bool { !lateNodes.intersection(repairedNodes).isEmpty }
+    package var hasRepairedLateNode: Bool { !lateNodes.intersection(repairedNodes).isEmpty }
 
     // MARK: The colours, digits and marks of nodes
 
@@ -164,30 +164,31 @@ package struct ArrivalMap: Hashable, Sendable {
 
         if let firstLateTime, isLate(at: node) {
             let lateness = time - firstLateTime
-            let orange = Self.orangeBounds.firstIndex {
-                Self.isBelow(lateness, bound: $0, of: blueSpan)
+            let orange = Self.lateColorBounds.firstIndex {
+                Self.isBelow(lateness, bound: $0, of: onTimeSpan)
             }
-            let lastOrange = Self.orangeBounds.count
-            return Self.blueCount + (orange ?? lastOrange)
+            let lastOrange = Self.lateColorBounds.count
+            return Self.onTimeColorCount + (orange ?? lastOrange)
         }
-        if let hops { return hops.colorIndex(ofHop: hops.hop(of: node)) }
+        if let hopCounts { return hopCounts.colorIndex(ofHop: hopCounts.hop(of: node)) }
 
-        let blue = Self.blueBounds.firstIndex { Self.isBelow(time, bound: $0, of: blueSpan) }
-        let lastBlue = Self.blueCount - 1
+        let blue = Self.blueBounds.firstIndex { Self.isBelow(time, bound: $0, of: onTimeSpan) }
+        let lastBlue = Self.onTimeColorCount - 1
         return blue ?? lastBlue
     }
 
     /// Returns the digit that stands for the `colorIndex` of a node. If hops decide the colours, a
     /// node that is not late shows its hop instead, with letters from 10 on.
     func digit(at node: Int, colorIndex: Int) -> Unicode.Scalar {
-        guard let hops, !isLate(at: node) else { return GlyphSet.digits[colorIndex] }
-        return Self.hopDigits[min(hops.hop(of: node), Self.hopDigits.count - 1)]
+        guard let hopCounts, !isLate(at: node) else { return GlyphSet.digits[colorIndex] }
+        return Self.hopDigits[min(hopCounts.hop(of: node), Self.hopDigits.count - 1)]
     }
 
     /// Returns one cell that stands for all nodes in `nodeRanges`. It shows the latest colour among
     /// those that are `holders` of the value; nil if the value has arrived at none of those.
     func cell(
-        forLatestOf nodeRanges: ArraySlice<Range<Int>>, among holders: NodeSet, _ form: ArrivalScale
+        forLatestOf nodeRanges: ArraySlice<Range<Int>>, among holders: NodeSet,
+        _ form: ArrivalDisplay
     ) -> Cell? {
         var latest: (node: Int, colorIndex: Int)?
         for range in nodeRanges {
@@ -204,17 +205,17 @@ package struct ArrivalMap: Hashable, Sendable {
         return cell
     }
 
-    /// The unit in which `mark(at:)` counts. In a small cluster, `blueSpan` usually allows for 8
+    /// The unit in which `timeNote(at:)` counts. In a small cluster, `onTimeSpan` usually allows for 8
     /// hops, so an eighth of it is about one hop: 100 ms of a span of 800 ms.
-    var markUnit: TimeSpan { .microseconds(max(1, blueSpan.microseconds / 8)) }
+    var timeNoteUnit: TimeSpan { .microseconds(max(1, onTimeSpan.microseconds / 8)) }
 
     /// Returns the arrival time at a node as a short text to write beside it: `+3` after about
-    /// three times `markUnit`, and `++` if it was late. Nil if the value has not arrived.
-    func mark(at node: Int) -> String? {
+    /// three times `timeNoteUnit`, and `++` if it was late. Nil if the value has not arrived.
+    func timeNote(at node: Int) -> String? {
         guard let time = times[node] else { return nil }
         if isLate(at: node) { return "++" }
 
-        let unit = markUnit.microseconds
+        let unit = timeNoteUnit.microseconds
         let roundedUnits = (time.microseconds + unit / 2) / unit
         return "+\(roundedUnits)"
     }
@@ -224,20 +225,20 @@ package struct ArrivalMap: Hashable, Sendable {
     // MARK: Cells
 
     /// Returns the cell for `colorIndex`, as in the table of forms at the top.
-    static func cell(colorIndex: Int, _ form: ArrivalScale) -> Cell {
+    static func cell(colorIndex: Int, _ form: ArrivalDisplay) -> Cell {
         if form == .colors { return Cell(glyph: " ", style: Style.heard[colorIndex]) }
 
         // A digit on time has no background in the form `.digits`, so it gets the plain `.label`
         // style. A late digit gets a `heard` style, which such a terminal shows in reverse video.
-        let isPlainDigit = form == .digits && colorIndex < blueCount
-        let style = isPlainDigit ? .label : ground(colorIndex: colorIndex, form)
+        let isPlainDigit = form == .digits && colorIndex < onTimeColorCount
+        let style = isPlainDigit ? .label : backgroundStyle(colorIndex: colorIndex, form)
         return Cell(glyph: GlyphSet.digits[colorIndex], style: style)
     }
 
     /// Returns the style whose background shows `colorIndex`, as behind the name of a node.
-    static func ground(colorIndex: Int, _ form: ArrivalScale) -> Style {
+    static func backgroundStyle(colorIndex: Int, _ form: ArrivalDisplay) -> Style {
         guard form == .digitsOnColors else { return Style.heard[colorIndex] }
         // This form has only the first blue and the first orange colour.
-        return Style.heard[colorIndex < blueCount ? 0 : blueCount]
+        return Style.heard[colorIndex < onTimeColorCount ? 0 : onTimeColorCount]
     }
 }

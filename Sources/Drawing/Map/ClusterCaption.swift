@@ -171,8 +171,8 @@ package struct ClusterCaption {
     private func obstacle(to focus: ValueSpread, live: Int, isDetailed: Bool) -> StyledText? {
         let state = snapshot.valueStates.state(of: focus.value)
         if state.isStranded {
-            // The `predicate` is the part of the sentence that describes the state.
-            return .label("Value ") + .metric("\(focus.value)") + .label(" \(state.predicate()): ")
+            // The `verbPhrase` is the part of the sentence that describes the state.
+            return .label("Value ") + .metric("\(focus.value)") + .label(" \(state.verbPhrase()): ")
                 + .metric(focus.holderCount.grouped + (isDetailed ? " of \(live.grouped)" : ""))
                 + .label(focus.holderCount == 1 ? " has it." : " have it.")
         }

@@ -6,7 +6,7 @@ package import Engine
 /// patches either fill the picture, or lie in frames, one for each *group* such as a data centre.
 /// A territory with groups still shows the links and messages between the frames.
 extension ClusterPane {
-    /// The entry of `ClusterPicture.messageAt` for a cell without a message.
+    /// The entry of `ClusterPicture.messageIndexAt` for a cell without a message.
     private static let noMessage: Int32 = -1
 
     /// Returns the message that is drawn at a cell of the screen or right beside it; nil if there
@@ -22,7 +22,7 @@ extension ClusterPane {
         let drawn = ClusterPicture(
             self, layout: layout, columns: picture.columns, rows: picture.rows)
         let cell = Point(column: column - picture.column, row: row - picture.row)
-        let isOnNodeOrLabel = drawn.isCovered(cell) && drawn.messageAt[cell] == Self.noMessage
+        let isOnNodeOrLabel = drawn.isCovered(cell) && drawn.messageIndexAt[cell] == Self.noMessage
         return isOnNodeOrLabel ? nil : drawn.message(near: cell)
     }
 

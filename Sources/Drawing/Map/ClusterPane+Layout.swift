@@ -6,17 +6,17 @@ import Engine
 /// Nodes are *grouped* if they are drawn in frames, one for each group such as a data centre.
 extension ClusterPane {
     /// Returns the layout of a picture in `area`, without any animation.
-    package func restingLayout(in area: Rect) -> ClusterLayout {
-        // Nodes that show no values need no room for more than their names. `hasRivals` is true in
+    package func layoutWithoutAnimation(in area: Rect) -> ClusterLayout {
+        // Nodes that show no values need no room for more than their names. `isSideBySide` is true in
         // a race, where the maps of several clusters stand side by side.
         let hidesValues = valueForm == .hidden
-        let options = ClusterLayout.Options(hasOnlyNames: hidesValues, hasRivals: hasRivals)
+        let options = ClusterLayout.Options(hasOnlyNames: hidesValues, hasRivals: isSideBySide)
         return ClusterLayout(snapshot, columns: area.columns, rows: area.rows, options: options)
     }
 
     /// Returns the layout for this frame, in which the nodes may be on their way to new places.
     func currentLayout(columns: Int, rows: Int) -> ClusterLayout {
-        let layout = restingLayout(in: Rect(columns: columns, rows: rows))
+        let layout = layoutWithoutAnimation(in: Rect(columns: columns, rows: rows))
         // Groups stay where they are.
         guard let transition, !layout.isGrouped else { return layout }
         return layout.interpolated(transition, columns: columns, rows: rows)
@@ -30,14 +30,14 @@ extension ClusterPane {
         let boxes = layout.groups?.groups.map(\.frame) ?? layout.positions.indices.map(layout.area)
         let hasLines = snapshot.showsLinks && !layout.isGrouped
         // The lowest rows may belong to the bar that counts the hops in a large tree.
-        let rowsAboveHopBar = layout.hopBar?.row ?? rows
-        // `services` are further boxes below the nodes, such as that of a key-value store.
+        let rowsAboveHopBar = layout.hopBarArea?.row ?? rows
+        // `serviceAreas` are further boxes below the nodes, such as that of a key-value store.
         var input = LinkPlan.Input(
-            boxes: boxes + layout.services, neighbors: hasLines ? drawnNeighbors : [],
+            boxes: boxes + layout.serviceAreas, neighbors: hasLines ? drawnNeighbors : [],
             bounds: Rect(columns: columns, rows: rowsAboveHopBar), glyphs: glyphs,
             names: snapshot.names)
-        // The `share` of a transition is its progress, from 0 to 1.
-        input.isMoving = transition.map { $0.share < 1 } ?? false
+        // The `progress` of a transition is its progress, from 0 to 1.
+        input.isMoving = transition.map { $0.progress < 1 } ?? false
 
         // Lines that can change in any frame are routed without regard to the topology.
         let nodesChooseLinks = snapshot.hasVolatileLinks
@@ -52,7 +52,7 @@ extension ClusterPane {
         if case .tree(let arity) = overlay.base.outline {
             input.arity = arity
             if !layout.isGrouped {
-                input.ranks = treePlaces(in: overlay, nodeCount: layout.positions.count)
+                input.heapOrderIndices = treePlaces(in: overlay, nodeCount: layout.positions.count)
             }
         }
         // The `heap` topology is drawn as a tree, but also has links from the leaves back up.
@@ -60,12 +60,12 @@ extension ClusterPane {
         // A line of nodes winds through the rows like a snake.
         input.isSerpentine = overlay.base.outline == .line
         // The links that edits have added to the topology's regular shape, its `base`.
-        input.added = overlay.addedArcs
+        input.addedArcs = overlay.addedArcs
     }
 
     /// True if the nodes choose their own peers, and have too many links to draw them all. The map
     /// then shows one *mesh*: the links between the selected node and its peers.
-    private var drawsOnlyLinksOfSelectedNode: Bool { snapshot.showsOneMesh }
+    private var drawsOnlyLinksOfSelectedNode: Bool { snapshot.showsLinksOfOneNodeOnly }
 
     /// Returns each node's *rank*, which is its place in the tree, counted level by level. An empty
     /// result means that each node's index serves as its rank.

@@ -17,14 +17,14 @@ extension ClusterPane {
 
     /// Returns the brief legend for a picture in `area`, at most `columns` wide. It explains
     /// arrival times, numbers such as the `[3]` of a batch, and protocol symbols such as `* hub`.
-    package func legend(ofPictureIn area: Rect, within columns: Int) -> StyledText {
-        let layout = restingLayout(in: area)
+    package func briefLegend(ofPictureIn area: Rect, within columns: Int) -> StyledText {
+        let layout = layoutWithoutAnimation(in: area)
         // A protocol that colours the nodes itself has its own legend.
         if let markingOverlay { return markingOverlay.legend(of: layout, within: columns) }
         // A map without arrival times, such as that of a failure detector, has no brief legend.
         guard arrivalMap != nil else { return .empty }
 
-        let numbers = numberChoices(in: layout)
+        let numbers = numberEntries(in: layout)
         let both = numbers.map { StyledText.joining([symbolMarkingLegend, $0]) }
         let row = LegendRow(scales: scaleVersions(in: layout), columns: columns)
         return row.text(withFirstOf: both + numbers + [symbolMarkingLegend])
@@ -34,7 +34,7 @@ extension ClusterPane {
 
     /// Returns the `fullLegend` for a caller that knows only the picture's `area`.
     package func legendWithSymbols(ofPictureIn area: Rect, within columns: Int) -> StyledText {
-        fullLegend(of: restingLayout(in: area), within: columns)
+        fullLegend(of: layoutWithoutAnimation(in: area), within: columns)
     }
 
     /// Returns the scale with as many entries as fit into `columns`.
@@ -70,29 +70,29 @@ extension ClusterPane {
     /// Returns the wordings of the scale; none if the nodes do not show arrival times.
     private func scaleVersions(in layout: ClusterLayout) -> ArrivalMap.ScaleVersions {
         guard let arrivalMap else { return .none }
-        // Despite its name, `scale(in:)` returns no text of the legend. It says whether the
+        // Despite its name, `arrivalDisplay(in:)` returns no text of the legend. It says whether the
         // terminal shows times by colours or by digits.
-        let timeDisplay: ArrivalScale = scale(in: layout)
+        let timeDisplay: ArrivalDisplay = arrivalDisplay(in: layout)
 
         // With enough colours, a node's colour shows its time.
         if timeDisplay == .colors {
-            // A partition may have held the value up. `crossing` is then the arrival that brought
+            // A partition may have held the value up. `arrivalAcrossCut` is then the arrival that brought
             // the value to the other side, after the partition healed. If the value needed a
             // repair, such as anti-entropy, it matters more which nodes were held up than for how
             // long. So `legendsAfterCut` just calls those nodes `late`.
-            let isRepairedAfterCut = crossing != nil && arrivalMap.isRepaired
+            let isRepairedAfterCut = arrivalAcrossCut != nil && arrivalMap.hasRepairedLateNode
             return isRepairedAfterCut ? arrivalMap.legendsAfterCut : arrivalMap.legends(timeDisplay)
         }
 
         // Otherwise, a node of a single cell shows its time as a digit.
-        if layout.size == .dot { return arrivalMap.legends(timeDisplay) }
+        if layout.nodeSize == .dot { return arrivalMap.legends(timeDisplay) }
 
         // A larger node shows its time as a mark beside it, such as `+4`. Two crowded layouts get
         // no scale. With shortened names, no marks are drawn. Nodes in groups without a margin of
         // free cells have little room for them.
-        let areNamesShortened = layout.showsNumbers  // `12` for `n12`
+        let areNamesShortened = layout.shortensNamesToNumbers  // `12` for `n12`
         let areNodesPackedInGroups = layout.isGrouped && !layout.hasTileMargins
         if areNamesShortened || areNodesPackedInGroups { return .none }
-        return arrivalMap.markLegends(timeDisplay)
+        return arrivalMap.timeNoteLegends(timeDisplay)
     }
 }

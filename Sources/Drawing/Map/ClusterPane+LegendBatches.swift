@@ -84,10 +84,10 @@ extension ClusterPane {
     /// True if the viewer has time to watch each value. That takes two things:
     ///
     /// - Clients broadcast by a schedule (`isPaced`), and not at the workload's rate.
-    /// - The schedule is not a rapid *stream* of values (`isStream`).
+    /// - The schedule is not a rapid *stream* of values (`isRapidlyPaced`).
     private var hasOneValueAtATime: Bool {
         let workload = snapshot.scenario.workload
-        return workload.isPaced && !workload.isStream
+        return workload.isPaced && !workload.isRapidlyPaced
     }
 
     /// Returns true if the legend should explain queues, such as `(3)` beside a node.
@@ -96,7 +96,7 @@ extension ClusterPane {
     /// while more than `maxProminentMessages` batches are in flight. The legend allows twice as
     /// many, so that its entry does not come and go with each burst.
     private func mayShowQueues(in layout: ClusterLayout) -> Bool {
-        let areNamesShortened = layout.showsNumbers
+        let areNamesShortened = layout.shortensNamesToNumbers
         let loadedCount = snapshot.messages.count { !$0.content.isEmptyBatch }
         return !areNamesShortened && loadedCount <= 2 * ClusterPicture.maxProminentMessages
     }
@@ -126,12 +126,12 @@ extension ClusterPane {
         // heap's links are one-way, so the rules below would give it brackets too.
         let isHeap = topology.hasLinksOutsideTree
         let nameColumns = 3
-        if isHeap && layout.size.columns == nameColumns { return BatchLook(sized: bracketed) }
+        if isHeap && layout.nodeSize.columns == nameColumns { return BatchLook(sized: bracketed) }
 
         // Nodes that are only one row high suggest a crowded picture, in which links are short.
         // Nodes in frames, such as data centres, are an exception. Their lines run between the
         // frames, so the size of a node says nothing about the length of a line.
-        let hasShortLinks = layout.size.rows == 1 && snapshot.showsLinks && !layout.isGrouped
+        let hasShortLinks = layout.nodeSize.rows == 1 && snapshot.showsLinks && !layout.isGrouped
         guard hasShortLinks else { return BatchLook(sized: bracketed) }
 
         // A two-way link may have to hold a batch for each direction, and has no room for brackets.
@@ -141,7 +141,7 @@ extension ClusterPane {
         }
 
         // A one-way link holds a single batch, so squares are expected only among tiny nodes.
-        let isTooNarrowForNames = layout.size.columns <= ClusterLayout.NodeSize.number.columns
+        let isTooNarrowForNames = layout.nodeSize.columns <= ClusterLayout.NodeSize.number.columns
         return BatchLook(sized: bracketed, mayShrinkToSquare: isTooNarrowForNames)
     }
 }

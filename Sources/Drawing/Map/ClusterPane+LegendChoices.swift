@@ -11,7 +11,7 @@ extension ClusterPane {
 
     /// Returns the choices for the numbers in the picture; empty if it has none. These are the
     /// counts of missing values that nodes show, such as `-8`, and the sizes of batches.
-    func numberChoices(in layout: ClusterLayout) -> [StyledText] {
+    func numberEntries(in layout: ClusterLayout) -> [StyledText] {
         let counts = countEntries(in: layout)
         let batches = explainsBatches(in: layout) ? batchEntries(in: layout) : []
         guard let longBatch = batches.first, let shortBatch = batches.last else { return counts }
@@ -80,7 +80,7 @@ extension ClusterPane {
     ///
     /// A *mesh* is the neighbours to which a node pushes values. A *repair* brings nodes values
     /// that they have missed, for example by anti-entropy or by retries.
-    func symbolChoices(in layout: ClusterLayout, includingRepair: Bool) -> [StyledText] {
+    func symbolEntries(in layout: ClusterLayout, includingRepair: Bool) -> [StyledText] {
         let repair = includingRepair ? repairEntry : nil
 
         // There is one sign for repairs, `◆`, with two wordings:
@@ -109,8 +109,8 @@ extension ClusterPane {
     }
 
     private var hasCrossedPartitionByAntiEntropy: Bool {
-        guard hasAntiEntropy, let crossing else { return false }
-        return crossing.isByAntiEntropy
+        guard hasAntiEntropy, let arrivalAcrossCut else { return false }
+        return arrivalAcrossCut.isByRepair
     }
 
     /// The sign and name of the protocol's repair, such as `◆ anti-entropy` or `◆ retries`; nil
@@ -121,7 +121,7 @@ extension ClusterPane {
         return StyledText.sign(ClusterGlyphs(glyphs).repair, .repair) + .faint(" \(name)")
     }
 
-    /// Returns the endings for `symbolChoices`. If there is a `repair` entry, each begins with it.
+    /// Returns the endings for `symbolEntries`. If there is a `repair` entry, each begins with it.
     private func endings(messages: [StyledText], repair: StyledText?, in layout: ClusterLayout)
         -> [StyledText]
     {

@@ -16,7 +16,7 @@ extension ClusterPane {
         if layout.isUngroupedTerritory { return territoryEntries(in: layout) }
 
         // Once the value has crossed a healed cut, the legend is about that repair instead.
-        let hasCrossedCut = crossing != nil
+        let hasCrossedCut = arrivalAcrossCut != nil
         if hasCrossedCut { return [] }
 
         // On fast links, most messages are seen only as trails after they have arrived.
@@ -40,10 +40,11 @@ extension ClusterPane {
             return [.joining([cut, new + .faint(" new"), redundant]), cut]
         }
 
-        let valuesOverlap = snapshot.scenario.workload.isUnderLoad && snapshot.phase == .operating
+        let valuesOverlap =
+            snapshot.scenario.workload.mayOverlapValues && snapshot.phase == .operating
         if valuesOverlap, !snapshot.hasMesh { return entriesUnderLoad(new: new, copy: copy) }
 
-        let showsValuePath = followed != nil
+        let showsValuePath = followedValue != nil
         if showsValuePath {
             let link = StyledText("─\(smallRightArrow)", .tree)
             let path = link + .faint(" value's path")
@@ -60,7 +61,7 @@ extension ClusterPane {
     private func entriesUnderLoad(new: StyledText, copy: StyledText) -> [StyledText] {
         let signs = ClusterGlyphs(glyphs)
         let solidDot = StyledText.sign(signs.useful, .label)
-        let hollowDot = StyledText.sign(signs.hollow, .redundant)
+        let hollowDot = StyledText.sign(signs.redundantHead, .redundant)
 
         let useful = new + solidDot + .faint(" useful message")
         let redundant = copy + hollowDot + .faint(" redundant")

@@ -46,13 +46,13 @@ extension ClusterPane {
     /// Returns a scale with as many entries as fit; empty if nothing has room.
     func scaleWithEntries(of layout: ClusterLayout, in row: LegendRow) -> StyledText {
         // The sign `◆` marks a repair, which brings a node values that it has missed. Either list
-        // can explain it: in a protocol with batches and anti-entropy, `numberChoices` offers
+        // can explain it: in a protocol with batches and anti-entropy, `numberEntries` offers
         // wordings such as `[3] batch of 3  ◆ gossip`. To avoid a second explanation, the symbols
         // omit the sign if the best wording of the numbers has text in the style `.repair`. This is
         // decided before the fitting, so a narrow row may leave the sign unexplained.
-        let numbers = numberChoices(in: layout)
+        let numbers = numberEntries(in: layout)
         let numbersExplainRepair = numbers.first?.spans.contains { $0.style == .repair } ?? false
-        let symbols = symbolChoices(in: layout, includingRepair: !numbersExplainRepair)
+        let symbols = symbolEntries(in: layout, includingRepair: !numbersExplainRepair)
 
         if numbers.isEmpty { return scaleWithSymbols(symbols, of: layout, in: row) }
         return scaleWithNumbers(numbers, symbols: symbols, in: row)
@@ -76,9 +76,9 @@ extension ClusterPane {
         // With the whole list, a long entry could reduce the scale to `████ late`. So the short
         // scales are removed from the list: the shortest one that remains is sure of its room.
         var scales = row.scales
-        let hasValueCrossedHealedPartition = crossing != nil
+        let hasValueCrossedHealedPartition = arrivalAcrossCut != nil
         if hasValueCrossedHealedPartition {
-            // `crossing` is the arrival that brought the value across. The symbols that explain it
+            // `arrivalAcrossCut` is the arrival that brought the value across. The symbols that explain it
             // are worth more than the heading. So only the very shortest scale is removed.
             scales.withoutHeading = Array(scales.withoutHeading.dropLast())
         } else {

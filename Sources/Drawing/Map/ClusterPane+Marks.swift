@@ -95,7 +95,7 @@ extension ClusterPane {
         // node is marked, a run with such values keeps that legend. A run without any has no use
         // for it, and shows the overlay's legend from the start.
         if colorMarking.groups.isEmpty && snapshot.protocolState.hasValues { return nil }
-        return MarkingOverlay(colorMarking, scale: scale)
+        return MarkingOverlay(colorMarking, scale: arrivalDisplay)
     }
 
     /// The pane from which to draw the picture under the `markingOverlay`: this pane, without the

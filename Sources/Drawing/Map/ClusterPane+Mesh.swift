@@ -39,8 +39,8 @@ extension ClusterPane {
         // GossipSub shows a mesh at any density, and a protocol file only if its links are dense.
         guard snapshot.isGossipSub || snapshot.hasDenseChosenLinks else { return nil }
         guard let node = selectedNode, node.index < snapshot.neighbors.count else { return nil }
-        // `chosenLinks` is the selected node's own report of its peers, in either kind of protocol.
-        guard let peers = chosenLinks else { return nil }
+        // `peersOfSelectedNode` is the selected node's own report of its peers, in either kind of protocol.
+        guard let peers = peersOfSelectedNode else { return nil }
         return Mesh(node: node, peers: peers, others: snapshot.neighbors(of: node, outside: peers))
     }
 
@@ -61,7 +61,7 @@ extension ClusterPane {
     /// - in a small cluster, also the first non-redundant message to each node.
     ///
     /// Without a mesh to show, it returns all messages that carry values.
-    func messagesBesideMesh(_ messages: [InFlightMessage]) -> [InFlightMessage] {
+    func messagesShownWithMesh(_ messages: [InFlightMessage]) -> [InFlightMessage] {
         guard let node = mesh?.node else { return messages.filter { $0.content.valueCount > 0 } }
 
         let isSmall = snapshot.neighbors.count <= Self.maxNodesWithOtherMessages
@@ -71,7 +71,7 @@ extension ClusterPane {
                 isSmall && message.role != .redundant && !receivers.contains(message.destination)
             if isFirstUseful { receivers.insert(message.destination) }
             return isFirstUseful || message.source == node || message.destination == node
-                || message.number == selectedMessage
+                || message.number == selectedMessageNumber
         }
     }
 
@@ -82,7 +82,7 @@ extension ClusterPane {
         guard snapshot.hasDenseChosenLinks, let mesh else { return [] }
         let name = snapshot.names[mesh.node]
         let count = mesh.peers.count
-        let nodesAndLinks = size  // Such as `25 nodes, 300 links`; `nodesPhrase` is `25 nodes`.
+        let nodesAndLinks = sizePhrase  // Such as `25 nodes, 300 links`; `nodesPhrase` is `25 nodes`.
 
         // The links that a protocol file has chosen are not called a mesh.
         guard snapshot.isGossipSub else {
@@ -121,7 +121,7 @@ extension ClusterPane {
         var meshSample = StyledText(isDotted ? "⠶⠶" : "══", .title)
         var otherSample = StyledText(isDotted ? "⠒" : "─", .link)
         var selectedNodeEntry = StyledText.empty
-        if layout.hasSingleCells {
+        if layout.hasUngroupedDots {
             // Nodes of one cell show the mesh by the letters of `drawMeshLetters` instead.
             meshSample = .sign("m", .title)
             otherSample = .sign("p", .label)
@@ -141,7 +141,7 @@ extension ClusterPane {
     /// Shows the mesh in a picture whose nodes are single cells: the selected node becomes `+`, its
     /// mesh `m`, and its other peers `p`.
     func drawMeshLetters(on canvas: inout Canvas, layout: ClusterLayout) {
-        guard let mesh, snapshot.isGossipSub, layout.hasSingleCells else { return }
+        guard let mesh, snapshot.isGossipSub, layout.hasUngroupedDots else { return }
 
         // A letter replaces the cell that shows whether the node has the value. So the `p`s are
         // left out if they would cover a quarter of the cluster or more.
@@ -167,7 +167,7 @@ extension ClusterSnapshot {
 
     /// True if the nodes choose their peers, in either kind of protocol, and the links are dense.
     /// The snapshot names this after its effect: the map shows just one mesh, the selected node's.
-    fileprivate var hasDenseChosenLinks: Bool { showsOneMesh }
+    fileprivate var hasDenseChosenLinks: Bool { showsLinksOfOneNodeOnly }
 }
 
 extension ClusterPicture {
@@ -175,12 +175,12 @@ extension ClusterPicture {
     private static let stubLength = 2
 
     /// Draws the start of a line from each peer outside the mesh towards the selected node.
-    mutating func drawStubs() {
-        guard snapshot.hasDenseChosenLinks, !layout.isGrouped, layout.size != .dot,
+    mutating func drawStubsOfNonMeshLinks() {
+        guard snapshot.hasDenseChosenLinks, !layout.isGrouped, layout.nodeSize != .dot,
             let mesh = pane.mesh
         else { return }
         for peer in mesh.others {
-            let steps = plan.direct(from: peer.index, to: mesh.node.index)?.steps ?? []
+            let steps = plan.directRoute(from: peer.index, to: mesh.node.index)?.steps ?? []
             for step in steps.prefix(Self.stubLength) {
                 let isFree = canvas[step.cell] == .blank && !isCovered(step.cell)
                 if isFree { canvas[step.cell] = Cell(glyph: step.stroke.glyph, style: .link) }
@@ -192,5 +192,5 @@ extension ClusterPicture {
 extension ClusterLayout {
     /// True if nodes are drawn as dots, outside any group. A dot has no name, and a line cannot
     /// show clearly at which dot it ends.
-    package var hasSingleCells: Bool { size == .dot && !isGrouped }
+    package var hasUngroupedDots: Bool { nodeSize == .dot && !isGrouped }
 }

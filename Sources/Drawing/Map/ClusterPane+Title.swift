@@ -26,9 +26,9 @@ extension ClusterPane {
 
         // Each form shortens one more subject than the form above it.
         var plainTitles = [
-            Self.listing([size], partition, outages, fullImpairments),
-            Self.listing([size], partition, outages, briefImpairments),
-            Self.listing([size], briefPartition, outages, briefImpairments),
+            Self.listing([sizePhrase], partition, outages, fullImpairments),
+            Self.listing([sizePhrase], partition, outages, briefImpairments),
+            Self.listing([sizePhrase], briefPartition, outages, briefImpairments),
             Self.listing([briefSize], briefPartition, outages, briefImpairments),
         ]
         // The briefest form only counts the impairments: `25 nodes, 1 down, 2 more`.
@@ -52,7 +52,7 @@ extension ClusterPane {
     /// The cluster in one line, for screens without room for a picture.
     package var summary: String {
         let flight = snapshot.messages.count.grouped("message") + " in flight"
-        return ([size] + partition + outages + [flight]).joined(separator: ", ")
+        return ([sizePhrase] + partition + outages + [flight]).joined(separator: ", ")
     }
 
     // MARK: Titles that explain the picture
@@ -62,7 +62,7 @@ extension ClusterPane {
     private var bypassTitles: [String] {
         guard snapshot.gossipBypassesCut else { return [] }
         let faults = outages + impairments.map(\.brief)
-        let choices: [[String]] = [[size] + partition, partition, ["links cut"]]
+        let choices: [[String]] = [[sizePhrase] + partition, partition, ["links cut"]]
         return choices.map { Self.listing($0, ["gossip goes around"], faults) }
     }
 
@@ -86,7 +86,7 @@ extension ClusterPane {
     // MARK: Size
 
     /// The number of nodes and, if values follow links, of links: `25 nodes, 40 links`.
-    package var size: String {
+    package var sizePhrase: String {
         if snapshot.ignoresLinks { return nodesPhrase }
 
         // The nodes of a protocol that the user has written may choose their own links. Each
@@ -125,7 +125,7 @@ extension ClusterPane {
     /// links, or if no node is down.
     private var deadLinkCount: Int? {
         guard snapshot.hasChosenLinks, snapshot.nodeStates.contains(.down) else { return nil }
-        return snapshot.neighbors.joined().count(where: snapshot.isStalePeer)
+        return snapshot.neighbors.joined().count(where: snapshot.isCrashedPeer)
     }
 
     /// The number of nodes as a phrase: `25 nodes`.

@@ -25,21 +25,21 @@ import Text
 /// those frames, so it takes the usual three steps.
 ///
 /// Most pictures are about one broadcast value, the `focus`. `arrivals`, `arrivalMap` and
-/// `crossing` give details about that value, and `followed` adds the tree of a value's path.
+/// `arrivalAcrossCut` give details about that value, and `followedValue` adds the tree of a value's path.
 package struct ClusterPane {
     @Indirect package var snapshot: ClusterSnapshot
     package var glyphs: GlyphSet
     /// The node that keys act upon; nil to leave it unmarked.
     package var selectedNode: NodeID?
     /// The peers that the selected node has chosen; nil if it sends over the topology's links.
-    package var chosenLinks: [NodeID]?
+    package var peersOfSelectedNode: [NodeID]?
     /// The number of the message that keys act upon; nil for none.
-    package var selectedMessage: Int?
+    package var selectedMessageNumber: Int?
     /// The value "in focus", whose holders and messages are in colour; nil if the picture is about
     /// all values.
     package var focus: ValueSpread?
     /// The tree of links over which the user's followed value has spread; nil to draw none.
-    package var followed: FollowedValue?
+    package var followedValue: FollowedValue?
     /// The log of the value in focus: which node got it when, and from whom; nil if unknown.
     package var arrivals: ValueArrivals?
     /// The times of those arrivals as a colour for each node; nil if unknown.
@@ -49,17 +49,17 @@ package struct ClusterPane {
     /// The most detail in which nodes may show their values, if they have the room.
     package var valueForm = ValueForm.sets
     /// The way to show the times of arrival, as the terminal allows: colours, digits, or both.
-    package var scale = ArrivalScale.colors
+    package var arrivalDisplay = ArrivalDisplay.colors
     /// Messages that the network has just lost.
-    package var losses: [Message] = []
+    package var lostMessages: [Message] = []
     /// The arrival with which the value in focus got across a healed cut; nil for none.
-    package var crossing: ValueArrivals.Arrival?
+    package var arrivalAcrossCut: ValueArrivals.Arrival?
     /// Pending commands to drop the next message over a link. Each gets a mark near the receiver.
-    package var drops: [MessageCommand] = []
+    package var pendingDrops: [MessageCommand] = []
     /// The statuses that the failure detector gives the nodes; nil to show a value instead.
     package var membership: MembershipOverlay?
     /// The real nodes, which are external programs under test, that have made mistakes.
-    package var misbehaving = NodeSet()
+    package var nodesWithMistakes = NodeSet()
     /// True if the links are those that real nodes use, and not those of their topology.
     package var hasObservedLinks = false
     /// The paths of messages that were too quick to be seen in flight, most important first.
@@ -68,16 +68,16 @@ package struct ClusterPane {
     package var hasFastLinks = false
     /// True if other clusters are beside this one. All nodes of a territory then have the same
     /// area, so that the eye can compare how far a value has spread.
-    package var hasRivals = false
+    package var isSideBySide = false
     /// The animation after a change of topology; nil if there is none.
     package var transition: LayoutTransition?
     /// The link that the user is drawing; nil for none.
-    package var draft: LinkDraft?
+    package var linkDraft: LinkDraft?
     /// The sentence below the picture. Even an empty one keeps the rows for the caption and the
     /// legend; nil leaves the whole area to the picture.
     package var caption: StyledText? = .empty
     /// False to leave out the number of messages in flight below the picture.
-    package var countsMessages = true
+    package var showsMessageCount = true
 
     /// The smallest heights of the pane at which rows are set aside for the text below the picture.
     private static let minRowsWithCaption = 6
@@ -123,10 +123,10 @@ package struct ClusterPane {
         let hasLegendRow = textArea.rows > 1
         if hasLegendRow {
             drawLegendAndCount(of: layout, on: &canvas, in: textArea)
-            canvas.writeLine(caption, in: textArea.lowest(1))
+            canvas.writeLine(caption, in: textArea.bottomRows(1))
         } else {
             // The number of messages shares the caption's row, if it fits.
-            let count = countsMessages ? inFlight(isBrief: true) : .empty
+            let count = showsMessageCount ? inFlightCountText(isBrief: true) : .empty
             let both = StyledText.joining([caption, count], by: "   ")
             canvas.writeLine(both.columns <= textArea.columns ? both : caption, in: textArea)
         }
@@ -141,7 +141,7 @@ package struct ClusterPane {
             case minRowsWithCaption...: 1
             default: 0
             }
-        return area.highest(area.rows - textRows)
+        return area.topRows(area.rows - textRows)
     }
 
     /// Fills the first row of `area`: the legend on the left, and the number of messages in flight
@@ -155,14 +155,14 @@ package struct ClusterPane {
         let isNarrow = area.columns < minColumns
         // In a narrow pane, the legend of a failure detector's symbols gets the whole row.
         let showsFailureDetector = membership != nil
-        let hasCount = countsMessages && !(isNarrow && showsFailureDetector)
+        let hasCount = showsMessageCount && !(isNarrow && showsFailureDetector)
 
         // The room for the count is fixed, so that the legend does not change with the count.
         let countColumns = isNarrow ? Self.briefCountColumns : Self.longCountColumns
         let legendColumns = area.columns - (hasCount ? countColumns : 0)
         canvas.writeLine(fullLegend(of: layout, within: legendColumns), in: area)
 
-        let count = inFlight(isBrief: isNarrow)
+        let count = inFlightCountText(isBrief: isNarrow)
         if hasCount, count.columns <= area.columns {
             canvas.writeLine(count, in: area.droppingColumns(area.columns - count.columns))
         }
@@ -195,11 +195,11 @@ package struct ClusterPane {
         // Letters for the selected node's peers in GossipSub, if nodes are single cells:
         drawMeshLetters(on: &drawn, layout: layout)
         // The link that the user is drawing:
-        draft?.draw(on: &drawn, layout: layout, glyphs: ClusterGlyphs(glyphs))
+        linkDraft?.draw(on: &drawn, layout: layout, glyphs: ClusterGlyphs(glyphs))
 
         // Below a large tree, a bar counts the nodes that each hop has reached.
-        if let place = layout.hopBar, let hops = basePane.arrivalMap?.hops {
-            HopBar(hops, nodeCount: layout.positions.count, scale: scale(in: layout))
+        if let place = layout.hopBarArea, let hops = basePane.arrivalMap?.hopCounts {
+            HopBar(hops, nodeCount: layout.positions.count, scale: arrivalDisplay(in: layout))
                 .draw(on: &drawn, in: place)
         }
 
@@ -208,7 +208,7 @@ package struct ClusterPane {
     }
 
     /// Returns the number of messages in flight: `312 messages in flight`, or `312 in flight`.
-    package func inFlight(isBrief: Bool) -> StyledText {
+    package func inFlightCountText(isBrief: Bool) -> StyledText {
         let count = snapshot.messages.count + snapshot.omittedMessageCount
         let noun = count == 1 ? " message" : " messages"
         let words = isBrief ? " in flight" : "\(noun) in flight"
@@ -217,14 +217,14 @@ package struct ClusterPane {
 
     // MARK: Content for both kinds of picture
 
-    /// Returns the way in which `layout` shows arrival times: `scale`, with one exception.
+    /// Returns the way in which `layout` shows arrival times: `arrivalDisplay`, with one exception.
     ///
-    /// The exception concerns terminals with few colours, whose `scale` is `.digitsOnColors`. They
+    /// The exception concerns terminals with few colours, whose `arrivalDisplay` is `.digitsOnColors`. They
     /// can draw `.colors` too, but the darker shades become patterns of dots. Those look patchy
     /// around a node's name, which is why such terminals use digits. A territory has no names, so
     /// there they use the shades.
-    func scale(in layout: ClusterLayout) -> ArrivalScale {
-        scale == .digitsOnColors && layout.isTerritory ? .colors : scale
+    func arrivalDisplay(in layout: ClusterLayout) -> ArrivalDisplay {
+        arrivalDisplay == .digitsOnColors && layout.isTerritory ? .colors : arrivalDisplay
     }
 
     /// The time for which a repair stays drawn after it has arrived, in latencies of the slowest
@@ -234,7 +234,7 @@ package struct ClusterPane {
     /// The *repairs* that get a dotted path. A repair is a message that brings a node values which
     /// it has missed. Listed are those that are bringing the value in focus to a node that lacks
     /// it, and those that have recently done so.
-    var repairPaths: [(source: NodeID, destination: NodeID)] {
+    var dottedRepairPaths: [(source: NodeID, destination: NodeID)] {
         guard let focus else { return [] }
         // The paths are meant for a full repair, such as anti-entropy, whose messages need not
         // follow the links. A partial repair, such as retries, does follow them. The decision is
@@ -252,9 +252,9 @@ package struct ClusterPane {
         let coming = snapshot.messages.filter {
             $0.role == .repair && $0.brings(focus.value) && !focus.holders.contains($0.destination)
         }
-        // Despite its name, `isByAntiEntropy` holds for an arrival by any kind of repair.
+        // Despite its name, `isByRepair` holds for an arrival by any kind of repair.
         let recent = (arrivals?.arrivals ?? []).filter {
-            $0.isByAntiEntropy && $0.at + hopTime * Self.repairLingerHops > snapshot.now
+            $0.isByRepair && $0.at + hopTime * Self.repairLingerHops > snapshot.now
         }
         return coming.map { ($0.source, $0.destination) }
             + recent.compactMap { arrival in arrival.source.map { ($0, arrival.node) } }

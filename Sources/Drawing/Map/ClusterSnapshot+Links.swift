@@ -37,13 +37,13 @@ extension ClusterSnapshot {
 
     /// Returns true if `node` is down in a cluster whose nodes choose their own peers. Any node
     /// that still lists it as a peer then has a dead link.
-    func isStalePeer(_ node: NodeID) -> Bool { hasChosenLinks && nodeStates[node.index] == .down }
+    func isCrashedPeer(_ node: NodeID) -> Bool { hasChosenLinks && nodeStates[node.index] == .down }
 
     /// True if the map must leave out the links of `overlay`, because values do not follow them.
     /// False if reported or observed links of a protocol file replace them anyway.
     package var ignoresLinks: Bool {
         switch scenario.broadcastProtocol.routing {
-        case .given:
+        case .scenarioTopology:
             // The protocol is given the user's topology, and a built-in protocol follows it. Real
             // nodes may not, but their `neighbors` then hold the links that they do use.
             guard runsProtocolFile else { return false }
@@ -52,7 +52,7 @@ extension ClusterSnapshot {
             // has no better links to put in their place: neither reported nor observed ones.
             let neverReadsNeighbors = ignoresTopology
             return neverReadsNeighbors && !hasChosenLinks && observedOverlay == nil
-        case .own(let protocolsTopology):
+        case .fixedTopology(let protocolsTopology):
             // For example, `hub` always sends over a star. Its values follow `overlay` if the user
             // happens to have set a star too, but not if the user has set a grid.
             return overlay != protocolsTopology

@@ -9,7 +9,7 @@ extension ClusterSnapshot {
 
     /// True if the nodes choose their peers, and the links are too dense to draw them all, so that
     /// the map has only those of the selected node. O(nodes).
-    package var showsOneMesh: Bool {
+    package var showsLinksOfOneNodeOnly: Bool {
         guard hasMesh || hasChosenLinks else { return false }
         // A huge complete graph is dense, although its links are not listed in `neighbors`.
         if hasMesh && hasImplicitLinks { return true }

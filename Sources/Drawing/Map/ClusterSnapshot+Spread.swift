@@ -11,9 +11,9 @@ extension ClusterSnapshot {
     package var liveCount: Int { nodeStates.count { $0 != .down } }
 
     /// Returns how far `value` has spread; nil if the snapshot does not track it. It tracks the
-    /// recent values, and one `olderValue` that the user follows.
+    /// recent values, and one `followedOlderValue` that the user follows.
     package func spread(of value: ValueID?) -> ValueSpread? {
-        if let olderValue, olderValue.value == value { return olderValue }
+        if let followedOlderValue, followedOlderValue.value == value { return followedOlderValue }
         return recentValues.last { $0.value == value }
     }
 
@@ -55,7 +55,7 @@ extension ClusterSnapshot {
 
     /// The numbers of the sides from and to which messages still pass in a one-way cut; nil if
     /// both directions are blocked, or if there are not exactly two sides.
-    package var openDirection: (from: Int, to: Int)? {
+    package var openDirectionOfCut: (from: Int, to: Int)? {
         guard !blockedLinks.isEmpty, let firstOnSide1 = sides.firstIndex(of: 1) else { return nil }
         let hasThirdSide = sides.contains(2)
         if hasThirdSide { return nil }
@@ -84,9 +84,9 @@ extension ClusterSnapshot {
     private var valuesNeedListedLinks: Bool {
         if ignoresLinks || hasImplicitLinks { return false }
 
-        // `repairsLosses` covers anti-entropy, and also a full repair built into the protocol.
+        // `hasFullLossRepair` covers anti-entropy, and also a full repair built into the protocol.
         let broadcast = scenario.broadcastProtocol
-        let repairsWithAnyPeer = broadcast.repairsLosses && !broadcast.gossipsWithNeighbors
+        let repairsWithAnyPeer = broadcast.hasFullLossRepair && !broadcast.gossipsWithNeighbors
         return !repairsWithAnyPeer
     }
 
@@ -94,7 +94,7 @@ extension ClusterSnapshot {
     /// messages pass.
     private func liveNodesOnSides(reachedBy holders: NodeSet) -> NodeSet {
         var reachedSides = Set(holders.map { sides[$0.index] })
-        if let open = openDirection, reachedSides.contains(open.from) {
+        if let open = openDirectionOfCut, reachedSides.contains(open.from) {
             reachedSides.insert(open.to)
         }
         let liveNodes = neighbors.indices.filter { nodeStates[$0] != .down }.map(NodeID.init)
@@ -127,7 +127,7 @@ extension ValueArrivals {
 
     /// Returns the latest arrival at each node; nil if it has none, or has lost the value because
     /// it is down.
-    package func held(by nodeStates: [NodeState]) -> [(arrival: Arrival, hop: Int)?] {
+    package func latestAtLiveNodes(by nodeStates: [NodeState]) -> [(arrival: Arrival, hop: Int)?] {
         zip(latest(nodeCount: nodeStates.count), nodeStates).map { arrival, state in
             state == .down ? nil : arrival
         }
@@ -137,7 +137,7 @@ extension ValueArrivals {
 extension ValueArrivals.Arrival {
     /// True if the value came in another message than the protocol's ordinary dissemination, that
     /// is, by anti-entropy or a similar repair.
-    var isByAntiEntropy: Bool {
+    var isByRepair: Bool {
         let isFromClient = kind == nil
         return !isFromClient && kind != .dissemination
     }

@@ -14,7 +14,7 @@ package struct FollowedValue: Hashable, Sendable {
     /// Creates the tree for the nodes that are up; the others have lost the value.
     package init(_ arrivals: ValueArrivals, nodeStates: [NodeState]) {
         value = arrivals.value
-        let latest = arrivals.held(by: nodeStates)
+        let latest = arrivals.latestAtLiveNodes(by: nodeStates)
         hops = latest.map { $0?.hop }
         sources = latest.map { $0?.arrival.source }
     }

@@ -30,19 +30,21 @@ struct HopBar {
     private let parts: [Part]
     private let nodeCount: Int
 
-    init(_ hops: HopCounts, nodeCount: Int, scale: ArrivalScale) {
+    init(_ hops: HopCounts, nodeCount: Int, scale: ArrivalDisplay) {
         self.nodeCount = nodeCount
         var parts = hops.newNodeCounts.enumerated().map { index, count in
             let hop = index + 1
-            let style = ArrivalMap.ground(colorIndex: hops.colorIndex(ofHop: hop), scale)
-            return Part(count: count, label: count.compact, style: style, name: "hop \(hop)")
+            let style = ArrivalMap.backgroundStyle(colorIndex: hops.colorIndex(ofHop: hop), scale)
+            return Part(count: count, label: count.compactText, style: style, name: "hop \(hop)")
         }
         if hops.lateCount > 0 {
             // The colours for late arrivals follow the usual ones.
-            let firstLateColorIndex = ArrivalColor.usual.count
-            let style = ArrivalMap.ground(colorIndex: firstLateColorIndex, scale)
+            let firstLateColorIndex = ArrivalColor.onTime.count
+            let style = ArrivalMap.backgroundStyle(colorIndex: firstLateColorIndex, scale)
             parts.append(
-                Part(count: hops.lateCount, label: "\(hops.lateCount.compact) late", style: style))
+                Part(
+                    count: hops.lateCount, label: "\(hops.lateCount.compactText) late", style: style
+                ))
         }
         self.parts = parts
     }
@@ -50,14 +52,14 @@ struct HopBar {
     func draw(on canvas: inout Canvas, in area: Rect) {
         canvas.fill(area, with: .blank)
         let heading = "new nodes per hop"
-        canvas.writeLine(.label(heading), in: area.lowest(1))
+        canvas.writeLine(.label(heading), in: area.bottomRows(1))
 
         let parts = shownParts(within: area.columns)
         // The part of the bar's row that is still free.
         var rest = area.line(1)
         for (part, width) in zip(parts, widths(of: parts, within: area.columns)) {
             guard width <= rest.columns else { continue }
-            let place = rest.leftmost(width)
+            let place = rest.leftColumns(width)
             canvas.fill(place, with: Cell(glyph: " ", style: part.style))
             canvas.write(StyledText(part.label, part.style), centeredIn: place)
 

@@ -13,7 +13,7 @@ struct HopCounts: Hashable, Sendable {
     private(set) var newNodeCounts: [Int] = []
     /// The number of nodes that got the value late, because a fault delayed it.
     let lateCount: Int
-    /// The hops that each have their own colour of `ArrivalColor.usual`, the colours for arrivals
+    /// The hops that each have their own colour of `ArrivalColor.onTime`, the colours for arrivals
     /// on time. Earlier hops share the first colour, and later hops the last.
     let coloredHops: ClosedRange<Int>
 
@@ -21,7 +21,7 @@ struct HopCounts: Hashable, Sendable {
     init(_ path: ValueArrivals, nodeCount: Int, expectedCount: Int) {
         // The last colour belongs to the last expected hop, unless there are fewer hops than
         // colours.
-        let colorCount = ArrivalColor.usual.count
+        let colorCount = ArrivalColor.onTime.count
         let firstColored = max(1, expectedCount - colorCount + 1)
         coloredHops = firstColored...(firstColored + colorCount - 1)
         lateCount = path.lateNodes.count
@@ -44,7 +44,7 @@ struct HopCounts: Hashable, Sendable {
 
     func hop(of node: Int) -> Int { Int(hops[node]) }
 
-    /// Returns the colour of a hop as an index into `ArrivalColor.usual`.
+    /// Returns the colour of a hop as an index into `ArrivalColor.onTime`.
     func colorIndex(ofHop hop: Int) -> Int {
         min(max(hop, coloredHops.lowerBound), coloredHops.upperBound) - coloredHops.lowerBound
     }

@@ -12,14 +12,14 @@ extension Scenario {
     ///
     /// - Parameter knownHops: The number of hops to the farthest node; 0 if it is not known. The
     ///   label `stepCount` means the same: a step is a hop.
-    package func expectedTime(stepCount knownHops: Int = 0) -> TimeSpan {
+    package func expectedPropagationTime(stepCount knownHops: Int = 0) -> TimeSpan {
         let hopCount = Int64(expectedHops(knownHops: knownHops))
         let latencies = network.meanLatencies
         let shortHopTime = hopTime(latency: latencies.lowerBound)
 
         // If links differ, most hops are short, and few paths have more than three long hops. So
         // assume the fastest link for each hop, and add three of the slowest.
-        let timeOfLongHops = network.hasEqualLinks ? .zero : latencies.upperBound * 3
+        let timeOfLongHops = network.hasSingleMeanLatency ? .zero : latencies.upperBound * 3
         // Nodes take some time even if their messages take none.
         let leastTime = TimeSpan.milliseconds(1) * hopCount
         return max(shortHopTime * hopCount + timeOfLongHops, leastTime)
@@ -73,7 +73,7 @@ extension Scenario {
     private var guessedHops: Int {
         // A protocol may bring a topology of its own.
         var topology = overlay
-        if case .own(let own) = broadcastProtocol.routing { topology = own }
+        if case .fixedTopology(let own) = broadcastProtocol.routing { topology = own }
 
         // The way from the middle of a grid to a corner is about as long as one side.
         let gridHops = Overlay.gridSide(nodeCount: nodeCount)

@@ -30,7 +30,7 @@ package struct ColumnChart {
             // The height of the bar in eighths of a cell. A height above `peak` is cut off.
             let areaEighths = area.rows * 8
             let barEighths = max(1, min(height, peak) * areaEighths / max(1, peak))
-            let barArea = area.droppingColumns(bar * barColumns).leftmost(barColumns - gap)
+            let barArea = area.droppingColumns(bar * barColumns).leftColumns(barColumns - gap)
 
             // Rows count from the bottom here.
             for row in 0..<area.rows where barEighths > row * 8 {

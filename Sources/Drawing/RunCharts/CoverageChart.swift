@@ -18,16 +18,16 @@ package struct CoverageChart {
     let snapshot: ClusterSnapshot
     /// The value's arrivals in the *earlier run*: the run as it was before the user rewound and
     /// changed it. Nil if there are none.
-    let comparison: ValueArrivals?
+    let earlierArrivals: ValueArrivals?
 
     package init(arrivals: ValueArrivals, snapshot: ClusterSnapshot, comparison: ValueArrivals?) {
         self.arrivals = arrivals
         self.snapshot = snapshot
-        self.comparison = comparison
+        self.earlierArrivals = comparison
     }
 
     /// The smallest size of a readable chart.
-    package static let smallest = (columns: 24, rows: 5)
+    package static let minSize = (columns: 24, rows: 5)
 
     /// The columns left of the plot, for the vertical axis and its label.
     private static let margin = 5
@@ -39,7 +39,7 @@ package struct CoverageChart {
     private static let fullShare = 1_000
 
     package func draw(on canvas: inout Canvas, in area: Rect) {
-        let plot = area.droppingColumns(Self.margin).highest(area.rows - Self.axisRows)
+        let plot = area.droppingColumns(Self.margin).topRows(area.rows - Self.axisRows)
         let end = axisEnd
         // Entry i is the time of column i, from zero in the first column to `end` in the last.
         let times = (0..<Int64(plot.columns)).map { column in
@@ -52,7 +52,7 @@ package struct CoverageChart {
             .draw(on: &canvas, in: plot, style: .bar)
 
         // The earlier run is a line behind the bars.
-        let earlierShares = comparison.map { shares(of: $0, at: times) } ?? []
+        let earlierShares = earlierArrivals.map { shares(of: $0, at: times) } ?? []
         for (column, share) in zip(plot.columnRange, earlierShares) {
             let rowsFromBottom = min(plot.rows - 1, share * plot.rows / Self.fullShare)
             let row = plot.endRow - 1 - rowsFromBottom
@@ -73,7 +73,7 @@ package struct CoverageChart {
     /// The end of the time axis: a tenth more than the time that the value took to spread, in the
     /// slower of the two runs.
     private var axisEnd: TimeSpan {
-        let spreadTime = max(arrivals.duration ?? .zero, comparison?.duration ?? .zero)
+        let spreadTime = max(arrivals.duration ?? .zero, earlierArrivals?.duration ?? .zero)
         // While the value has not spread in either run, the axis covers the time up to the present.
         let hasSpread = spreadTime != .zero
         let longest = max(hasSpread ? spreadTime : age, .milliseconds(1))

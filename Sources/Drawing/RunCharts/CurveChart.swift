@@ -125,12 +125,12 @@ package struct CurveChart {
             case .reached: Self.minMargin
             case .missing: max(Self.minMargin, nodeCount.grouped.columns + 1)
             }
-        let plot = area.droppingColumns(margin).highest(area.rows - Self.axisRows)
+        let plot = area.droppingColumns(margin).topRows(area.rows - Self.axisRows)
         guard plot.columns >= Self.smallestPlot.columns, plot.rows >= Self.smallestPlot.rows else {
             return
         }
         let isGoalAtTop = measure == .reached
-        let body = isGoalAtTop ? plot.droppingRows(1) : plot.highest(plot.rows - 1)
+        let body = isGoalAtTop ? plot.droppingRows(1) : plot.topRows(plot.rows - 1)
         let goal = plot.line(isGoalAtTop ? 0 : plot.rows - 1)
 
         // All lines come before all marks, so that no line covers a mark.

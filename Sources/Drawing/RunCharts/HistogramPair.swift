@@ -22,7 +22,7 @@ package struct HistogramPair {
         let latencies: LatencyHistogram
         /// The number of samples that are held up: late or still missing. They are not in
         /// `latencies`.
-        let heldUpCount: Int
+        let lateOrMissingCount: Int
         /// The number of samples of which the bars are shares: those so far or, if more are
         /// expected, the expected number.
         let total: Int
@@ -34,7 +34,7 @@ package struct HistogramPair {
         ) {
             self.heading = heading
             self.latencies = latencies
-            self.heldUpCount = heldUpCount
+            self.lateOrMissingCount = heldUpCount
             total = max(1, expectedCount, latencies.count + heldUpCount)
         }
 
@@ -43,7 +43,7 @@ package struct HistogramPair {
     }
 
     /// The smallest size of a readable chart.
-    package static let smallest = (columns: 20, rows: 5)
+    package static let minSize = (columns: 20, rows: 5)
 
     private let histograms: Pair<Histogram>
     /// A chart of both sides that is never drawn. It only supplies the horizontal axis.
@@ -51,16 +51,18 @@ package struct HistogramPair {
     /// The number of samples that one broadcast value adds to a histogram.
     private let samplesPerValue: Int
     /// The label of the column for samples that are held up.
-    package var heldUpLabel = ""
+    package var lateOrMissingLabel = ""
     /// True to mark the latency limits of the challenges on the changed side (see `LimitLines`).
     package var hasLimits = false
 
-    package init(_ histograms: Pair<Histogram>, scale: LatencyScale, growth: LatencyChart.Growth) {
+    package init(
+        _ histograms: Pair<Histogram>, scale: LatencyScale, growth: LatencyChart.Expectations
+    ) {
         self.histograms = histograms
         var chart = LatencyChart(
             latencies: histograms.changed.latencies, scale: scale,
             comparison: histograms.baseline.latencies)
-        chart.growth = growth
+        chart.expectations = growth
         axisSource = chart
         samplesPerValue = growth.samplesPerValue
     }
@@ -83,18 +85,18 @@ package struct HistogramPair {
     package func draw(on canvas: inout Canvas, in area: Rect) {
         let axis = axisSource.axis(columns: area.columns - Self.heldUpColumns)
         let peaks = histograms.map { histogram in
-            let highestBar = axis.bars(of: histogram.latencies).max() ?? 0
-            return histogram.share(of: max(highestBar, histogram.heldUpCount))
+            let highestBar = axis.countsPerBar(of: histogram.latencies).max() ?? 0
+            return histogram.share(of: max(highestBar, histogram.lateOrMissingCount))
         }
         let scales = Scales(axis: axis, peak: max(1, peaks.baseline, peaks.changed))
 
         // The last row is for the labels of the axis; the histograms share the others.
         // A spare row goes between the two.
         let rows = (area.rows - 1) / 2
-        let changedWithLabels = area.lowest(rows + 1)
-        draw(.baseline, on: &canvas, in: area.highest(rows), scales)
-        draw(.changed, on: &canvas, in: changedWithLabels.highest(rows), scales)
-        drawLabels(of: axis, on: &canvas, in: area.lowest(1))
+        let changedWithLabels = area.bottomRows(rows + 1)
+        draw(.baseline, on: &canvas, in: area.topRows(rows), scales)
+        draw(.changed, on: &canvas, in: changedWithLabels.topRows(rows), scales)
+        drawLabels(of: axis, on: &canvas, in: area.bottomRows(1))
     }
 
     /// Draws the heading and the bars of one side.
@@ -107,7 +109,7 @@ package struct HistogramPair {
         // Below its heading, a tall histogram has a free row, then the plot, then the base line.
         let isTall = area.rows >= Self.minTallRows
         let plot = area.droppingRows(1).inset(columns: 0, rows: isTall ? 1 : 0)
-        if isTall { canvas.fill(area.lowest(1), with: Cell(glyph: "▔", style: .frame)) }
+        if isTall { canvas.fill(area.bottomRows(1), with: Cell(glyph: "▔", style: .frame)) }
 
         canvas.write(histogram.placeholder, wrappedIn: plot, style: .label)
 
@@ -131,12 +133,12 @@ package struct HistogramPair {
         }
 
         let gap = barColumns >= Self.minColumnsForGap ? 1 : 0
-        for (bar, count) in scales.axis.bars(of: histogram.latencies).enumerated() {
-            let place = plot.droppingColumns(bar * barColumns).leftmost(barColumns - gap)
+        for (bar, count) in scales.axis.countsPerBar(of: histogram.latencies).enumerated() {
+            let place = plot.droppingColumns(bar * barColumns).leftColumns(barColumns - gap)
             drawBar(count, in: place, style: side == .baseline ? .faint : .bar)
         }
         let heldUpPlace = plot.droppingColumns(plot.columns - Self.heldUpColumns)
-        drawBar(histogram.heldUpCount, in: heldUpPlace, style: .lagging)
+        drawBar(histogram.lateOrMissingCount, in: heldUpPlace, style: .lagging)
 
         if hasLimits, isTall, side == .changed, histogram.placeholder.isEmpty {
             LimitLines(latencies: histogram.latencies, axis: scales.axis, plot: plot).draw(
@@ -159,8 +161,8 @@ package struct HistogramPair {
     }
 
     private func drawLabels(of axis: any LatencyAxis, on canvas: inout Canvas, in line: Rect) {
-        let hasHeldUpSamples = histograms.both.contains { $0.heldUpCount > 0 }
-        let heldUp = StyledText(hasHeldUpSamples ? heldUpLabel : "", .lagging)
+        let hasHeldUpSamples = histograms.both.contains { $0.lateOrMissingCount > 0 }
+        let heldUp = StyledText(hasHeldUpSamples ? lateOrMissingLabel : "", .lagging)
         ChartAxes.drawLabels(
             axis.tickLabels, ending: .joining([.label(axis.unit), heldUp]),
             on: &canvas, in: line)

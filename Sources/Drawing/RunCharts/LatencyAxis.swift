@@ -41,7 +41,7 @@ extension LatencyAxis {
     }
 
     /// Returns the number of latencies in each bar. The last bar includes all higher latencies.
-    func bars(of latencies: LatencyHistogram) -> [Int] {
+    func countsPerBar(of latencies: LatencyHistogram) -> [Int] {
         latencies.bars(count: barCount) { bar(of: withoutJitter($0)) ?? barCount - 1 }
     }
 

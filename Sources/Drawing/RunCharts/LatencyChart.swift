@@ -12,7 +12,7 @@ import Text
 ///     0     200    400    600 ms
 /// ```
 ///
-/// A chart with a `growth` is *live*: its samples are still coming in, so its axes are chosen to
+/// A chart with a `expectations` is *live*: its samples are still coming in, so its axes are chosen to
 /// stay steady. `LatencyAxis` divides the latencies into bars, and `LimitLines` draws the limits.
 package struct LatencyChart {
     let latencies: LatencyHistogram
@@ -25,9 +25,9 @@ package struct LatencyChart {
     let drawsComparison: Bool
 
     /// The expected size of a live histogram; nil to fit the axes to the latencies.
-    package var growth: Growth?
+    package var expectations: Expectations?
     /// The name of the samples, which is the heading of the vertical axis.
-    package var noun = "values"
+    package var sampleNoun = "values"
 
     package init(
         latencies: LatencyHistogram, hasLimits: Bool = false, scale: LatencyScale = .linear,
@@ -41,10 +41,10 @@ package struct LatencyChart {
     }
 
     /// The smallest size of a readable chart.
-    package static let smallest = (columns: 20, rows: 5)
+    package static let minSize = (columns: 20, rows: 5)
 
     /// The smallest size of a live chart, which omits its heading and its base line if necessary.
-    package static let smallestLive = (columns: 20, rows: 3)
+    package static let minLiveSize = (columns: 20, rows: 3)
 
     /// The least height at which a live chart has its heading and its base line.
     private static let minFullRows = 8
@@ -58,13 +58,13 @@ package struct LatencyChart {
     /// The least room for the counts beside the vertical axis.
     private static let minCountColumns = 2
 
-    private var isLive: Bool { growth != nil }
+    private var isLive: Bool { expectations != nil }
 
     /// The division of the chart's area.
     private struct Layout {
-        /// True for a low live chart, which has no base line and no `noun`.
+        /// True for a low live chart, which has no base line and no `sampleNoun`.
         let isCompact: Bool
-        /// True if there is a row above the plot, for the `noun` and the labels of the limits.
+        /// True if there is a row above the plot, for the `sampleNoun` and the labels of the limits.
         let hasTopRow: Bool
         let hasVerticalAxis: Bool
         /// The area of the bars.
@@ -75,13 +75,13 @@ package struct LatencyChart {
         let layout = layout(in: area)
         let plot = layout.plot
         let axis = axis(columns: plot.columns)
-        let bars = axis.bars(of: latencies)
+        let bars = axis.countsPerBar(of: latencies)
         let comparisonBars = comparisonBars(on: axis)
 
         // The peak is the count at the top of the vertical axis. In a live chart, it is at least a
         // third of the samples of one value, rounded up, so that the first few samples do not fill
         // the height.
-        let samplesPerValue = growth?.samplesPerValue ?? 0
+        let samplesPerValue = expectations?.samplesPerValue ?? 0
         let leastPeak = (samplesPerValue + 2) / 3
         let comparisonPeak = Int((comparisonBars.max() ?? 0).rounded(.up))
         let peak = max(bars.max() ?? 0, comparisonPeak, leastPeak)
@@ -98,7 +98,7 @@ package struct LatencyChart {
             .draw(on: &canvas, in: plot, style: .bar)
 
         guard layout.hasTopRow else { return }
-        let heading = layout.isCompact ? "" : noun
+        let heading = layout.isCompact ? "" : sampleNoun
         canvas.write(heading, column: area.column, row: area.row, style: .label)
         if hasLimits { LimitLines(latencies: latencies, axis: axis, plot: plot).draw(on: &canvas) }
     }
@@ -115,7 +115,7 @@ package struct LatencyChart {
                 vertical: countLabels, horizontal: axis.tickLabels, unit: axis.unit, on: &canvas)
         } else {
             ChartAxes.drawLabels(
-                axis.tickLabels, ending: .label(axis.unit), on: &canvas, in: area.lowest(1))
+                axis.tickLabels, ending: .label(axis.unit), on: &canvas, in: area.bottomRows(1))
         }
     }
 
@@ -157,7 +157,7 @@ package struct LatencyChart {
         // counts leave. To break this circle, the count is estimated with the narrowest margin.
         let narrowestMargin = Self.minCountColumns + 1
         let provisionalAxis = axis(columns: max(1, area.columns - narrowestMargin))
-        let highestCount = provisionalAxis.bars(of: latencies).max() ?? 0
+        let highestCount = provisionalAxis.countsPerBar(of: latencies).max() ?? 0
         return max(Self.minCountColumns, highestCount.grouped.columns)
     }
 
@@ -176,21 +176,22 @@ package struct LatencyChart {
     func axis(columns: Int) -> any LatencyAxis {
         let both = [latencies, comparison]
         let longest = both.compactMap { $0?.maximum }.max() ?? .zero
-        let maximum = growth?.end(covering: longest) ?? longest
+        let maximum = expectations?.axisEnd(covering: longest) ?? longest
         guard scale == .logarithmic else {
-            return LinearLatencyAxis(upTo: maximum, columns: columns, hop: growth?.hop ?? .zero)
+            return LinearLatencyAxis(
+                upTo: maximum, columns: columns, hop: expectations?.hopTime ?? .zero)
         }
         let minimum = both.compactMap { $0?.minimum }.min() ?? .zero
         return LogarithmicLatencyAxis(
-            from: minimum, upTo: maximum, columns: columns, hop: growth?.hop ?? .zero)
+            from: minimum, upTo: maximum, columns: columns, hop: expectations?.hopTime ?? .zero)
     }
 
     /// Returns the bar heights of the comparison, scaled so that it has as many samples as this
     /// histogram has or, if it is live, will have. Empty if there is nothing to compare with.
     private func comparisonBars(on axis: some LatencyAxis) -> [Double] {
         guard let comparison, comparison.count > 0 else { return [] }
-        let total = growth?.total(after: latencies.count) ?? latencies.count
+        let total = expectations?.expectedSampleCount(after: latencies.count) ?? latencies.count
         let factor = Double(total) / Double(comparison.count)
-        return axis.bars(of: comparison).map { factor * Double($0) }
+        return axis.countsPerBar(of: comparison).map { factor * Double($0) }
     }
 }

@@ -90,8 +90,8 @@ struct LimitLines {
     /// `endColumn`, to leave room for the next line's label. It should also stay in the plot,
     /// because other labels may fit only into the top row.
     private func labelAreas(endingBefore endColumn: Int) -> [Rect] {
-        let plotBeforeNextLine = plot.leftmost(endColumn - plot.column)
-        let topRowBeforeNextLine = topRow.leftmost(endColumn - plot.column)
+        let plotBeforeNextLine = plot.leftColumns(endColumn - plot.column)
+        let topRowBeforeNextLine = topRow.leftColumns(endColumn - plot.column)
         return [plotBeforeNextLine, topRowBeforeNextLine, topRow, plot]
     }
 

@@ -73,7 +73,7 @@ package struct RoundChart {
     package func draw(on canvas: inout Canvas, in area: Rect) {
         let hasTimeAxis = area.rows >= Self.minRowsForTimeAxis
         let plotRows = area.rows - (hasTimeAxis ? Self.timeAxisRows : 0)
-        let plot = area.droppingColumns(Self.labelColumns).highest(plotRows)
+        let plot = area.droppingColumns(Self.labelColumns).topRows(plotRows)
         guard plot.columns >= Self.smallestPlot.columns, plot.rows >= Self.smallestPlot.rows,
             samples.contains(where: { $0.range != nil })
         else { return }

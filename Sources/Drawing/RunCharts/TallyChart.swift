@@ -14,7 +14,7 @@ import Text
 /// ```
 package struct TallyChart {
     /// The horizontal axis.
-    package struct Scale {
+    package struct TimeAxis {
         /// The time that the axis covers even before there are samples. Bars stay in place until a
         /// sample is longer than this.
         let expected: TimeSpan
@@ -51,7 +51,7 @@ package struct TallyChart {
     private let counts: [[Int]]
 
     /// Creates a histogram of each list of `samples`, `columns` wide.
-    package init(samples: [[TimeSpan]], scale: Scale, columns: Int) {
+    package init(samples: [[TimeSpan]], scale: TimeAxis, columns: Int) {
         let longest = samples.joined().reduce(scale.expected, max)
         // Narrower bars give a finer axis, which can keep neighbouring steps in separate bars.
         let hasSteps = scale.step > .zero
@@ -71,18 +71,20 @@ package struct TallyChart {
     /// Draws histogram `index`, with the labels of the axis in the last row of `area`. `newest` is
     /// the sample that stands out; nil for none.
     package func draw(_ index: Int, newest: TimeSpan?, on canvas: inout Canvas, in area: Rect) {
-        canvas.fill(area.lowest(1), with: .blank)
-        ChartAxes.drawLabels(axis.tickLabels, ending: .label(unit), on: &canvas, in: area.lowest(1))
+        canvas.fill(area.bottomRows(1), with: .blank)
+        ChartAxes.drawLabels(
+            axis.tickLabels, ending: .label(unit), on: &canvas, in: area.bottomRows(1))
 
-        var plot = area.highest(area.rows - 1)
+        var plot = area.topRows(area.rows - 1)
         if plot.rows >= Self.minRowsForAxisLine {
-            canvas.fill(plot.lowest(1), with: Cell(glyph: "▔", style: .frame))
+            canvas.fill(plot.bottomRows(1), with: Cell(glyph: "▔", style: .frame))
             plot.rows -= 1
         }
 
         let newestIndex = newest.flatMap(axis.bar(of:))
         for (barIndex, count) in counts[index].enumerated() where count > 0 {
-            let place = plot.droppingColumns(barIndex * axis.barColumns).leftmost(axis.barColumns)
+            let place = plot.droppingColumns(barIndex * axis.barColumns).leftColumns(
+                axis.barColumns)
             drawBar(count, isNewest: barIndex == newestIndex, on: &canvas, in: place)
         }
     }
@@ -95,7 +97,7 @@ package struct TallyChart {
         let hasRowForCount = place.rows > 1
 
         // 1. Leave a column as a gap to the next bar, and room for the count.
-        var bar = place.leftmost(max(1, place.columns - 1))
+        var bar = place.leftColumns(max(1, place.columns - 1))
         if hasRowForCount {
             bar = bar.droppingRows(1)
         } else if showsCount {

@@ -26,7 +26,7 @@ extension ValueSetChart {
 
         var places: [EntryPlace] = []
         for (number, nodes) in nodesOfBands.enumerated() {
-            let band = area.droppingRows(number * height).highest(height)
+            let band = area.droppingRows(number * height).topRows(height)
             // Every band is spaced like the first, so that a shorter last band lines up.
             let spacing = Spacing(nodeCount: nodesOfBands[0].count, bandColumns: band.columns)
             places += drawBand(of: nodes, spacing: spacing, on: &canvas, in: band)
@@ -75,7 +75,7 @@ extension ValueSetChart {
         }
 
         // The first row names the first node of each group.
-        drawCornerHeading(on: &canvas, in: band.leftmost(labelColumns))
+        drawCornerHeading(on: &canvas, in: band.leftColumns(labelColumns))
         for position in stride(from: 0, to: nodes.count, by: Self.groupSize) {
             let name = names[nodes.lowerBound + position]
             let column = nodeColumns[position]
@@ -87,7 +87,7 @@ extension ValueSetChart {
         return entries.enumerated().map { number, entry in
             let line = band.line(1 + number)
             let style = sets.style(of: entry)
-            drawLabel(of: entry, on: &canvas, in: line.leftmost(labelColumns))
+            drawLabel(of: entry, on: &canvas, in: line.leftColumns(labelColumns))
             for (index, column) in zip(nodes, nodeColumns) {
                 canvas[column, line.row] = cell(of: entry, at: index, style: style)
                 let isMarked = index == selectedNode?.index && number == 0

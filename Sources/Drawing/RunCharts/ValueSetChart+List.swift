@@ -32,7 +32,7 @@ extension ValueSetChart {
 
         return entries.enumerated().map { number, entry in
             let line = area.line(number)
-            drawLabel(of: entry, on: &canvas, in: line.leftmost(labelColumns))
+            drawLabel(of: entry, on: &canvas, in: line.leftColumns(labelColumns))
 
             // Even a single holder fills a cell of the bar.
             let holders = entry.holders

@@ -54,7 +54,7 @@ extension ValueSetChart {
 
         var places: [EntryPlace] = []
         for (number, nodes) in nodeRanges(atMost: blockCount).enumerated() {
-            let block = area.droppingColumns(number * distance).leftmost(width)
+            let block = area.droppingColumns(number * distance).leftColumns(width)
             places += drawBlock(of: nodes, on: &canvas, in: block)
         }
         return places
@@ -74,15 +74,15 @@ extension ValueSetChart {
         for (offset, index) in nodes.enumerated() {
             let row = firstNodeRow + offset
             canvas.write(names[index], column: block.column, row: row, style: nameStyle(of: index))
-            if let sign = states[index].sign(in: signs) { canvas[signColumn, row] = sign }
+            if let sign = states[index].sign(in: clusterGlyphs) { canvas[signColumn, row] = sign }
         }
-        drawCornerHeading(on: &canvas, in: block.leftmost(headings.indent))
+        drawCornerHeading(on: &canvas, in: block.leftColumns(headings.indent))
 
         // The entries, from left to right. The symbols stand below the middle of the heading.
         var places: [EntryPlace] = []
         var rest = block.droppingColumns(headings.indent)
         for (entry, lines) in zip(entries, headings.lines) {
-            let place = rest.leftmost(Self.width(ofHeading: lines))
+            let place = rest.leftColumns(Self.width(ofHeading: lines))
             canvas.write(lines.map { StyledText($0, sets.labelStyle(of: entry)) }, in: place)
 
             let style = sets.style(of: entry)
@@ -99,7 +99,7 @@ extension ValueSetChart {
 
     private func nameStyle(of index: Int) -> Style {
         if index == selectedNode?.index { return .selected }
-        return states[index].sign(in: signs)?.style ?? .label
+        return states[index].sign(in: clusterGlyphs)?.style ?? .label
     }
 
     /// Returns the headings of `entries`. If any is labelled with words, such as `left only`, they

@@ -32,7 +32,7 @@ package struct ValueSetChart {
     let states: [NodeState]
     /// Element i is the name of node i; empty if the cluster is too large for `ShortNames`.
     private(set) var names: [String] = []
-    let signs: ClusterGlyphs
+    let clusterGlyphs: ClusterGlyphs
     let selectedNode: NodeID?
     let area: Rect
     private var form = Form.list
@@ -56,7 +56,7 @@ package struct ValueSetChart {
         self.selectedNode = selectedNode
         self.area = area
         states = snapshot.nodeStates
-        signs = ClusterGlyphs(glyphs)
+        clusterGlyphs = ClusterGlyphs(glyphs)
 
         // A matrix needs names, so a cluster without them keeps the list.
         guard let shortNames = ShortNames.of(snapshot) else { return }
@@ -160,13 +160,13 @@ package struct ValueSetChart {
 
         let node = NodeID(index)
         let heldCount = entry.ranges.count { $0.holders.contains(node) }
-        if heldCount == 0 { return Cell(glyph: signs.missingValue, style: .faint) }
+        if heldCount == 0 { return Cell(glyph: clusterGlyphs.missingValue, style: .faint) }
         if heldCount < entry.ranges.count { return Cell(glyph: "▒", style: .faint) }
 
         // A real program is only *presumed* to hold a value if it was sent the value, but none of
         // its replies to clients has shown the value yet. The square is then hollow.
         let isPresumed = entry.ranges.contains { $0.presumedHolders.contains(node) }
-        return Cell(glyph: isPresumed ? signs.pick("□", "o", "o") : "■", style: style)
+        return Cell(glyph: isPresumed ? clusterGlyphs.pick("□", "o", "o") : "■", style: style)
     }
 
     /// Writes the `cornerHeading` right-aligned in `corner`, if there is room.

@@ -25,7 +25,7 @@ extension ValueSets {
     /// Stores a partition, by whose sides later calls of `entries(atMost:)` gather the values if
     /// they run out of room. `names` are those of `side` and of the other side: places such as
     /// `left` if `arePlaces`, or else lists of nodes.
-    package mutating func gather(by side: NodeSet, names: [String], arePlaces: Bool) {
+    package mutating func setPartition(by side: NodeSet, names: [String], arePlaces: Bool) {
         partition = Partition(firstSide: side, names: names, areNamesPlaces: arePlaces)
     }
 
@@ -38,8 +38,8 @@ extension ValueSets {
     ///
     /// In `shown`, the caller has already split off the highlighted value as a range of its own.
     func entriesBySide(of shown: [HeldRange], atMost count: Int) -> [Entry]? {
-        // `end` limits the chart to older values, and is set only if the user has scrolled back.
-        let hasScrolledBack = end != nil
+        // `scrollEnd` limits the chart to older values, and is set only if the user has scrolled back.
+        let hasScrolledBack = scrollEnd != nil
         let isUserBrowsing = hasScrolledBack || selected != nil
         guard let partition, !isUserBrowsing, count >= Self.minEntriesBySide else { return nil }
 
@@ -70,7 +70,9 @@ extension ValueSets {
 
         // 3. Repeat the highlighted value, unless it already has an entry of its own.
         guard entries.count < count,
-            let highlightedRange = shown.first(where: { $0.values.lowerBound == highlighted }),
+            let highlightedRange = shown.first(where: {
+                $0.values.lowerBound == highlightedValueNumber
+            }),
             !entries.contains(where: { $0.values == highlightedRange.values })
         else { return entries }
         return entries + [Entry([highlightedRange])]

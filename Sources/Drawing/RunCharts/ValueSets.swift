@@ -20,12 +20,12 @@ package struct ValueSets {
     /// The number of nodes that are not down. A value that so many nodes hold is *complete*.
     let liveCount: Int
     /// One more than the newest value to show, if the user has scrolled back; otherwise nil.
-    package var end: Int?
+    package var scrollEnd: Int?
     /// The value that the user has asked to follow; nil for none.
     package var selected: ValueID?
     /// The value that the dashboard has chosen to follow, which counts only while no value is
     /// `selected`; nil for none.
-    package var focus: ValueID?
+    package var automaticValue: ValueID?
     /// The partition by whose sides values may be gathered; nil if there is none.
     var partition: Partition?
 
@@ -40,18 +40,18 @@ package struct ValueSets {
     package var isEmpty: Bool { ranges.isEmpty }
 
     /// The number of the followed value, which is drawn in colour; nil for none.
-    var highlighted: Int? { (selected ?? focus)?.index }
+    var highlightedValueNumber: Int? { (selected ?? automaticValue)?.index }
 
-    /// Returns the ranges before `end`. The highlighted value and the newest value are split off
+    /// Returns the ranges before `scrollEnd`. The highlighted value and the newest value are split off
     /// into ranges of their own, and so are the next newest values until there are `count` ranges,
     /// or `maxSplitOff` newest values stand alone.
     private func shownRanges(filling count: Int) -> [HeldRange] {
         // The range is closed, so its upper bound is the newest value itself.
         var newest = ranges.last?.values.upperBound ?? 0
-        if let end { newest = min(end - 1, newest) }
+        if let scrollEnd { newest = min(scrollEnd - 1, newest) }
 
         var shown = ranges
-        if let highlighted { shown = shown.separating(highlighted) }
+        if let highlightedValueNumber { shown = shown.separating(highlightedValueNumber) }
         shown = shown.separating(newest)
         shown.removeAll { $0.values.lowerBound > newest }
 
@@ -62,7 +62,7 @@ package struct ValueSets {
         return shown
     }
 
-    /// Returns at most `count` entries that cover all values before `end`.
+    /// Returns at most `count` entries that cover all values before `scrollEnd`.
     func entries(atMost count: Int) -> [Entry] {
         // If there is room, each range gets an entry of its own.
         let shown = shownRanges(filling: count)
@@ -94,7 +94,7 @@ package struct ValueSets {
         let newestCount = count - leadingCount - 1
         let newest = (shown.count - newestCount)..<shown.count
         let older = leadingCount..<newest.lowerBound
-        let highlightedIndex = shown.firstIndex { $0.values.lowerBound == highlighted }
+        let highlightedIndex = shown.firstIndex { $0.values.lowerBound == highlightedValueNumber }
         guard count >= 3, let start = highlightedIndex, older.contains(start) else {
             return entries(of: shown, leadingCount: leadingCount, separate: newest)
         }
@@ -127,7 +127,7 @@ package struct ValueSets {
 
     /// Returns true if `entry` consists of the highlighted value alone.
     private func isHighlighted(_ entry: Entry) -> Bool {
-        entry.values.count == 1 && entry.values.lowerBound == highlighted
+        entry.values.count == 1 && entry.values.lowerBound == highlightedValueNumber
     }
 
     /// Returns the style of the nodes that hold an entry. Only the highlighted value is in colour,

@@ -38,10 +38,10 @@ extension SpreadPicture {
             let widestRow = scale.maxNodesPerRow * slotColumns - Self.columnsAfterName
             guard widestRow <= body.columns else { continue }
 
-            // Every node of the final tree, `plan`, has a slot. The slot stays empty until the node
+            // Every node of the final tree, `finalTree`, has a slot. The slot stays empty until the node
             // is in the tree so far, `tree`.
             var places: [Place] = []
-            for row in scale.rows(of: plan) {
+            for row in scale.rows(of: finalTree) {
                 for (slot, node) in depthFirstNodes(of: row).enumerated() where tree.contains(node)
                 {
                     let label = labels[node.index]
@@ -61,10 +61,10 @@ extension SpreadPicture {
     private func depthFirstNodes(of row: HopScale.Row) -> [NodeID] {
         let nodes = row.hops.flatMap(\.nodes).sorted()
         func subtree(of node: NodeID) -> [NodeID] {
-            [node] + nodes.filter { plan.parent(of: $0) == node }.flatMap(subtree)
+            [node] + nodes.filter { finalTree.parent(of: $0) == node }.flatMap(subtree)
         }
         let firstHop = row.hops.startIndex
-        return nodes.filter { plan.hop(of: $0) == firstHop }.flatMap(subtree)
+        return nodes.filter { finalTree.hop(of: $0) == firstHop }.flatMap(subtree)
     }
 
     /// Joins each node to the node on its left, if that is its parent.

@@ -46,15 +46,15 @@ extension SpreadPicture {
         var cell: Cell { Cell(glyph: LineWeight.light[Int(directions)], style: kind.style) }
     }
 
-    /// Draws a branch for each message of the final tree, `plan`, that has left its sender.
+    /// Draws a branch for each message of the final tree, `finalTree`, that has left its sender.
     func drawBranches(of layout: SpreadLayout, in geometry: Geometry, on canvas: inout Canvas) {
         // A cell's glyph depends on all branches through it, so they are collected first.
         var junctions: [Point: Junction] = [:]
         var arrowheads: [(cell: Point, heading: Direction)] = []
         let highlightedPath = highlightedNode.map(tree.path) ?? []
         let now = map.snapshot.now
-        for node in plan.hops.dropFirst().flatMap(\.nodes) {
-            guard let arrival = plan.arrival(at: node), let sentAt = arrival.sentAt else {
+        for node in finalTree.hops.dropFirst().flatMap(\.nodes) {
+            guard let arrival = finalTree.arrival(at: node), let sentAt = arrival.sentAt else {
                 continue
             }
             // A message may wait in its sender's queue before it leaves.
@@ -94,7 +94,7 @@ extension SpreadPicture {
     private func kind(of arrival: ValueArrivals.Arrival, highlightedPath: [NodeID]) -> BranchKind {
         if highlightedPath.contains(arrival.node) { return .highlighted }
         if isPresumed(arrival.node) { return .unconfirmed }
-        return marksRepairs && arrival.isByAntiEntropy ? .repair : .ordinary
+        return marksRepairs && arrival.isByRepair ? .repair : .ordinary
     }
 
     /// A move from one cell to the next.
@@ -107,7 +107,7 @@ extension SpreadPicture {
 
     /// Returns the way from the parent of `node` to `node`: down, across and down again.
     private func steps(to node: NodeID, in layout: SpreadLayout, _ geometry: Geometry) -> [Step] {
-        guard let parent = plan.parent(of: node), let parentHop = plan.hop(of: parent),
+        guard let parent = finalTree.parent(of: node), let parentHop = finalTree.hop(of: parent),
             let parentColumn = layout.places[parent.index]?.column,
             let nodeColumn = layout.places[node.index]?.column
         else { return [] }

@@ -29,7 +29,7 @@ extension SpreadPicture {
     /// cluster's map. Nil if the map has no such times, or shows them as digits: the label of each
     /// row gives its time already.
     private func colorKey(within columns: Int) -> StyledText? {
-        guard map.scale == .colors, let arrivalMap = map.arrivalMap else { return nil }
+        guard map.arrivalDisplay == .colors, let arrivalMap = map.arrivalMap else { return nil }
         let key = arrivalMap.legend(within: columns, .colors)
 
         // The longest version of the map's key may explain the mark of a repair too. That mark is
@@ -61,7 +61,7 @@ extension SpreadPicture {
         if nodes.contains(where: { states[$0.index] == .running && !holds($0) }) {
             explain(glyphs.emptyNode, .label, "lost it")
         }
-        if marksRepairs, nodes.contains(where: { tree.arrival(at: $0)?.isByAntiEntropy == true }) {
+        if marksRepairs, nodes.contains(where: { tree.arrival(at: $0)?.isByRepair == true }) {
             let repair = map.snapshot.scenario.broadcastProtocol.repair
             explain(glyphs.repair, .repair, repair?.name ?? "repair")
         }

@@ -12,22 +12,22 @@ extension SpreadPicture {
     func holds(_ node: NodeID) -> Bool {
         guard map.snapshot.nodeStates[node.index] != .down else { return false }
 
-        // `holding` is the run's record of the value's present holders. A snapshot has it only for
+        // `valueSpread` is the run's record of the value's present holders. A snapshot has it only for
         // recent values. Without it, assume that a node that once got the value still has it.
-        guard let holding else { return tree.hasReached(node) }
-        return holding.holders.contains(node)
+        guard let valueSpread else { return tree.hasReached(node) }
+        return valueSpread.holders.contains(node)
     }
 
     /// Returns true if `node` is only *presumed* to have the value. This happens with real
     /// programs, whose memory cannot be inspected: the observed messages suggest that the node has
     /// the value, but none of its replies to clients has confirmed that yet.
-    func isPresumed(_ node: NodeID) -> Bool { holding?.presumedHolders.contains(node) ?? false }
+    func isPresumed(_ node: NodeID) -> Bool { valueSpread?.presumedHolders.contains(node) ?? false }
 
     /// Returns the style whose colour stands for the time at which `node` got the value, as on the
     /// map; the plain style of a holder if the map has no such time.
     func arrivalStyle(of node: NodeID) -> Style {
         guard let colorIndex = map.arrivalMap?.colorIndex(at: node.index) else { return .holder }
-        return ArrivalMap.ground(colorIndex: colorIndex, map.scale)
+        return ArrivalMap.backgroundStyle(colorIndex: colorIndex, map.arrivalDisplay)
     }
 
     /// Returns the sign of a node that is down or paused, or has lost the value; nil for any other.
@@ -69,7 +69,7 @@ extension SpreadPicture {
 
         // A dot needs no mark for its sign, because the sign replaces the dot.
         if !place.isDot, let sign = sign(of: node) { marks.append(sign) }
-        if marksRepairs, tree.arrival(at: node)?.isByAntiEntropy == true {
+        if marksRepairs, tree.arrival(at: node)?.isByRepair == true {
             marks.append(Cell(glyph: glyphs.repair, style: .repair))
         }
         return marks + copyGlyphs(of: node).map { Cell(glyph: $0, style: .redundant) }

@@ -51,10 +51,10 @@ extension SpreadPicture {
             return heights
         }
 
-        // `plan` is the final tree, and `tree` the tree so far. The peak is that of `plan`, so that
+        // `finalTree` is the final tree, and `tree` the tree so far. The peak is that of `finalTree`, so that
         // the heights are not rescaled while the value spreads.
         let scale = geometry.scale
-        let peak = scale.rows(of: plan).flatMap { heights(of: $0, in: plan) }.max() ?? 1
+        let peak = scale.rows(of: finalTree).flatMap { heights(of: $0, in: finalTree) }.max() ?? 1
 
         // Each histogram stands on the line of its row, and reaches up to the row before it. It
         // takes the lines `top..<bottom`. Line 0 is left for the times.
@@ -62,7 +62,7 @@ extension SpreadPicture {
         for row in scale.rows(of: tree) {
             let bottom = scale.line(ofHop: row.hops.startIndex) + 1
             if bottom - top > Self.maxLinesWithoutGap { top += 1 }
-            let area = geometry.body.droppingRows(top).highest(bottom - top)
+            let area = geometry.body.droppingRows(top).topRows(bottom - top)
             ColumnChart(heights: heights(of: row, in: tree), peak: peak)
                 .draw(on: &canvas, in: area, style: .bar)
             top = bottom

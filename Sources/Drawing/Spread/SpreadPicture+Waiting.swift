@@ -42,7 +42,7 @@ extension SpreadPicture {
         // 1. The list. A named node has its sign, such as that of a crash, before it.
         let places = waitingPlaces(in: geometry)
         let listsNodes = !places.isEmpty
-        let divider = geometry.waiting.area.leftmost(1).highest(places.count + 1)
+        let divider = geometry.waiting.area.leftColumns(1).topRows(places.count + 1)
         if listsNodes { canvas.fill(divider, with: Cell(glyph: "┊", style: .frame)) }
         for place in places {
             draw(place, on: &canvas)
@@ -68,16 +68,16 @@ extension SpreadPicture {
         // share of all nodes, rounded up.
         guard !listsNodes else { return }
         canvas.writeLine(.metric(waitingCount.grouped), in: strip.line(1))
-        let gauge = strip.droppingRows(2).leftmost(strip.columns - 1)
+        let gauge = strip.droppingRows(2).leftColumns(strip.columns - 1)
         let height = (gauge.rows * waitingCount + states.count - 1) / states.count
-        canvas.fill(gauge.highest(height), with: Cell(glyph: "░", style: .faint))
+        canvas.fill(gauge.topRows(height), with: Cell(glyph: "░", style: .faint))
     }
 
     /// Writes `all 25` into `area` if all 25 nodes of the cluster have the value.
     private func drawCompletion(on canvas: inout Canvas, in area: Rect) {
-        // `holding` is the snapshot's record of the nodes that hold the value now. Snapshots keep
+        // `valueSpread` is the snapshot's record of the nodes that hold the value now. Snapshots keep
         // it only for recent values. For an older value, assume that all live nodes have it.
-        let holderCount = holding?.holderCount ?? map.snapshot.liveCount
+        let holderCount = valueSpread?.holderCount ?? map.snapshot.liveCount
         guard holderCount == tree.nodeCount else { return }
         let words = "all \(tree.nodeCount.grouped)"
         let text = StyledText(words.columns <= area.columns ? words : "all", .informed)

@@ -32,22 +32,22 @@ package struct SpreadPicture {
     package let tree: SpreadTree
     /// The final tree, which also has the arrivals that a simulation predicts; the same as `tree`
     /// without a prediction. It decides the layout, so that nodes stay put while `tree` grows.
-    package let plan: SpreadTree
+    package let finalTree: SpreadTree
     /// The nodes that hold the value now, which may be fewer than the tree has, since a crash can
     /// lose a value. Nil if the value is so old that the snapshot no longer tracks it.
-    let holding: ValueSpread?
+    let valueSpread: ValueSpread?
     /// True if arrivals by a repair, such as anti-entropy, are marked. They are not marked in a
     /// large cluster, nor if no node gets the value by the protocol's ordinary forwarding
     /// (`dissemination`), as with anti-entropy alone.
     let marksRepairs: Bool
     /// A topology to compare with, and the hops that a flood from the same origin needs in it; nil
     /// for none. The picture draws a line at that depth.
-    package var rival: (name: String, depth: Int)?
+    package var comparedTopology: (name: String, depth: Int)?
     /// The node whose path from the origin is highlighted; nil for none.
     package var highlightedNode: NodeID?
     /// The final trees of all pictures that stand side by side for comparison; empty for a single
     /// picture. `geometry` uses them to give the pictures the same form.
-    package var otherPlans: [SpreadTree] = []
+    package var comparedFinalTrees: [SpreadTree] = []
 
     /// Creates the picture of `arrivals`. If known, `expected` has these and the future arrivals.
     package init(_ arrivals: ValueArrivals, expected: ValueArrivals? = nil, on map: ClusterPane) {
@@ -55,8 +55,8 @@ package struct SpreadPicture {
         self.map = map
         self.arrivals = arrivals
         self.tree = tree
-        plan = expected.map { SpreadTree($0, in: map.snapshot) } ?? tree
-        holding = map.snapshot.spread(of: arrivals.value)
+        finalTree = expected.map { SpreadTree($0, in: map.snapshot) } ?? tree
+        valueSpread = map.snapshot.spread(of: arrivals.value)
         highlightedNode = map.selectedNode
         marksRepairs =
             tree.nodeCount <= SpreadLayout.maxNodeCount
@@ -81,7 +81,7 @@ package struct SpreadPicture {
         // The nodes' names in ever shorter versions, such as `n12` and then `12`.
         let names = map.snapshot.nameVersions
         let waiting = WaitingArea(in: bounds, names: names, nodeCount: tree.nodeCount)
-        let body = bounds.leftmost(waiting.area.column)
+        let body = bounds.leftColumns(waiting.area.column)
             .droppingColumns(scale.labelColumns(in: area.columns))
 
         // Returns nil if the tree is too wide. `firstCompactHop` is the first row without a free
@@ -95,11 +95,12 @@ package struct SpreadPicture {
 
         // A tree needs a row for each hop. And if two clusters of 100 nodes stand side by side, and
         // only one fits as a tree, neither is drawn as a tree, so that they can be compared.
-        let comparable = otherPlans.filter { $0.nodeCount == plan.nodeCount }
+        let comparable = comparedFinalTrees.filter { $0.nodeCount == finalTree.nodeCount }
         let hasRowPerHop = scale.hopsPerRow == 1
         let mayBeTree = hasRowPerHop && comparable.allSatisfy { layout(of: $0) != nil }
         return Geometry(
-            scale: scale, waiting: waiting, body: body, layout: mayBeTree ? layout(of: plan) : nil)
+            scale: scale, waiting: waiting, body: body,
+            layout: mayBeTree ? layout(of: finalTree) : nil)
     }
 
     /// Draws the picture into all of `area`.
@@ -130,12 +131,12 @@ package struct SpreadPicture {
         canvas.draw(picture, column: area.column, row: area.row)
     }
 
-    /// Draws a dashed line at the depth of the `rival`, if that leaves a free line below the tree.
+    /// Draws a dashed line at the depth of the `comparedTopology`, if that leaves a free line below the tree.
     private func drawRival(in geometry: Geometry, on canvas: inout Canvas) {
-        guard let (name, depth) = rival else { return }
+        guard let (name, depth) = comparedTopology else { return }
         let body = geometry.body
         let line = geometry.scale.line(ofHop: depth)
-        let lastLineOfTree = geometry.scale.line(ofHop: plan.hops.count - 1)
+        let lastLineOfTree = geometry.scale.line(ofHop: finalTree.hops.count - 1)
         guard line > lastLineOfTree + 1 else { return }
 
         let origin = map.snapshot.label(of: tree.origin)

@@ -141,7 +141,7 @@ extension ClusterSnapshot {
     private func rounded(_ measured: TimeSpan, toHops hops: Int) -> TimeSpan? {
         // `measured` is no multiple, so rounding would change it. An unchanged time thus means that
         // the scenario has found it too far off.
-        let rounded = scenario.nominalTime(measured, hops: hops)
+        let rounded = scenario.timeWithoutJitter(measured, hops: hops)
         return rounded == measured ? nil : rounded
     }
 }

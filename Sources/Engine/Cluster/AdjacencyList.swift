@@ -8,7 +8,7 @@
 /// The list also counts the decimal digits of node numbers. A message contains the names of its
 /// sender and its receiver, so its size depends on these digits: the link from n7 to n12 has three.
 /// The digits are summed in advance for each node. The simulation can thus record the size of all
-/// messages that a node sends to its neighbours in one step; see `tally(of:excluding:)`.
+/// messages that a node sends to its neighbours in one step; see `countLinks(of:excluding:)`.
 struct AdjacencyList: Sendable {
     /// The place of one node's neighbours in `targets`, and its counts of digits.
     private struct Entry {
@@ -36,7 +36,7 @@ struct AdjacencyList: Sendable {
         if overlay.isImplicitCompleteGraph(nodeCount: nodeCount) {
             // A complete graph that is too large to store link by link.
             self.init(completeGraphOf: nodeCount)
-        } else if let formula = overlay.formula {
+        } else if let formula = overlay.uneditedBuiltIn {
             // A built-in topology yields one list at a time, without building the whole graph.
             self.init(nodeCount: nodeCount) { formula.neighbors(of: $0, nodeCount: nodeCount) }
         } else {
@@ -105,7 +105,7 @@ struct AdjacencyList: Sendable {
     /// Counts the links over which `node` forwards a value that it got from `sender`: those to all
     /// other neighbours. `digitCount` is the total of the digits in the node numbers at their ends.
     @inline(__always)
-    func tally(of node: NodeID, excluding sender: NodeID) -> (count: Int, digitCount: Int) {
+    func countLinks(of node: NodeID, excluding sender: NodeID) -> (count: Int, digitCount: Int) {
         let indices = indices(of: node)
         let entry = entries[node.index]
 

@@ -9,7 +9,7 @@ extension Overlay {
     /// The edits that remain in effect, for a summary such as `grid + 2 links`. A node that was
     /// added and then removed does not appear.
     var netEdits: [TopologyEdit] {
-        let removed = removedNumbers
+        let removed = removedEditNumbers
         // `baseNodeCount` is set as soon as an edit adds or removes a node. If it is nil, `removed`
         // is therefore empty, and any number will do.
         let firstAddedNumber = baseNodeCount ?? 0
@@ -28,7 +28,7 @@ extension Overlay {
         var net: [TopologyEdit] = []
         // Normalizing puts the lower node of a two-way link first, so that 3-1 equals 1-3.
         for edit in edits.map(\.normalized) where !edit.changesNodes {
-            if edit.numbers.contains(where: removed.contains) { continue }
+            if edit.editNumbers.contains(where: removed.contains) { continue }
 
             if let undone = editUndone(by: edit), let index = net.firstIndex(of: undone) {
                 net.remove(at: index)

@@ -47,7 +47,7 @@ extension Overlay {
         // Each removed node before this one has lowered its index by one, so add one for each. If 1
         // and 2 are removed, index 1 becomes 2, which is removed too, and then 3.
         var number = node.index
-        for removed in removedNumbers {
+        for removed in removedEditNumbers {
             if removed > number { break }
             number += 1
         }
@@ -56,11 +56,11 @@ extension Overlay {
 
     /// Returns the node to which edits refer by `number`, which must not have been removed.
     package func node(withEditNumber number: Int) -> NodeID {
-        NodeID(number - removedNumbers.count { $0 < number })
+        NodeID(number - removedEditNumbers.count { $0 < number })
     }
 
     /// The edit numbers of the removed nodes, ascending.
-    var removedNumbers: [Int] {
+    var removedEditNumbers: [Int] {
         edits.compactMap { if case .removeNode(let node) = $0 { node } else { nil } }.sorted()
     }
 }

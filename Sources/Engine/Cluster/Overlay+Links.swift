@@ -32,13 +32,13 @@ extension Overlay {
     /// Returns the nodes that node `index` of `nodeCount` sends to. This builds the whole graph
     /// unless it is an unedited built-in, so use `neighbors(nodeCount:)` for several nodes.
     package func neighbors(of index: Int, nodeCount: Int) -> [NodeID] {
-        if let formula { return formula.neighbors(of: index, nodeCount: nodeCount) }
+        if let uneditedBuiltIn { return uneditedBuiltIn.neighbors(of: index, nodeCount: nodeCount) }
         return neighbors(nodeCount: nodeCount)[index]
     }
 
     /// The definition that gives each node's neighbours directly; nil unless this is a built-in
     /// topology without edits.
-    var formula: BuiltInTopology? {
+    var uneditedBuiltIn: BuiltInTopology? {
         if case .builtIn(let topology) = source, edits.isEmpty { topology } else { nil }
     }
 

@@ -6,7 +6,7 @@
 extension Overlay {
     /// Returns the built-in topology that has these links, ignoring directions; nil if there is
     /// none.
-    static func formed(by linked: [NodeSet]) -> Overlay? {
+    static func builtInTopology(by linked: [NodeSet]) -> Overlay? {
         let nodeCount = linked.count
 
         // `all` lists only the trees with two to four children per node. If the links form another

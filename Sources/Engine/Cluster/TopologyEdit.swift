@@ -27,7 +27,7 @@ package enum TopologyEdit: Hashable, Sendable, CustomStringConvertible {
     }
 
     /// The edit numbers of the nodes that the edit names.
-    package var numbers: [Int] {
+    package var editNumbers: [Int] {
         switch self {
         case .link(let one, let other, _), .unlink(let one, let other, _): [one, other]
         case .addNode: []
@@ -37,12 +37,12 @@ package enum TopologyEdit: Hashable, Sendable, CustomStringConvertible {
 
     /// The size of the smallest graph that has the nodes that the edit names; 0 if it names none.
     var neededNodeCount: Int {
-        guard let highest = numbers.max() else { return 0 }
+        guard let highest = editNumbers.max() else { return 0 }
         return highest + 1
     }
 
     /// Returns true if a graph of `nodeCount` nodes has all nodes that the edit names.
-    func namesOnlyNodes(below nodeCount: Int) -> Bool { numbers.allSatisfy { $0 < nodeCount } }
+    func namesOnlyNodes(below nodeCount: Int) -> Bool { editNumbers.allSatisfy { $0 < nodeCount } }
 
     /// True if the edit changes the size of the cluster.
     package var changesNodes: Bool {

@@ -63,7 +63,7 @@ extension ScenarioChange {
     /// Creates the public form of a change.
     ///
     /// Two changes are approximated. A topology that `Topology` lacks appears as the grid. A pace
-    /// is a gap between values: a `rest` after each has spread, or a fixed `interval`. It appears
+    /// is a gap between values: a `pauseAfterSpread` after each has spread, or a fixed `interval`. It appears
     /// as the rate of one value per gap.
     init(_ change: LiveChange) {
         switch change {
@@ -71,7 +71,7 @@ extension ScenarioChange {
         case .broadcastProtocol(let newProtocol): self = .broadcastProtocol(newProtocol)
         case .network(let network): self = .network(network)
         case .rate(let rate): self = .rate(rate)
-        case .pace(.rest(let gap)), .pace(.interval(let gap)):
+        case .pace(.pauseAfterSpread(let gap)), .pace(.interval(let gap)):
             // A gap of zero would give an infinite rate.
             let positiveGap = max(gap, .microseconds(1))
             self = .rate(1 / positiveGap.inSeconds)

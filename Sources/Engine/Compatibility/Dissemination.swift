@@ -23,7 +23,7 @@ public enum Dissemination: Hashable, Sendable {
     /// The package's form of the rule.
     fileprivate var rule: DisseminationRule {
         switch self {
-        case .none: .gossipOnly
+        case .none: .antiEntropyOnly
         case .flood: .flood
         case .infectAndDie(let fanout): .infectAndDie(fanout: fanout)
         case .direct: .direct

@@ -44,8 +44,8 @@ public struct LiveBench: Sendable {
     /// True if clients time out after 5 s. Otherwise, a client waits until it gets a reply, or
     /// until the owner calls `giveUp`.
     public var areClientsTimed: Bool {
-        get { simulation.areClientsTimed }
-        set { simulation.areClientsTimed = newValue }
+        get { simulation.doClientsTimeOut }
+        set { simulation.doClientsTimeOut = newValue }
     }
 
     /// The time at which `advance` must be called again; nil if nothing is pending.
@@ -94,7 +94,7 @@ public struct LiveBench: Sendable {
     }
 
     /// Times out `operation`: its client stops waiting for a reply.
-    public mutating func giveUp(_ operation: ClientOperation) { simulation.giveUp(operation) }
+    public mutating func giveUp(_ operation: ClientOperation) { simulation.timeOut(operation) }
 
     /// Returns the number of the client that has this operation open; nil if there is none, and for
     /// the additional clients of `ClusterCommand.broadcast`.

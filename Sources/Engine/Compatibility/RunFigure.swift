@@ -64,7 +64,7 @@ public enum RunFigure: Hashable, Sendable {
         case .messagesPerSecond: .messagesPerSecond
         case .bytesPerOperation: .bytesPerOperation
         case .propagation(let share): .latency(share)
-        case .stable(let share): .stable(share)
+        case .stable(let share): .stableLatency(share)
         case .lostCount: .lost
         case .incompleteCount: .incomplete
         }
@@ -72,8 +72,8 @@ public enum RunFigure: Hashable, Sendable {
 
     /// Creates the statistic that stands for `metric`; nil if there is none.
     fileprivate init?(_ metric: Metric) {
-        // `Metric.columns` and `all` list the same statistics in the same order.
-        guard let index = Metric.columns.firstIndex(of: metric) else { return nil }
+        // `Metric.basicColumns` and `all` list the same statistics in the same order.
+        guard let index = Metric.basicColumns.firstIndex(of: metric) else { return nil }
         self = Self.all[index]
     }
 }

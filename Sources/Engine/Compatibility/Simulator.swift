@@ -24,10 +24,10 @@ public struct Simulator<Sink: TraceSink>: Sendable {
     var simulation: Simulation { cluster.simulation }
 
     /// The scenario at the start.
-    public var scenario: Scenario { cluster.simulation.scenario }
+    public var scenario: Scenario { cluster.simulation.initialScenario }
 
     /// The scenario with the changes made since.
-    public var current: Scenario { cluster.simulation.current }
+    public var current: Scenario { cluster.simulation.currentScenario }
 
     /// The cluster's time.
     public var now: Instant { cluster.now }
@@ -70,7 +70,7 @@ public struct Simulator<Sink: TraceSink>: Sendable {
 
     /// Passes the events that the cluster has buffered to the sink.
     private mutating func passEventsToSink() {
-        cluster.handOver { event, time in sink.receive(event, at: time) }
+        cluster.drainTrace { event, time in sink.receive(event, at: time) }
     }
 }
 

@@ -29,8 +29,8 @@ public enum Topology: String, CaseIterable, Hashable, Sendable {
 
     /// Creates the case that stands for `overlay`; nil if there is none, as for an edited topology.
     package init?(_ overlay: Overlay) {
-        // Only an unedited built-in topology has a `formula`.
-        guard let builtInName = overlay.formula?.name else { return nil }
+        // Only an unedited built-in topology has a `uneditedBuiltIn`.
+        guard let builtInName = overlay.uneditedBuiltIn?.name else { return nil }
         self.init(rawValue: builtInName)
     }
 

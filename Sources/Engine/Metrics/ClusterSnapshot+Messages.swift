@@ -9,12 +9,12 @@ extension ClusterSnapshot {
 
     /// Sets `messages` to the `transfers`, soonest arrival first, each with its role and its fate.
     /// The roles depend on `valueStates`, so call `use(_:)` first.
-    mutating func add(_ transfers: [Transfer], _ ledger: SpreadLedger) {
+    mutating func setMessagesInFlight(_ transfers: [Transfer], _ ledger: SpreadLedger) {
         let incomplete = valueStates.incomplete.suffix(Self.mostSearchedValues)
 
         // Sort small keys instead of whole messages, which is cheaper. Ties go by message number.
         var keys = transfers.enumerated().map { index, transfer in
-            (due: transfer.due, number: transfer.message.number, index: index)
+            (due: transfer.arrivesAt, number: transfer.message.number, index: index)
         }
         keys.sort { $0.due == $1.due ? $0.number < $1.number : $0.due < $1.due }
 
@@ -22,7 +22,7 @@ extension ClusterSnapshot {
             let transfer = transfers[key.index]
             return InFlightMessage(
                 transfer.message, role: role(of: transfer.message, incomplete, in: ledger),
-                arrivesAt: transfer.due, fate: fate(of: transfer))
+                arrivesAt: transfer.arrivesAt, fate: fate(of: transfer))
         }
     }
 

@@ -39,7 +39,7 @@ public struct ClusterSnapshot: Hashable, Sendable {
     public var omittedMessageCount: Int
     /// The statistics since topology, protocol, network or rate last changed.
     package var statistics: RunFigures
-    /// The reasons why live nodes lack values; set by `use(_:)`.
+    /// The reasons why live nodes lack values; set by `setValueStates(_:)`.
     package private(set) var valueStates = ValueStates()
     /// The kinds of changes and faults that have occurred so far.
     package var disturbances = Disturbances()
@@ -53,7 +53,7 @@ public struct ClusterSnapshot: Hashable, Sendable {
     /// protocol file never reads its neighbours.
     package var ignoresTopology = false
     /// The spread of a value that the user follows, and that is too old for `recentValues`.
-    package var olderValue: ValueSpread?
+    package var followedOlderValue: ValueSpread?
     /// The latest messages that have arrived at real nodes, from about a quarter of a second.
     public var arrivedMessages: [InFlightMessage] = []
     /// The services that real nodes have called, such as the key-value store `lin-kv`.
@@ -74,7 +74,7 @@ public struct ClusterSnapshot: Hashable, Sendable {
 
     /// Entry i is the number of values that wait at node i for the next batch; empty if nodes send
     /// values at once, and in large clusters.
-    package var waitingCounts: [Int] = []
+    package var queuedValueCounts: [Int] = []
 
     /// The protocol's description of its own state, as marks on the map, metrics and charts; empty
     /// for real nodes.
@@ -129,7 +129,7 @@ extension ClusterSnapshot {
     }
 
     /// Sets the states of values, and the `outdatedNodes` that follow from them.
-    package mutating func use(_ states: ValueStates) {
+    package mutating func setValueStates(_ states: ValueStates) {
         valueStates = states
         outdatedNodes = NodeSet()
 

@@ -7,7 +7,7 @@ extension Measurements {
     /// Passes a fault, a dropped message or a change of settings to the delivery log. Call it after
     /// the ledger and the periods have recorded the event.
     @inline(never)
-    mutating func passToDeliveryLog(_ event: RunEvent, at instant: Instant) {
+    mutating func passToLateDeliveryLog(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .changed(let change):
             // The log knows how long values usually take, and must forget that under new settings.
@@ -15,15 +15,15 @@ extension Measurements {
             // * The change has begun no period, as when it only switches random faults on.
             // * It has begun a period, but only changes the load: when the clients send requests.
             let hasPeriodJustBegun = periods.current.start == instant
-            if hasPeriodJustBegun, !change.changesLoad { deliveryLog?.beginPeriod() }
+            if hasPeriodJustBegun, !change.changesLoad { lateDeliveryLog?.resetUsualLatency() }
         case .dropped(let message, let reason):
-            deliveryLog?.recordDrop(
+            lateDeliveryLog?.recordDrop(
                 of: message, reason, over: periods.current.scenario.network, ledger)
         case .nodes(_, .killed):
             // `Measurements.crash` has already passed the crash to the log.
             break
         default:
-            deliveryLog?.record(event, at: instant, ledger)
+            lateDeliveryLog?.record(event, at: instant, ledger)
         }
     }
 
@@ -33,7 +33,7 @@ extension Measurements {
     /// The first node to learn a value *accepts* it, as its origin. Any later learning is a
     /// *delivery*, which may be late.
     @inline(never)
-    mutating func judgeLearning(
+    mutating func trackLateness(
         of value: ValueID, at node: NodeID, from source: NodeID?, instant: Instant
     ) {
         let isDelivery = value.index < ledger.valueCount && ledger.isAccepted(value)
@@ -48,8 +48,8 @@ extension Measurements {
     private mutating func recordAcceptance(of value: ValueID, at node: NodeID, instant: Instant) {
         let spread = ValueSpread(
             value: value, origin: node, acceptedAt: instant, holders: NodeSet([node]))
-        deliveryLog?.accept(spread, ledger)
-        undisturbedLatencies.begin(value, nodeCount: ledger.nodeCount)
+        lateDeliveryLog?.recordAcceptance(spread, ledger)
+        timelyLatencyBuffer.begin(value, nodeCount: ledger.nodeCount)
     }
 
     /// Asks the delivery log whether the delivery is late, and records its latency accordingly.
@@ -60,11 +60,12 @@ extension Measurements {
         // Events come in the order of time, so `max` is only a safeguard.
         let latency = max(.zero, instant - spread.acceptedAt)
         let isLate =
-            deliveryLog?.deliver(spread, to: node, from: source, at: instant, faults) ?? false
+            lateDeliveryLog?.classifyDelivery(spread, to: node, from: source, at: instant, faults)
+            ?? false
 
-        // `undisturbedLatencies` collects the latencies of each value that has had no late delivery
+        // `timelyLatencyBuffer` collects the latencies of each value that has had no late delivery
         // so far. A late delivery is passed too, because it makes it discard the value's list.
-        undisturbedLatencies.record(latency, of: value, isLate: isLate)
-        periods.recordJudgedDelivery(of: value, after: latency, isLate: isLate)
+        timelyLatencyBuffer.record(latency, of: value, isLate: isLate)
+        periods.recordLateness(of: value, after: latency, isLate: isLate)
     }
 }

@@ -2,7 +2,7 @@
 ///
 /// A *period* is the part of a run between two changes of settings; see `PeriodLog`. A value is
 /// *accepted* when its first node learns it, and is *complete* while every live node holds it.
-/// Values are numbered in order. A `firstOpen…` number says where incomplete values may begin.
+/// Values are numbered in order. A `firstPossiblyIncomplete…` number says where incomplete values may begin.
 ///
 /// The `ledger` records the *holders* of each value: the nodes that have it. For speed, a
 /// simulation that nobody observes has a ledger that records only how many they are.
@@ -21,13 +21,13 @@ extension Measurements {
     /// ledger.
     package func statistics(at now: Instant) -> RunFigures {
         var statistics = valueStatistics(
-            of: periods.current, completeBelow: firstOpenInPeriod, at: now)
+            of: periods.current, completeBelow: incompleteSearchStart, at: now)
 
         // The traffic of the current period is that of the whole run without the ended periods.
         statistics.traffic = traffic.since(periods.endedTraffic)
         statistics.earlierMessageCount = periods.endedTraffic.serverSendCount
         statistics.earlierOperationCount = periods.endedTraffic.operationCount
-        statistics.sentPerQuarterSecond = sendRate.wholeQuarters(at: now)
+        statistics.sentPerQuarterSecond = sendRate.countsPerQuarterSecond(at: now)
         return statistics
     }
 
@@ -48,8 +48,9 @@ extension Measurements {
     }
 
     /// Returns the statistics at `now` of an earlier period.
-    func statistics(of ended: PeriodLog.Ended, at now: Instant) -> RunFigures {
-        var statistics = valueStatistics(of: ended.period, completeBelow: ledger.firstOpen, at: now)
+    func statistics(of ended: PeriodLog.EndedPeriod, at now: Instant) -> RunFigures {
+        var statistics = valueStatistics(
+            of: ended.period, completeBelow: ledger.firstPossiblyIncomplete, at: now)
         statistics.traffic = ended.traffic
         statistics.sentPerQuarterSecond = ended.sentPerQuarterSecond
         return statistics
@@ -58,21 +59,21 @@ extension Measurements {
     /// Returns the statistics of the values of `period`, without its traffic.
     ///
     /// `bound` only saves time: the period's values with lower numbers are known to be complete, so
-    /// the search for incomplete values skips them. `ledger.firstOpen` is such a bound for any
-    /// period. `firstOpenInPeriod` is a tighter one, which holds only for the current period.
+    /// the search for incomplete values skips them. `ledger.firstPossiblyIncomplete` is such a bound for any
+    /// period. `incompleteSearchStart` is a tighter one, which holds only for the current period.
     private func valueStatistics(of period: RunPeriod, completeBelow bound: Int, at now: Instant)
         -> RunFigures
     {
         var statistics = RunFigures(
             since: period.start, propagation: period.propagation, stable: period.stable)
-        statistics.deliveries = period.deliveries
-        statistics.lateCount = period.lateCount
+        statistics.deliveryLatencies = period.deliveries
+        statistics.lateDeliveryCount = period.lateDeliveryCount
         statistics.nodeCount = participantCount
         statistics.slowestValue = period.slowest?.value
 
         // Count the period's values that a node which is down lacks. Such a node holds nothing, so
         // these are all accepted values of the period. The count is nil if no node is down.
-        statistics.countIfAnyNodeIsDown = ledger.countIfAnyNodeIsDown(among: period.values)
+        statistics.missingAtDownNodesCount = ledger.countMissingAtDownNodes(among: period.values)
 
         // Add the incomplete values.
         let candidates = period.values.clamped(to: bound..<Int.max)
@@ -114,7 +115,7 @@ extension Measurements {
         //
         // * `periods.deliveries` is a histogram with one sample for each delivery of the run;
         // * `self.deliveries` is the `DeliveryLatencies`, which notices and counts the catch-ups.
-        let deliveredCount = periods.deliveries.count - self.deliveries.catchUpCount
+        let deliveredCount = periods.deliveryLatencies.count - self.deliveryLatencies.catchUpCount
         return dueCount > 0 ? min(1, Double(deliveredCount) / Double(dueCount)) : nil
     }
 }

@@ -10,7 +10,7 @@
 ///     faults        the cuts, outages and dropped messages
 ///     deliveries    when each value began and which values crashes erased; from these it computes
 ///                   the latency of each *delivery*, the first arrival of a value at a node
-///     deliveryLog   which deliveries a fault has made *late*
+///     lateDeliveryLog   which deliveries a fault has made *late*
 ///
 /// A value is *complete* if every live node holds it. Names with *server* are about messages
 /// between nodes, as opposed to those of clients. Two similar words name different things:
@@ -44,14 +44,14 @@ public struct Measurements: Sendable {
     private(set) var duplicated = DuplicatedMessages()
     var periods: PeriodLog
     /// The record of late deliveries; nil unless the run is watched, as on the dashboard.
-    var deliveryLog: DeliveryLog?
+    var lateDeliveryLog: LateDeliveryLog?
     /// The delivery latencies of each recent incomplete value that is *undisturbed*: none of its
-    /// deliveries has been late so far. There are none without a `deliveryLog`.
-    var undisturbedLatencies = UndisturbedLatencies()
+    /// deliveries has been late so far. There are none without a `lateDeliveryLog`.
+    var timelyLatencyBuffer = TimelyLatencyBuffer()
 
     /// The payload size of a value in bytes, in addition to its number.
     private let valueSize: Int
-    private(set) var deliveries = DeliveryLatencies()
+    private(set) var deliveryLatencies = DeliveryLatencies()
     private(set) var checker: SetFullChecker
     /// The numbers of messages sent in recent quarters of a second.
     private(set) var sendRate = SendRate()
@@ -59,7 +59,7 @@ public struct Measurements: Sendable {
     private var latestArrival: Arrival?
     /// The value at which a search for incomplete values of the current period can begin. The
     /// period's values with lower numbers are complete.
-    private(set) var firstOpenInPeriod = 0
+    private(set) var incompleteSearchStart = 0
     /// The number of crashes so far.
     private(set) var crashCount = 0
 
@@ -85,10 +85,10 @@ public struct Measurements: Sendable {
             countSent(
                 message.content, from: message.source, to: message.destination, at: instant)
         case .delivered(let message):
-            countDelivered(message.content, number: message.number)
+            countMessageArrival(message.content, number: message.number)
             // The delivery log judges the values learned next by the message that carried them. A
-            // watched simulation that calls `countDelivered` directly sets `carrier` itself.
-            deliveryLog?.carrier = (message.sentAt, message.content.kind)
+            // watched simulation that calls `countMessageArrival` directly sets `latestMessage` itself.
+            lateDeliveryLog?.latestMessage = (message.sentAt, message.content.kind)
         case .learned(let node, let value, let source):
             learn(value, at: node, from: source, instant: instant)
         default:
@@ -98,16 +98,16 @@ public struct Measurements: Sendable {
 
     // MARK: The fast path for floods
 
-    // The simulator can record a flood in bulk. It calls `noteLearning` for each node that learns a
-    // value, and then `record` once for all those messages. Neither tells the `deliveryLog`,
+    // The simulator can record a flood in bulk. It calls `recordRelayLearning` for each node that learns a
+    // value, and then `record` once for all those messages. Neither tells the `lateDeliveryLog`,
     // because nodes of a watched run do not learn by this path.
     //
-    // Normally, `deliveries.learn` checks each learning for two effects of crashes: the node may
+    // Normally, `deliveryLatencies.learn` checks each learning for two effects of crashes: the node may
     // have held the value before, or may have been down when the value began. Before the first
     // crash, neither can be so. The flood's deliveries are thus added in one of two places:
     //
     //     before the first crash   in `record`, all at once and unchecked
-    //     from then on             in `noteLearning`, one by one and checked
+    //     from then on             in `recordRelayLearning`, one by one and checked
 
     /// Records many messages at once, each of which carries only `value`.
     @inline(__always)
@@ -124,7 +124,7 @@ public struct Measurements: Sendable {
 
         let recordsDeliveriesInBulk = crashCount == 0
         if recordsDeliveriesInBulk {
-            let latency = deliveries.latency(of: value, at: instant)
+            let latency = deliveryLatencies.latency(of: value, at: instant)
             periods.recordDeliveries(relays.usefulCount, of: value, after: latency)
         }
         if let latency = ledger.learn(value, count: relays.usefulCount, instant: instant) {
@@ -134,7 +134,7 @@ public struct Measurements: Sendable {
 
     /// Records that `node` has learned `value` from a message that `record(_:of:at:)` counts.
     @inline(__always)
-    mutating func noteLearning(of value: ValueID, at node: NodeID, instant: Instant) {
+    mutating func recordRelayLearning(of value: ValueID, at node: NodeID, instant: Instant) {
         checker.learn(value, at: node)
         let recordsDeliveriesInBulk = crashCount == 0
         if !recordsDeliveriesInBulk { recordDelivery(of: value, to: node, at: instant) }
@@ -142,7 +142,8 @@ public struct Measurements: Sendable {
 
     /// Records the latency of `value` at `node`, unless the node accepted it or has held it before.
     private mutating func recordDelivery(of value: ValueID, to node: NodeID, at instant: Instant) {
-        guard let latency = deliveries.learn(value, at: node, instant: instant, faults) else {
+        guard let latency = deliveryLatencies.learn(value, at: node, instant: instant, faults)
+        else {
             return
         }
         periods.recordDeliveries(1, of: value, after: latency)
@@ -181,7 +182,7 @@ public struct Measurements: Sendable {
     /// Records that a message has arrived. It counts as not useful at first; if the receiver learns
     /// a value from the message, `learn` corrects the outcome.
     @inline(__always)
-    mutating func countDelivered(_ content: Message.Content, number: Int) {
+    mutating func countMessageArrival(_ content: Message.Content, number: Int) {
         let copies = content.valueCount
         let period = periods.indexOfEndedPeriod(ofMessage: number, with: content)
         count(in: period) {
@@ -217,7 +218,7 @@ public struct Measurements: Sendable {
 
         // The delivery log comes last, because it reads the ledger and the periods. This call skips
         // a crash, which the method `crash` has passed on already.
-        if deliveryLog != nil { passToDeliveryLog(event, at: instant) }
+        if lateDeliveryLog != nil { passToLateDeliveryLog(event, at: instant) }
     }
 
     @inline(__always)
@@ -231,7 +232,7 @@ public struct Measurements: Sendable {
             break
         case .dropped:
             // The log lists drops by value, so it first needs room for all values.
-            faults.cover(valueCount: ledger.valueCount)
+            faults.reserveDropRecords(valueCount: ledger.valueCount)
             faults.record(event, at: instant)
         default:
             faults.record(event, at: instant)
@@ -241,7 +242,7 @@ public struct Measurements: Sendable {
     /// Updates the counts, the checker, the periods and the ledger for an event of `recordRare`.
     ///
     /// The checker orders the clients' events by their positions in the history of the run. A
-    /// time-out or an error says nothing about values, so it only takes up a position: `skip`.
+    /// time-out or an error says nothing about values, so it only takes up a position: `skipHistoryEvent`.
     @inline(__always)
     private mutating func apply(_ event: RunEvent, at instant: Instant) {
         switch event {
@@ -256,18 +257,18 @@ public struct Measurements: Sendable {
             invoke(operation, at: instant)
         case .completed(let operation):
             traffic.replyCount += 1
-            checker.complete(operation, at: instant)
+            checker.recordReply(operation, at: instant)
         case .timedOut:
             traffic.timeOutCount += 1
-            checker.skip()
+            checker.skipHistoryEvent()
         case .failed:
             traffic.replyCount += 1
-            checker.skip()
+            checker.skipHistoryEvent()
         case .changed(let change):
             periods.record(change, at: instant, totals: (ledger.valueCount, traffic, sendRate))
-            firstOpenInPeriod = max(firstOpenInPeriod, periods.firstValue)
+            incompleteSearchStart = max(incompleteSearchStart, periods.firstValue)
         case .cut(let links):
-            let openValues = ledger.firstOpen..<ledger.valueCount
+            let openValues = ledger.firstPossiblyIncomplete..<ledger.valueCount
             periods.recordCut(of: links, at: instant, openValues: openValues)
         case .nodes(let nodes, .killed):
             crash(nodes, at: instant)
@@ -275,7 +276,7 @@ public struct Measurements: Sendable {
             ledger.restart(nodes)
 
             // A restarted node holds nothing, so no value is complete any more.
-            firstOpenInPeriod = periods.firstValue
+            incompleteSearchStart = periods.firstValue
         case .nodes, .believed, .impaired, .entered:
             break
         }
@@ -287,7 +288,7 @@ public struct Measurements: Sendable {
         case .read: traffic.readCount += 1
         case .call: traffic.callCount += 1
         }
-        checker.invoke(operation, at: instant)
+        checker.recordRequest(operation, at: instant)
     }
 
     // MARK: Values
@@ -308,7 +309,9 @@ public struct Measurements: Sendable {
 
         // The delivery log needs the holders as they were before this node learned the value, so
         // the ledger is updated last.
-        if deliveryLog != nil { judgeLearning(of: value, at: node, from: source, instant: instant) }
+        if lateDeliveryLog != nil {
+            trackLateness(of: value, at: node, from: source, instant: instant)
+        }
         if let latency = ledger.learn(value, at: node, instant: instant) {
             complete(value, after: latency, at: instant)
         }
@@ -323,17 +326,18 @@ public struct Measurements: Sendable {
         faults.record(.nodes(nodes, .killed), at: instant)
         disturbances.hasFaults = true
 
-        // `deliveries` and `checker` need the values that the nodes held, so they come before
+        // `deliveryLatencies` and `checker` need the values that the nodes held, so they come before
         // `ledger.crash`, which removes those values.
         for node in nodes {
-            deliveries.crash(node, holding: holdings?.values(at: node) ?? ledger.values(at: node))
+            deliveryLatencies.crash(
+                node, holding: holdings?.values(at: node) ?? ledger.values(at: node))
         }
         checker.crash(nodes, holders: holdings?.holders ?? ledger.holders)
 
         for (value, latency) in ledger.crash(nodes, at: instant, holdings) {
             complete(value, after: latency, at: instant, isByCrash: true)
         }
-        deliveryLog?.record(.nodes(nodes, .killed), at: instant, ledger)
+        lateDeliveryLog?.record(.nodes(nodes, .killed), at: instant, ledger)
     }
 
     /// Records that every live node holds `value` for the first time. `isByCrash` is true if that
@@ -341,9 +345,11 @@ public struct Measurements: Sendable {
     private mutating func complete(
         _ value: ValueID, after latency: TimeSpan, at instant: Instant, isByCrash: Bool = false
     ) {
-        // Move `firstOpenInPeriod` past all values that are complete by now.
-        while firstOpenInPeriod < ledger.valueCount, ledger.isComplete(ValueID(firstOpenInPeriod)) {
-            firstOpenInPeriod += 1
+        // Move `incompleteSearchStart` past all values that are complete by now.
+        while incompleteSearchStart < ledger.valueCount,
+            ledger.isComplete(ValueID(incompleteSearchStart))
+        {
+            incompleteSearchStart += 1
         }
 
         // Maelstrom's measure, the *stable latency*, lasts until the last read without the value.
@@ -351,11 +357,11 @@ public struct Measurements: Sendable {
 
         // A value is *timely* if it has stayed undisturbed to the end, and no crash has completed
         // it. Without a delivery log, lateness is unknown, so no value counts as timely.
-        let hasNoLateNodes = deliveryLog?.lateNodes(of: value).isEmpty ?? false
+        let hasNoLateNodes = lateDeliveryLog?.lateNodes(of: value).isEmpty ?? false
         let isTimely = hasNoLateNodes && !isByCrash
 
         // The value's collected latencies are removed in any case, but only used if it is timely.
-        let latencies = undisturbedLatencies.take(value) ?? []
+        let latencies = timelyLatencyBuffer.take(value) ?? []
         periods.record(
             RunPeriod.Completion(value: value, latency: latency), stableLatency: stable,
             timelyLatencies: isTimely ? latencies : nil, at: instant)
@@ -363,7 +369,8 @@ public struct Measurements: Sendable {
         // The delivery log learns from timely values how long a value usually takes. A value of an
         // earlier period began under other settings, so it is left out.
         if isTimely, value.index >= periods.firstValue {
-            deliveryLog?.complete(value, after: latency, over: periods.current.scenario.network)
+            lateDeliveryLog?.recordCompletion(
+                value, after: latency, over: periods.current.scenario.network)
         }
     }
 
@@ -387,5 +394,5 @@ public struct Measurements: Sendable {
 
     /// The bytes of the checker that count for each copy of the measurements. They exclude the
     /// checker's records of values, which copies share.
-    var checkerBytes: Int { checker.ownBytes }
+    var checkerBytes: Int { checker.unsharedBytes }
 }

@@ -11,7 +11,7 @@
 /// A change of the *load*, the rate or the schedule of the clients' requests, also begins a period.
 /// `joinedPeriod` joins such periods again.
 ///
-/// A partition begins no period in that row. To show what the latest partition has cost, `recovery`
+/// A partition begins no period in that row. To show what the latest partition has cost, `latestPartition`
 /// divides the same values a second time, in its own way:
 ///
 ///                               partition begins                now
@@ -21,7 +21,7 @@
 /// a change of settings. `updatePeriods` records a latency in both rows.
 struct PeriodLog: Sendable {
     /// A period that a change has ended.
-    struct Ended: Sendable {
+    struct EndedPeriod: Sendable {
         var period: RunPeriod
         let end: Instant
         /// The number of the first message after the period. Messages are numbered in sending
@@ -38,10 +38,10 @@ struct PeriodLog: Sendable {
     }
 
     /// The earlier periods, oldest first.
-    private(set) var ended: [Ended] = []
+    private(set) var ended: [EndedPeriod] = []
     private(set) var current: RunPeriod
     /// The latest partition; nil if there was none, or without `keepsDetail`.
-    @Indirect private(set) var recovery: PartitionRecovery?
+    @Indirect private(set) var latestPartition: PartitionRecovery?
 
     /// The number of the first value under the present settings. It equals `firstValue`, except
     /// that a change of the load does not move it.
@@ -64,7 +64,7 @@ struct PeriodLog: Sendable {
     var firstValue: Int { current.values.lowerBound }
 
     /// The latencies of the whole run's deliveries. A delivery is the arrival of a value at a node.
-    var deliveries: LatencyHistogram {
+    var deliveryLatencies: LatencyHistogram {
         ended.reduce(current.deliveries) { sum, earlier in earlier.period.deliveries.adding(sum) }
     }
 
@@ -89,12 +89,12 @@ struct PeriodLog: Sendable {
         if change.beginsPeriod(in: current.scenario) {
             current.end(valueCount: totals.valueCount)
             ended.append(
-                Ended(
+                EndedPeriod(
                     period: current, end: instant,
                     nextMessageNumber: totals.traffic.serverSendCount,
                     change: change,
                     traffic: totals.traffic.since(endedTraffic),
-                    sentPerQuarterSecond: totals.rate.wholeQuarters(at: instant)))
+                    sentPerQuarterSecond: totals.rate.countsPerQuarterSecond(at: instant)))
 
             endedTraffic = totals.traffic
             if !change.changesLoad { firstValueOfSettings = totals.valueCount }
@@ -106,19 +106,19 @@ struct PeriodLog: Sendable {
         // Even a change that begins no period applies to the periods that are still running.
         change.apply(to: &current.scenario)
         let scenario = current.scenario
-        recovery?.recordSettings(scenario)
+        latestPartition?.recordSettings(scenario)
     }
 
     /// Records that exactly `links` are blocked now, which may begin or end a partition.
     /// `openValues` may still be spreading; their upper bound is the run's value count.
     mutating func recordCut(of links: BlockedLinks, at instant: Instant, openValues: Range<Int>) {
         guard keepsDetail else { return }
-        let wasPartitioned = recovery?.isStillPartitioned ?? false
+        let wasPartitioned = latestPartition?.isStillPartitioned ?? false
         let isPartitioned = !links.isEmpty
         if wasPartitioned && !isPartitioned {
-            recovery?.heal(valueCount: openValues.upperBound)
+            latestPartition?.heal(valueCount: openValues.upperBound)
         } else if !wasPartitioned && isPartitioned {
-            recovery = PartitionRecovery(
+            latestPartition = PartitionRecovery(
                 dividing: joinedPeriod(at: ended.count), at: instant, openValues: openValues)
         }
     }
@@ -132,8 +132,8 @@ struct PeriodLog: Sendable {
     }
 
     /// Records whether a fault has made a delivery of `value` late, as the `DeliveryLog` judges.
-    mutating func recordJudgedDelivery(of value: ValueID, after latency: TimeSpan, isLate: Bool) {
-        updatePeriods(of: value) { $0.recordJudgedDelivery(after: latency, isLate: isLate) }
+    mutating func recordLateness(of value: ValueID, after latency: TimeSpan, isLate: Bool) {
+        updatePeriods(of: value) { $0.recordLateness(after: latency, isLate: isLate) }
         if isLate { updateRecovery { $0?.recordLateDelivery(of: value, after: latency) } }
     }
 
@@ -154,15 +154,15 @@ struct PeriodLog: Sendable {
 
         // Suppose that the value was still spreading when the partition began, and is not timely.
         // The call above has counted it by the time of its broadcast, before the partition. But its
-        // delay is part of what the partition has cost, so `recovery` counts it in the period since
-        // the partition as well. `recovery` also notes how long the repair takes.
+        // delay is part of what the partition has cost, so `latestPartition` counts it in the period since
+        // the partition as well. `latestPartition` also notes how long the repair takes.
         let isTimely = timelyLatencies != nil
         updateRecovery {
             $0?.record(completion, stableLatency: stableLatency, isTimely: isTimely, at: instant)
         }
     }
 
-    /// Adds a complete value to its period in this log, and to its period in `recovery`.
+    /// Adds a complete value to its period in this log, and to its period in `latestPartition`.
     ///
     /// Suppose that the value was broadcast on a grid, and completed after a change to a tree. Its
     /// timely latencies then stem from both topologies:
@@ -223,7 +223,7 @@ struct PeriodLog: Sendable {
         count(&endedTraffic)
     }
 
-    /// Applies `update` to the period of `value` in this log, and to its period in `recovery`.
+    /// Applies `update` to the period of `value` in this log, and to its period in `latestPartition`.
     @inline(__always)
     private mutating func updatePeriods(of value: ValueID, _ update: (inout RunPeriod) -> Void) {
         if value.index >= firstValue {
@@ -234,10 +234,10 @@ struct PeriodLog: Sendable {
         updateRecovery { $0?.updatePeriod(of: value, update) }
     }
 
-    /// Changes `recovery` in place, which is faster than going through its property wrapper.
+    /// Changes `latestPartition` in place, which is faster than going through its property wrapper.
     @inline(__always)
     private mutating func updateRecovery(_ update: (inout PartitionRecovery?) -> Void) {
-        if keepsDetail { _recovery.update(update) }
+        if keepsDetail { _latestPartition.update(update) }
     }
 }
 
@@ -269,7 +269,7 @@ extension LiveChange {
     }
 }
 
-extension [PeriodLog.Ended] {
+extension [PeriodLog.EndedPeriod] {
     @inline(never)
     fileprivate func index(of value: ValueID) -> Int? {
         lastIndex { $0.period.values.contains(value.index) }

@@ -20,10 +20,10 @@ public struct RunFigures: Hashable, Sendable {
     /// value accepted since then that has got that far.
     public var propagation = LatencyHistogram()
     /// The time from accepting a value until its delivery, for each delivery of those values.
-    package var deliveries = LatencyHistogram()
+    package var deliveryLatencies = LatencyHistogram()
     /// The number of deliveries that a fault has made late; 0 unless the run is watched, as on the
     /// dashboard.
-    package var lateCount = 0
+    package var lateDeliveryCount = 0
     /// The number of nodes that take part. A node does not count if it was down when the first
     /// value of the whole run was accepted, and has not restarted.
     var nodeCount = 0
@@ -45,7 +45,7 @@ public struct RunFigures: Hashable, Sendable {
     ///
     /// A crash erases a node's values. So if 10 values have reached all nodes and one node then
     /// crashes, this is 10, while `incompleteCount` is 0.
-    var countIfAnyNodeIsDown: Int?
+    var missingAtDownNodesCount: Int?
     /// The messages per value since then; nil while there is no estimate yet, and in a run that is
     /// not watched.
     package var valueCost: ValueCost?

@@ -18,12 +18,12 @@ package struct RunPeriod: Hashable, Sendable {
 
     /// The latencies that faults have not affected. The `DeliveryLog` decides which deliveries a
     /// fault has made *late*, so these latencies are empty in a run without that log.
-    package struct Timely: Hashable, Sendable {
+    package struct TimelyLatencies: Hashable, Sendable {
         /// All deliveries that were not late, even if other deliveries of the same value were.
         package fileprivate(set) var deliveries = LatencyHistogram()
         /// The deliveries of the *whole* values: complete values that were timely at every node.
         /// The three properties below also cover only those values.
-        fileprivate(set) var deliveriesOfWholeValues = LatencyHistogram()
+        fileprivate(set) var deliveriesOfTimelyValues = LatencyHistogram()
         /// The times until every live node had a value.
         package fileprivate(set) var propagation = LatencyHistogram(isExact: true)
         /// Maelstrom's stable latencies, without the values from a time without reads, which would
@@ -49,9 +49,9 @@ package struct RunPeriod: Hashable, Sendable {
     /// The value with the longest propagation latency.
     private(set) var slowest: Completion?
 
-    @Indirect package private(set) var timely = Timely()
+    @Indirect package private(set) var timely = TimelyLatencies()
     /// The number of late deliveries, including those of values that a node had lost in a crash.
-    package private(set) var lateCount = 0
+    package private(set) var lateDeliveryCount = 0
 
     /// Creates a period without values. If `isExact`, the histograms `propagation` and `stable`
     /// give exact quantiles for the first few thousand values.
@@ -79,14 +79,14 @@ package struct RunPeriod: Hashable, Sendable {
 
         slowest = Self.slower(earlier.slowest, slowest)
 
-        timely = Timely(
+        timely = TimelyLatencies(
             deliveries: earlier.timely.deliveries.adding(timely.deliveries),
-            deliveriesOfWholeValues: earlier.timely.deliveriesOfWholeValues.adding(
-                timely.deliveriesOfWholeValues),
+            deliveriesOfTimelyValues: earlier.timely.deliveriesOfTimelyValues.adding(
+                timely.deliveriesOfTimelyValues),
             propagation: earlier.timely.propagation.adding(timely.propagation),
             stable: earlier.timely.stable.adding(timely.stable),
             slowest: Self.slower(earlier.timely.slowest, timely.slowest))
-        lateCount += earlier.lateCount
+        lateDeliveryCount += earlier.lateDeliveryCount
 
         // The joined period has one scenario, normally that of the later period. If the clients
         // were stopped in the later period, the earlier workload describes the values better.
@@ -101,9 +101,9 @@ package struct RunPeriod: Hashable, Sendable {
     }
 
     /// Counts a delivery as late or as timely. `recordDeliveries` is called separately.
-    mutating func recordJudgedDelivery(after latency: TimeSpan, isLate: Bool) {
+    mutating func recordLateness(after latency: TimeSpan, isLate: Bool) {
         if isLate {
-            lateCount += 1
+            lateDeliveryCount += 1
         } else {
             _timely.update { $0.deliveries.record(latency, count: 1) }
         }
@@ -122,9 +122,9 @@ package struct RunPeriod: Hashable, Sendable {
 
         // A stable latency needs reads while the value spreads. A concurrent workload, in which
         // clients send requests at a rate, has such reads.
-        let hasReads = scenario.workload.isConcurrent
+        let hasReads = scenario.workload.sendsAtRandomTimes
         _timely.update {
-            for latency in timelyLatencies { $0.deliveriesOfWholeValues.record(latency, count: 1) }
+            for latency in timelyLatencies { $0.deliveriesOfTimelyValues.record(latency, count: 1) }
             $0.propagation.record(completion.latency)
             if hasReads { $0.stable.record(stableLatency) }
             $0.slowest = Self.slower($0.slowest, completion)

@@ -43,7 +43,7 @@ struct WatchLog: Sendable {
     /// The number of batches sent, including empty ones.
     private(set) var batchCount = 0
     /// The latest lines that a protocol file has printed, each with the number of the next event.
-    private(set) var printed = RingBuffer<(number: Int, line: NodeLogLine)>(
+    private(set) var printedLines = RingBuffer<(number: Int, line: NodeLogLine)>(
         capacity: Journal.capacity)
     /// The first `maxWarnings` printed lines that are warnings.
     private(set) var warnings: [String] = []
@@ -58,7 +58,7 @@ struct WatchLog: Sendable {
 
     /// Records a line that a protocol file has printed.
     mutating func record(_ line: NodeLogLine) {
-        _ = printed.append((journal.eventCount, line))
+        _ = printedLines.append((journal.eventCount, line))
         if line.isWarning, warnings.count < Self.maxWarnings { warnings.append(line.text) }
     }
 
@@ -76,7 +76,7 @@ struct WatchLog: Sendable {
         case .sent(let message): countSending(of: message.content, by: message.source)
         case .delivered(let message): countDelivery(of: message, at: instant)
         case .dropped(let message, let reason):
-            if reason == .cut { repairs.recordStop(of: message, at: instant) }
+            if reason == .cut { repairs.recordStopByCut(of: message, at: instant) }
             _ = uplinks.finish(message: message.number, as: .lost, at: instant)
         case .learned(let node, let value, let source):
             learn(value, by: node, from: source, at: instant)
@@ -108,7 +108,7 @@ struct WatchLog: Sendable {
             content: content, sentAt: message.sentAt)
         messages.recordSending(of: sent, event: journal.eventCount)
         journal.recordSending(of: message, content, at: instant)
-        usedLinks?.use(sent, at: instant)
+        usedLinks?.recordUse(sent, at: instant)
         countSending(of: content, by: message.source)
     }
 
@@ -153,10 +153,10 @@ struct WatchLog: Sendable {
             redundancy.countDelivery(of: content, to: destination)
         }
 
-        // In an uplink, `.duplicate` means "arrived, and brought no new value". Each message
+        // In an uplink, `.redundant` means "arrived, and brought no new value". Each message
         // arrives with that status, and keeps it unless `learn` changes it to `.useful`.
         // Without a bandwidth limit, there are no uplinks, and the transmission is nil.
-        let transmission = uplinks.finish(message: message.number, as: .duplicate, at: instant)
+        let transmission = uplinks.finish(message: message.number, as: .redundant, at: instant)
         if transmission != nil {
             // The message may be a *notice*, such as GossipSub's IDONTWANT: n1 tells n2 that it
             // already has a value. If n2 has queued that value for n1 by then, the dashboard shows
@@ -176,22 +176,22 @@ struct WatchLog: Sendable {
     ) {
         guard let source, isNode(source) else {
             // The value comes from a client or a service, and not from another node.
-            costs.begin(value)
+            costs.recordAcceptance(value)
             redundancy.begin(value)
-            arrivals.learn(value, by: ValueArrivals.Arrival(node: node, at: instant))
+            arrivals.recordArrival(value, by: ValueArrivals.Arrival(node: node, at: instant))
             return
         }
 
         var arrival = ValueArrivals.Arrival(
             node: node, source: source, kind: carrier.kind, sentAt: carrier.sentAt, at: instant)
         arrival.transmission = carrier.transmission
-        arrivals.learn(value, by: arrival)
+        arrivals.recordArrival(value, by: arrival)
 
         redundancy.countUseful(value, at: node)
         repairs.recordLearning(of: value, by: node)
         let isFirstNewValue = creditedValue == nil
         if isFirstNewValue {
-            uplinks.set(.useful, ofMessage: carrier.number, from: source, at: instant)
+            uplinks.setStatus(.useful, ofMessage: carrier.number, from: source, at: instant)
         }
         countCost(ofNewValue: value)
     }
@@ -216,7 +216,7 @@ struct WatchLog: Sendable {
     @inline(__always)
     private mutating func countCost(ofNewValue value: ValueID) {
         if let credited = creditedValue {
-            let boundary = costs.firstSinceChange
+            let boundary = costs.firstValueSinceChange
             let crossesChange = credited < boundary && value >= boundary
             if !crossesChange {
                 costs.countNewValue(inMessageOf: credited)
@@ -226,7 +226,7 @@ struct WatchLog: Sendable {
 
         // `value` is the message's first new value, or its first since the change.
         creditedValue = value
-        costs.countUseful(value)
+        costs.countUsefulMessage(value)
         costs.countNewValue(inMessageOf: value)
     }
 

@@ -6,7 +6,7 @@ public struct LatencyMap: Hashable, Sendable {
     /// The name of the map, taken from its file.
     public let name: String
     /// The names of the groups, and the group of each node.
-    package let division: NamedGroups
+    package let namedGroups: NamedGroups
     /// The matrix as the file gives it, row by row, in whole milliseconds. The time from group a to
     /// group b is at index `a * groups.count + b`. It is a round-trip time if `isRoundTrip`.
     private let givenTimes: [Int]
@@ -24,7 +24,7 @@ public struct LatencyMap: Hashable, Sendable {
             "the latencies of \(groups.count) groups need as many rows and columns")
         precondition(means.joined().allSatisfy { $0 >= 0 }, "a mean latency must be 0 or more")
         self.name = name
-        division = NamedGroups(groups, groupOfNode: groupOfNode)
+        namedGroups = NamedGroups(groups, groupOfNode: groupOfNode)
         givenTimes = Array(means.joined())
     }
 
@@ -48,7 +48,7 @@ public struct LatencyMap: Hashable, Sendable {
 
     /// Returns true if both maps have the same name, groups and latencies.
     public static func == (left: LatencyMap, right: LatencyMap) -> Bool {
-        left.name == right.name && left.division == right.division
+        left.name == right.name && left.namedGroups == right.namedGroups
             && left.givenTimes == right.givenTimes
             && left.isRoundTrip == right.isRoundTrip
     }
@@ -56,14 +56,14 @@ public struct LatencyMap: Hashable, Sendable {
     /// Hashes the name and the groups.
     public func hash(into hasher: inout Hasher) {
         hasher.combine(name)
-        hasher.combine(division)
+        hasher.combine(namedGroups)
     }
 
     /// The names of the groups.
-    public var groups: [String] { division.names }
+    public var groups: [String] { namedGroups.names }
 
     /// The number of nodes in all groups.
-    public var nodeCount: Int { division.nodeCount }
+    public var nodeCount: Int { namedGroups.nodeCount }
 
     /// The range of the mean one-way latencies, in milliseconds.
     public var meanMilliseconds: ClosedRange<Int> {
@@ -71,7 +71,7 @@ public struct LatencyMap: Hashable, Sendable {
     }
 
     private func givenTime(fromGroup row: Int, toGroup column: Int) -> Int {
-        givenTimes[row * division.names.count + column]
+        givenTimes[row * namedGroups.names.count + column]
     }
 
     /// Returns the one-way latency for one of the `givenTimes`.
@@ -92,8 +92,8 @@ public struct LatencyMap: Hashable, Sendable {
         let involvesService = max(source, destination).index >= nodeCount
         // If one end is a service, the end with the lower number is the node that calls it.
         let caller = min(source, destination)
-        let row = division.group(of: involvesService ? caller : source)
-        let column = division.group(of: involvesService ? caller : destination)
+        let row = namedGroups.group(of: involvesService ? caller : source)
+        let column = namedGroups.group(of: involvesService ? caller : destination)
         return oneWay(givenTime(fromGroup: row, toGroup: column))
     }
 }
@@ -103,7 +103,7 @@ extension LatencyMap: CustomStringConvertible {
     /// line with the latency for each pair of groups. Round-trip times are not halved.
     public var description: String {
         let nodes = groups.indices.map {
-            "\(groups[$0]) \(NodeGroup.nodes(division.nodes(of: $0)))"
+            "\(groups[$0]) \(NodeGroup.nodes(namedGroups.nodes(of: $0)))"
         }
         let latencies = groups.enumerated().flatMap { row, from in
             groups.enumerated().map { column, to in

@@ -2,10 +2,10 @@
 ///
 /// It holds no messages. `Simulation` asks it for the fate of each message: how long the message
 /// waits for bandwidth (`transmit`), when it is due (`dueTime`), whether a fault loses, delays or
-/// duplicates it (`impair`), and whether its link is blocked (`isCut`).
+/// duplicates it (`drawImpairment`), and whether its link is blocked (`isCut`).
 ///
 /// The `model` describes the network in normal operation. The faults come on top of it:
-/// `blockedLinks`, `impairments` and `isIntercepted`. A change of any of these four updates the
+/// `blockedLinks`, `impairments` and `hasPendingMessageCommands`. A change of any of these four updates the
 /// values that are cached from them.
 struct Network: Sendable {
     /// The links that are blocked now.
@@ -18,14 +18,14 @@ struct Network: Sendable {
     }
     /// True if a user's command waits to drop, delay or duplicate a message, so that each message
     /// must be looked at.
-    var isIntercepted = false {
+    var hasPendingMessageCommands = false {
         didSet { updateCachedValues() }
     }
     /// True if any link is blocked or impaired, or messages are intercepted.
     private(set) var hasFaults = false
     /// The latency of all messages while they all fare alike: the `constantLatency`, provided that
     /// there is no fault, no loss and no bandwidth limit. Otherwise nil.
-    private(set) var uniformLatency: TimeSpan?
+    private(set) var unimpairedConstantLatency: TimeSpan?
     /// The random numbers for impairments. They have their own stream, so that impairing some links
     /// does not shift the draws from `random` for messages on other links.
     var impairmentRandom: RandomStream
@@ -65,15 +65,15 @@ struct Network: Sendable {
     private mutating func updateCachedValues() {
         constantLatency = model.constantLatency
         loss = Probability(model.loss)
-        hasFaults = !blockedLinks.isEmpty || !impairments.isEmpty || isIntercepted
-        let mayFareDifferently = hasFaults || hasLimits || model.loss > 0
-        uniformLatency = mayFareDifferently ? nil : constantLatency
+        hasFaults = !blockedLinks.isEmpty || !impairments.isEmpty || hasPendingMessageCommands
+        let mayFareDifferently = hasFaults || hasBandwidthLimit || model.loss > 0
+        unimpairedConstantLatency = mayFareDifferently ? nil : constantLatency
     }
 
     // MARK: Bandwidth
 
     /// True if bandwidth is limited, so that messages have a transmission delay.
-    var hasLimits: Bool { limiter != nil }
+    var hasBandwidthLimit: Bool { limiter != nil }
 
     /// Queues a message of `byteCount` bytes at its sender, and returns the time until it has left.
     /// That time is zero without a bandwidth limit.
@@ -107,8 +107,9 @@ struct Network: Sendable {
     /// Draws whether a packet that is not simulated as a message, such as a TCP handshake, is lost
     /// to the network model or to an impaired link. Both draws use `impairmentRandom`, so that they
     /// do not shift the model's draws for messages.
-    mutating func loses(from source: NodeID, to destination: NodeID) -> Bool {
-        loss.happens(using: &impairmentRandom) || impair(from: source, to: destination).isLost
+    mutating func drawPacketLoss(from source: NodeID, to destination: NodeID) -> Bool {
+        loss.happens(using: &impairmentRandom)
+            || drawImpairment(from: source, to: destination).isLost
     }
 
     /// Draws the latency of one message on the link.
@@ -143,7 +144,7 @@ extension Network {
     ///
     /// Several losses on one link are drawn independently, and so are several duplications, but a
     /// message has one duplicate at most. Delays are added.
-    mutating func impair(from source: NodeID, to destination: NodeID) -> MessageImpairment {
+    mutating func drawImpairment(from source: NodeID, to destination: NodeID) -> MessageImpairment {
         var impairment = MessageImpairment()
         var isDuplicated = false
         for active in impairments where active.links.contains(from: source, to: destination) {

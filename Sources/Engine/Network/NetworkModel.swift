@@ -71,7 +71,7 @@ public struct NetworkModel: Hashable, Sendable {
         from source: NodeID, to destination: NodeID, routes: inout RouteCache
     ) -> LatencyModel {
         // This is a shortcut for the usual case, in which the steps below change nothing.
-        if hasEqualLinks && !opensConnections { return latency }
+        if hasSingleMeanLatency && !opensConnections { return latency }
 
         // The link keeps the form of the distribution, but may have its own mean.
         var ofLink = latency
@@ -88,7 +88,7 @@ public struct NetworkModel: Hashable, Sendable {
     }
 
     /// True if no link has a mean latency of its own, so that all use the mean in `latency`.
-    package var hasEqualLinks: Bool { latencyMap == nil && linkLatencies == nil }
+    package var hasSingleMeanLatency: Bool { latencyMap == nil && linkLatencies == nil }
 
     /// The range of the links' mean latencies for one trip, without a TCP handshake.
     package var meanLatencies: ClosedRange<TimeSpan> {
@@ -101,7 +101,7 @@ public struct NetworkModel: Hashable, Sendable {
     }
 
     /// Gives all links the mean in `latency`.
-    package mutating func makeLinksEqual() {
+    package mutating func removePerLinkLatencies() {
         latencyMap = nil
         linkLatencies = nil
     }
@@ -111,6 +111,6 @@ public struct NetworkModel: Hashable, Sendable {
 
     /// The latency of every message; nil if it is random or differs from link to link.
     package var constantLatency: TimeSpan? {
-        hasEqualLinks ? latency.constant.map { $0 * Int64(tripCount) } : nil
+        hasSingleMeanLatency ? latency.constant.map { $0 * Int64(tripCount) } : nil
     }
 }

@@ -92,7 +92,7 @@ package struct AntiEntropyMode: Hashable, Sendable {
 extension BroadcastProtocol {
     /// The anti-entropy mode; nil for none. Changing the mode keeps the other anti-entropy
     /// settings.
-    package var repairMode: AntiEntropyMode? {
+    package var antiEntropyMode: AntiEntropyMode? {
         get { antiEntropy.map { AntiEntropyMode(mode: $0.mode, usesVectors: $0.usesVectors) } }
         set {
             guard let newValue else {

@@ -19,13 +19,13 @@ extension BroadcastProtocol {
     /// random peers from its neighbours, and not from all nodes.
     package var canGossipWithNeighbors: Bool { !traits.sending.knowsAllNodes }
 
-    /// The links that values take: those of the scenario's topology (`given`), those of a topology
+    /// The links that values take: those of the scenario's topology (`scenarioTopology`), those of a topology
     /// that belongs to the rule (`own`), or any links (`random`). `traits.routing` is the rule's
     /// default, and this property also takes the setting `gossipsWithNeighbors` into account.
     package var routing: ProtocolTraits.Routing {
         // If the random peers are drawn from the neighbours, values follow the scenario's topology.
         let drawsNeighbors = gossipsWithNeighbors && canGossipWithNeighbors
-        return traits.routing == .random && drawsNeighbors ? .given : traits.routing
+        return traits.routing == .random && drawsNeighbors ? .scenarioTopology : traits.routing
     }
 
     /// True if the rule is a protocol file on which the topology has no effect: its code never
@@ -37,7 +37,7 @@ extension BroadcastProtocol {
 
     /// True if choosing another topology can change how values spread.
     package var usesTopology: Bool {
-        let disseminationUsesIt = routing == .given && !fileIgnoresTopology
+        let disseminationUsesIt = routing == .scenarioTopology && !fileIgnoresTopology
 
         // Anti-entropy draws its peers as `gossipsWithNeighbors` says, without asking the rule.
         let antiEntropyUsesIt = gossipsWithNeighbors && antiEntropy != nil
@@ -53,22 +53,22 @@ extension BroadcastProtocol {
 
     // The next three properties all require that batching is off (`eager`). They differ in purpose:
     //
-    //     floodsAtOnce     selects the simulation's fast path for the plain flood
-    //     flushesAtOnce    tells a node when to have its strategy send
+    //     isUnbatchedFlood     selects the simulation's fast path for the plain flood
+    //     flushesAfterEachInput    tells a node when to have its strategy send
     //     forwardsAtOnce   describes the timing of a run, and steers no node
 
     /// True if the protocol is the plain flood: a node forwards each new value to all neighbours
     /// but the sender, without batching.
-    var floodsAtOnce: Bool { rule.floods && batching == .eager }
+    var isUnbatchedFlood: Bool { rule.floods && batching == .eager }
 
     /// True if a node with a strategy calls its `flush` after each input, to send the queued
     /// values. Otherwise the values wait for a timer.
-    var flushesAtOnce: Bool { batching == .eager && !traits.sending.alwaysBatches }
+    var flushesAfterEachInput: Bool { batching == .eager && !traits.sending.alwaysBatches }
 
     /// True if no batch interval, round or timer of a protocol file holds a value back, so that the
     /// time of a hop can be taken to be the network's latency.
     ///
-    /// It disregards the trait `alwaysBatches`, whose timer is very short (see `batchTick`).
+    /// It disregards the trait `alwaysBatches`, whose timer is very short (see `batchTimerInterval`).
     package var forwardsAtOnce: Bool {
         batching == .eager && roundInterval == nil && !fileMaySetTimers
     }
@@ -90,12 +90,12 @@ extension BroadcastProtocol {
     package var validationTime: TimeSpan { traits.sending.validationTime?(rule) ?? .zero }
 
     /// True if the strategy times its batches itself.
-    var schedulesBatches: Bool { traits.sending.schedulesBatches?(rule) ?? false }
+    var strategyTimesBatches: Bool { traits.sending.strategyTimesBatches?(rule) ?? false }
 
     /// The period of the node's batch timer; nil if it does not batch, or if its strategy schedules
     /// batches itself.
-    package var batchTick: TimeSpan? {
-        if schedulesBatches { return nil }
+    package var batchTimerInterval: TimeSpan? {
+        if strategyTimesBatches { return nil }
         if let interval = batching.interval { return interval }
 
         // Batching is eager. A rule that cannot send at once approximates that with a fast timer.
@@ -104,7 +104,7 @@ extension BroadcastProtocol {
 
     /// True if the gaps between batches are exponentially distributed. The batch interval is then
     /// the mean time that a value waits for a batch, and no longer an upper limit.
-    package var hasPoissonBatches: Bool { batchTick != nil && batchClock == .poisson }
+    package var hasPoissonBatches: Bool { batchTimerInterval != nil && batchClock == .poisson }
 
     // MARK: Repair
 
@@ -130,7 +130,7 @@ extension BroadcastProtocol {
         guard let antiEntropy else { return nil }
 
         // A rule may stretch the interval in large clusters.
-        let scale = traits.recovery.exchangeScale?(nodeCount) ?? 1
+        let scale = traits.recovery.exchangeIntervalFactor?(nodeCount) ?? 1
         return antiEntropy.interval * Int64(scale)
     }
 
@@ -140,7 +140,7 @@ extension BroadcastProtocol {
     /// settings that it does not use.
     ///
     /// If `new` is the built-in rule that is already in use, the rule keeps its present settings.
-    package mutating func adopt(_ new: DisseminationRule) {
+    package mutating func switchRule(_ new: DisseminationRule) {
         if new.name != rule.name {
             if replacesAntiEntropy(new) { antiEntropy = nil }
             rule = new
@@ -158,7 +158,7 @@ extension BroadcastProtocol {
         // the values. A new rule with rounds of its own takes over that job.
         let replacesRounds = rule.sendsNothing && new.roundInterval != nil
 
-        let repairsLossesItself = new.traits.recovery.isBuiltIn
+        let repairsLossesItself = new.traits.recovery.hasBuiltInFullRepair
         return replacesRounds || repairsLossesItself
     }
 

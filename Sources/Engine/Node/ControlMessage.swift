@@ -8,14 +8,14 @@ package struct ControlMessage: Hashable, Sendable {
     /// The verb, such as `graft`.
     package let verb: String
     /// Values that the message names without carrying them.
-    package let named: [ValueID]
+    package let namedValues: [ValueID]
     /// Any other numbers, in an order that the protocol defines.
     package let numbers: [Int]
     /// Any further data that a protocol file sends, as the ASCII text of a Python literal; empty if
     /// there is none.
     package let data: [UInt8]
     /// True if a protocol file sent the message, whose verb then has no built-in meaning.
-    var isFromFile = false
+    var isFromProtocolFile = false
 
     /// A number in a message of a protocol file.
     package enum Number {
@@ -59,7 +59,7 @@ package struct ControlMessage: Hashable, Sendable {
         _ verb: String, naming named: [ValueID] = [], numbers: [Int] = [], data: [UInt8] = []
     ) {
         self.verb = verb
-        self.named = named
+        self.namedValues = named
         self.numbers = numbers
         self.data = data
     }
@@ -107,7 +107,7 @@ extension Message.Content {
         // Then the fields of the control message. Empty fields are left out.
         guard let controlMessage else { return }
         body("says", .text(controlMessage.verb))
-        if !controlMessage.named.isEmpty { body("about", .list(controlMessage.named)) }
+        if !controlMessage.namedValues.isEmpty { body("about", .list(controlMessage.namedValues)) }
         if !controlMessage.numbers.isEmpty { body("numbers", .numbers(controlMessage.numbers)) }
         if !controlMessage.data.isEmpty { body("data", .text(controlMessage.dataText)) }
     }

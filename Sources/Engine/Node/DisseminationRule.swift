@@ -20,7 +20,7 @@ package struct DisseminationRule: Hashable, Sendable {
 
     /// A setting that only one rule has. `value` encodes it as an integer: a time in
     /// microseconds, a fraction in millionths, a flag as 0 or 1. Its `SettingKey` converts it.
-    struct OwnSetting: Hashable, Sendable {
+    struct RuleSpecificSetting: Hashable, Sendable {
         let name: String
         var value: Int
     }
@@ -37,7 +37,7 @@ package struct DisseminationRule: Hashable, Sendable {
     @RuleSetting package var roundInterval: TimeSpan?
     /// The settings that only this rule has. The rule's source file declares a `SettingKey` for
     /// each.
-    var settings: [OwnSetting] = []
+    var settings: [RuleSpecificSetting] = []
     /// The nodes that get a new value, unless a strategy sends it.
     var receivers = Receivers.nobody
     /// The rule's name, strategy and other fixed properties. Every node has a copy of the rule, so
@@ -62,7 +62,7 @@ package struct DisseminationRule: Hashable, Sendable {
     /// The `explain` command asks this to decide if a delivery by anti-entropy was a *repair*: a
     /// sign that forwarding missed the node. It is false if a strategy does the sending, or if
     /// values spread by anti-entropy alone.
-    package var repairsOnlyByGossip: Bool { receivers != .nobody }
+    package var forwardsWithoutRetries: Bool { receivers != .nobody }
 
     /// True if the rule itself sends nothing, so that values spread by anti-entropy alone.
     package var sendsNothing: Bool { receivers == .nobody && traits.strategyType == nil }

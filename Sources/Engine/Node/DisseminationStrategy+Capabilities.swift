@@ -26,7 +26,7 @@ protocol FaultCapability {
     /// other nodes are sure to be listening, if the rule has the trait `announcesRestarts`.
     mutating func announceRestart(on host: inout some NodeHost)
 
-    /// Tells the strategy that its node is paused, but that `unpausedTimer` will go on firing.
+    /// Tells the strategy that its node is paused, but that `timerThatRunsWhilePaused` will go on firing.
     /// Until `resume`, the strategy must hold back the messages that this timer would send.
     ///
     /// This is called only if the scenario has `timersRunWhilePaused`. In an ordinary pause, the
@@ -43,7 +43,7 @@ protocol FaultCapability {
 /// The simulation recognizes this timer by its number alone, so no other strategy may use that
 /// number. Strategies number their timers upwards from `firstStrategyTimer`. One that needs more
 /// than four must skip this number; the numbers above it are free.
-let unpausedTimer = firstStrategyTimer + 4
+let timerThatRunsWhilePaused = firstStrategyTimer + 4
 
 extension FaultCapability {
     mutating func announceRestart(on host: inout some NodeHost) {}

@@ -47,7 +47,7 @@ package struct HostedNode: Sendable {
             learn(value, from: nil, relays: true, on: &host)
         }
 
-        if protocolInUse.batchTick != nil {
+        if protocolInUse.batchTimerInterval != nil {
             batcher.startTimer(under: protocolInUse, using: &sampler, on: &host)
         }
         if protocolInUse.antiEntropy != nil {
@@ -195,7 +195,7 @@ extension HostedNode {
         _ value: ValueID, from source: NodeID?, on host: inout some NodeHost
     ) {
         strategy?.take(value, from: source, on: &host)
-        if protocolInUse.flushesAtOnce { strategy?.flush(on: &host) }
+        if protocolInUse.flushesAfterEachInput { strategy?.flush(on: &host) }
     }
 
     private mutating func passToStrategy(
@@ -214,7 +214,7 @@ extension HostedNode {
             strategy?.receive(message.values, controlMessage, from: source, on: &host)
         }
 
-        if protocolInUse.flushesAtOnce { strategy?.flush(on: &host) }
+        if protocolInUse.flushesAfterEachInput { strategy?.flush(on: &host) }
     }
 }
 

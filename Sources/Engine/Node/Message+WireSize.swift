@@ -96,7 +96,7 @@ extension ValueID {
     /// The bytes of a message that carries only this new value, without the numbers of its two
     /// nodes.
     @inline(__always)
-    var frameSize: Int { FixedText.byteCount + rawValue.decimalDigitCount }
+    var wireSizeWithoutNodeIDs: Int { FixedText.byteCount + rawValue.decimalDigitCount }
 }
 
 /// The text that every line has.

@@ -62,7 +62,7 @@ extension Message.Content {
 
         // A protocol file (a user's Python code) may happen to use the name of a built-in verb, so
         // its verbs are not looked up. Its message is a repair if it carries any values.
-        let isFromFile = controlMessage?.isFromFile ?? false
+        let isFromFile = controlMessage?.isFromProtocolFile ?? false
         if isFromFile { return valueCount == 0 ? .control : .repair }
 
         let verb =
@@ -77,7 +77,7 @@ extension Message.Content {
 extension ControlMessage {
     /// The message in the words of the protocol that recognizes it; nil if none has words for it.
     package var words: MessageWords? {
-        if isFromFile { return rawContentWords }
+        if isFromProtocolFile { return rawContentWords }
 
         for rule in DisseminationRule.all {
             if let words = rule.traits.wording.message?(self) { return words }

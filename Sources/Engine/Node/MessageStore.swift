@@ -67,7 +67,7 @@ extension Message.Content {
     /// The approximate size of its lists and sets in memory.
     var estimatedBytes: Int {
         let controlBytes = controlMessage.map {
-            $0.named.bufferBytes + $0.numbers.bufferBytes + $0.data.count
+            $0.namedValues.bufferBytes + $0.numbers.bufferBytes + $0.data.count
         }
         let valueBytes =
             switch payload {

@@ -98,7 +98,7 @@ package protocol NodeHost {
     /// True if the run keeps detailed logs, as it does for the dashboard.
     var isObserved: Bool { mutating get }
     /// True if the host is a copy of the run that only collects the coming events, so that Python
-    /// can compute many of them at once (see `Lookahead`). The node then passes each event to
+    /// can compute many of them at once (see `ClusterLookahead`). The node then passes each event to
     /// `expect`, and runs no handler.
     var isLookingAhead: Bool { mutating get }
     /// True once `stop(after:)` has been called.

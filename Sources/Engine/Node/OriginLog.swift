@@ -43,7 +43,7 @@ struct OriginLog: Sendable {
     /// value: one with the forgotten number, and one with a new number. Further restarts should not
     /// add further entries. So the store chooses the new number, and gives the same number after
     /// each later restart. The node passes it as `storedNumber`.
-    mutating func write(
+    mutating func addOwnValue(
         _ value: ValueID, at id: NodeID, now: Instant, storedNumber: Int? = nil
     ) -> SequencedValue {
         // A write uses up a number even if it has a `storedNumber`. This keeps later values clear
@@ -109,7 +109,7 @@ struct OriginLog: Sendable {
 
     /// Returns the log's own vector if a peer with the vector `other` has values that this log
     /// lacks, and nil otherwise. Sent to that peer, the vector is a request for those values.
-    func request(for other: VersionVector) -> VersionVector? {
+    func vectorIfLackingEntries(for other: VersionVector) -> VersionVector? {
         other.subtracting(vector).isEmpty ? nil : vector
     }
 }

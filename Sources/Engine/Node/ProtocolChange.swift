@@ -17,13 +17,13 @@ struct ProtocolChange {
         // Both have a strategy. New batching or anti-entropy concerns it only if it times its
         // batches itself, or sends its retries in batches.
         let isNewTiming = old.batching != new.batching || old.antiEntropy != new.antiEntropy
-        let dependsOnTiming = new.schedulesBatches || new.traits.sending.retriesInBatches
+        let dependsOnTiming = new.strategyTimesBatches || new.traits.sending.retriesInBatches
         return isNewRule || (dependsOnTiming && isNewTiming)
     }
 
-    /// True if the batch timer has a new period (`batchTick`) or pattern of ticks (`batchClock`).
+    /// True if the batch timer has a new period (`batchTimerInterval`) or pattern of ticks (`batchClock`).
     var affectsBatchTimer: Bool {
-        old.batchTick != new.batchTick || old.batchClock != new.batchClock
+        old.batchTimerInterval != new.batchTimerInterval || old.batchClock != new.batchClock
     }
 
     var affectsAntiEntropyTimer: Bool {

@@ -1,17 +1,17 @@
 /// The properties that a dissemination rule declares, so that other code never has to test for a
 /// particular rule.
 ///
-/// For example, the rule `hub` repairs losses itself. It declares `recovery.isBuiltIn`, and other
+/// For example, the rule `hub` repairs losses itself. It declares `recovery.hasBuiltInFullRepair`, and other
 /// code asks for that trait instead of the rule's name. A trait that depends on settings is a
 /// closure, which is nil for the rules that lack the trait.
 package struct ProtocolTraits: Hashable, Sendable {
     /// The links that values take.
     package enum Routing: Hashable, Sendable {
         /// The links of the scenario's topology.
-        case given
+        case scenarioTopology
         /// The links of a topology that belongs to the rule, such as the hub's star, whatever the
         /// scenario says.
-        case own(Overlay)
+        case fixedTopology(Overlay)
         /// Any links that the nodes choose. No links are drawn on screen.
         case random
     }
@@ -57,7 +57,7 @@ extension ProtocolTraits {
         package var knowsAllNodes = false
         /// True if the rule counts on anti-entropy for the nodes that its dissemination misses even
         /// without faults, as memberlist does.
-        package var missesNodes = false
+        package var mayMissNodesWithoutFaults = false
         /// True if the nodes decide when to send, so that batching has no effect.
         package var decidesWhenToSend = false
         /// True if nodes send values only on a timer, even if the batching is `eager`.
@@ -66,7 +66,7 @@ extension ProtocolTraits {
         /// when the batching changes.
         var retriesInBatches = false
         /// Returns true if the strategy times its batches itself, in place of the node's timer.
-        var schedulesBatches: (@Sendable (DisseminationRule) -> Bool)?
+        var strategyTimesBatches: (@Sendable (DisseminationRule) -> Bool)?
         /// Returns the time for which a node checks a value from another node before it forwards
         /// it.
         var validationTime: (@Sendable (DisseminationRule) -> TimeSpan)?
@@ -77,7 +77,7 @@ extension ProtocolTraits {
     /// The ways in which nodes get the values that they have missed.
     package struct Recovery: Sendable {
         /// True if the rule does not rely on anti-entropy.
-        package var isBuiltIn = false
+        package var hasBuiltInFullRepair = false
         /// Returns the rule's own way of recovering some, but not all, missed values, such as
         /// retries. Anti-entropy can be added to cover the rest.
         package var partialRepair: (@Sendable (DisseminationRule) -> Repair?)?
@@ -91,7 +91,7 @@ extension ProtocolTraits {
         /// otherwise.
         var announcesRestarts = false
         /// Returns the factor that stretches the anti-entropy interval in a cluster of this size.
-        var exchangeScale: (@Sendable (_ nodeCount: Int) -> Int)?
+        var exchangeIntervalFactor: (@Sendable (_ nodeCount: Int) -> Int)?
     }
 
     /// The rule's own messages.
@@ -104,11 +104,11 @@ extension ProtocolTraits {
         /// the simulation saves time by not passing the message to the node.
         var announcement: MessageVerb?
         /// The limit on the size of a value; nil if values of any size can be sent.
-        package var valueLimit: ValueLimit?
+        package var valueSizeLimit: ValueSizeLimit?
     }
 
     /// The sizes of the largest values that the rule can send, in bytes.
-    package struct ValueLimit: Sendable {
+    package struct ValueSizeLimit: Sendable {
         /// The largest value that fits into one packet.
         package let inDatagram: Int
         /// The largest value when each packet has its own TCP connection.

@@ -28,7 +28,7 @@ extension BroadcastProtocol {
 
     /// The protocol's repair as a whole; nil if there is none.
     package var repair: Repair? {
-        guard repairsLosses else { return partialRepair }
+        guard hasFullLossRepair else { return partialRepair }
 
         // A full repair is called anti-entropy, even if it is built into the rule. If it works
         // together with a partial repair, neither name would be right, so the name is general.
@@ -38,7 +38,9 @@ extension BroadcastProtocol {
 
     /// True if the protocol has a full repair, not just a partial one: it has anti-entropy, or its
     /// rule declares that it needs none.
-    package var repairsLosses: Bool { antiEntropy != nil || traits.recovery.isBuiltIn }
+    package var hasFullLossRepair: Bool {
+        antiEntropy != nil || traits.recovery.hasBuiltInFullRepair
+    }
 
     /// True if values cross a partition of any length once it has healed; nil if that is not known.
     package var survivesPartitions: Bool? {

@@ -5,17 +5,18 @@
 package struct SettingKey<Value: RuleValue>: Sendable {
     package let name: String
     /// The default value.
-    let standard: Value
+    let defaultValue: Value
 
     init(_ name: String, default standard: Value) {
         self.name = name
-        self.standard = standard
+        self.defaultValue = standard
     }
 
     /// Returns the stored form of the setting, for a rule's `settings`. It holds `value` or, if
     /// that is nil, the default.
-    func setting(_ value: Value? = nil) -> DisseminationRule.OwnSetting {
-        DisseminationRule.OwnSetting(name: name, value: (value ?? standard).storedValue)
+    func setting(_ value: Value? = nil) -> DisseminationRule.RuleSpecificSetting {
+        DisseminationRule.RuleSpecificSetting(
+            name: name, value: (value ?? defaultValue).storedValue)
     }
 }
 
@@ -32,7 +33,7 @@ extension DisseminationRule {
     }
 
     /// Returns the value of a setting, or its default if the rule lacks it.
-    func value<Value>(_ key: SettingKey<Value>) -> Value { self[key] ?? key.standard }
+    func value<Value>(_ key: SettingKey<Value>) -> Value { self[key] ?? key.defaultValue }
 }
 
 /// A value that a rule stores as an integer, so that rules are cheap to copy and compare.

@@ -55,7 +55,7 @@ extension BroadcastProtocol {
 
     /// Returns a protocol in which values spread by anti-entropy alone (`--protocol none`).
     public static func antiEntropyOnly(_ antiEntropy: AntiEntropy) -> BroadcastProtocol {
-        BroadcastProtocol(.gossipOnly, antiEntropy: antiEntropy)
+        BroadcastProtocol(.antiEntropyOnly, antiEntropy: antiEntropy)
     }
 
     /// Returns Plumtree: values travel along a spanning tree, and are announced on all other links.
@@ -122,10 +122,10 @@ extension BroadcastProtocol {
             retransmitMultiplier > 0,
             "the multiplier must be 1 or more, not \(retransmitMultiplier)")
 
-        // Unlike the initializer, `adopt` applies the rule's defaults for batching and
+        // Unlike the initializer, `switchRule` applies the rule's defaults for batching and
         // anti-entropy. The flood is only a starting point that has neither.
         var memberlist = BroadcastProtocol(.flood)
-        memberlist.adopt(
+        memberlist.switchRule(
             .memberlist(fanout: fanout, multiplier: retransmitMultiplier, probes: probes))
         return memberlist
     }

@@ -55,7 +55,7 @@ struct DirectNode: DisseminationStrategy {
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         // A value that the node stored before a restart has a fixed sequence number.
         let storedNumber = host.sequenceNumber(ofStored: value)
-        pending.append(log.write(value, at: id, now: host.now, storedNumber: storedNumber))
+        pending.append(log.addOwnValue(value, at: id, now: host.now, storedNumber: storedNumber))
     }
 
     mutating func flush(on host: inout some NodeHost) {
@@ -86,7 +86,7 @@ struct DirectNode: DisseminationStrategy {
 
             // If this node still lacks a value of the peer's old vector, that value has had an
             // interval to arrive, and counts as lost. The node then sends its current vector.
-            let request = log.request(for: vector)
+            let request = log.vectorIfLackingEntries(for: vector)
             answer(entries, request: request, to: source, on: &host)
 
         case .tell(let entries, let request):
@@ -124,7 +124,7 @@ extension DisseminationRule {
     package static let direct = DisseminationRule(
         receivers: .all,
         traits: ProtocolTraits(
-            name: "direct", routing: .own(.total),
+            name: "direct", routing: .fixedTopology(.total),
             strategyType: { $0.antiEntropy?.usesVectors == true ? DirectNode.self : nil },
             recovery: .init(carriesOrigins: true),
             wording: .init(summary: "to all nodes, which do not pass it on")))

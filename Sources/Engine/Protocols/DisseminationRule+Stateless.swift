@@ -1,14 +1,15 @@
 /// The rules under which a node only passes new values on. They have no messages or state of their
 /// own, and so need no `DisseminationStrategy`.
 ///
-/// In their traits, `routing` says which links values take: those of the `given` topology, or links
+/// In their traits, `routing` says which links values take: those of the `scenarioTopology` topology, or links
 /// to `random` nodes. `tuning` lists the values that a search for good settings tries.
 extension DisseminationRule {
     /// Flooding: a node sends a new value to its neighbours, as `Flood` describes.
     package static let flood = DisseminationRule(
         receivers: .neighbors,
         traits: ProtocolTraits(
-            name: "flood", routing: .given, wording: .init(summary: "to all neighbours")))
+            name: "flood", routing: .scenarioTopology, wording: .init(summary: "to all neighbours"))
+    )
 
     /// Returns the simplest form of rumour mongering: a node sends a new value once, to `fanout`
     /// random nodes.
@@ -23,7 +24,7 @@ extension DisseminationRule {
     }
 
     /// No forwarding: values spread only by anti-entropy, the periodic exchanges with random peers.
-    package static let gossipOnly = DisseminationRule(
+    package static let antiEntropyOnly = DisseminationRule(
         traits: ProtocolTraits(
             name: "none", routing: .random,
             tuning: .init(settings: [.init(name: "gossip-fanout", values: [1, 2, 3, 4, 5, 6, 8])]),

@@ -51,9 +51,9 @@ package struct RecordedEvent: Hashable, Sendable {
 
     /// A short description of the message or request, for the screen; nil if the broadcast values
     /// that it carries say everything about it.
-    package var words: String? {
+    package var shortDescription: String? {
         get { details.wrappedValue.words }
-        set { if newValue != words { details.wrappedValue.words = newValue } }
+        set { if newValue != shortDescription { details.wrappedValue.words = newValue } }
     }
 
     /// The body of the message that the event sends; nil for other events.
@@ -71,6 +71,6 @@ package struct RecordedEvent: Hashable, Sendable {
 
         let hasDetails = details != Self.noDetails
         guard hasDetails else { return bytes }
-        return bytes + Self.boxBytes + (body?.byteCount ?? 0) + (words?.utf8.count ?? 0)
+        return bytes + Self.boxBytes + (body?.byteCount ?? 0) + (shortDescription?.utf8.count ?? 0)
     }
 }

@@ -95,8 +95,8 @@ public struct Recording: Sendable {
 
     /// Returns a short description of the message or request with this event number; nil if it
     /// needs none beyond the values that it carries, or if the event is no longer kept.
-    package func words(atEvent number: Int) -> String? {
-        keepsEvent(number) ? events[number].words : nil
+    package func shortDescription(atEvent number: Int) -> String? {
+        keepsEvent(number) ? events[number].shortDescription : nil
     }
 
     /// Returns the body of the message that this event sent, with its short description; nil if the
@@ -104,7 +104,7 @@ public struct Recording: Sendable {
     func body(atEvent number: Int) -> MessageBody? {
         guard keepsEvent(number) else { return nil }
         var body = events[number].body
-        body?.words = events[number].words
+        body?.shortDescription = events[number].shortDescription
         return body
     }
 

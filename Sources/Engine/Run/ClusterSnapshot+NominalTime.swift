@@ -24,7 +24,7 @@ extension ClusterSnapshot {
         let settings = settings ?? scenario
         if isChallenge(settings) { return measured }
 
-        let nominal = settings.nominalTime(measured)
+        let nominal = settings.timeWithoutJitter(measured)
         // Only the time is known here, so a path is long if it took longer than 10 hops would.
         let timeOfShortPath = settings.network.latency.mean * Int64(Self.shortPathLength)
         if nominal > timeOfShortPath, mayHaveWaited(under: settings) { return measured }

@@ -10,11 +10,13 @@ extension Experiment {
     ///
     /// In a normal run, the clients' values share packets with the detector's messages. To measure
     /// detection alone, `gossip-lab run` therefore adds this second run.
-    package func membership(
+    package func runFailureDetector(
         while isWanted: (RunProgress) -> Bool = { _ in true }
     ) -> MembershipReport {
         var log = MembershipLog()
-        _ = Experiment(scenario.forMembership).run(while: isWanted) { log.fold($0, at: $1) }
+        _ = Experiment(scenario.withFailureDetectorOnly).run(while: isWanted) {
+            log.fold($0, at: $1)
+        }
         return MembershipReport(log, nodeCount: scenario.nodeCount)
     }
 
@@ -24,7 +26,7 @@ extension Experiment {
         quiet.faults = []
         quiet.nemesis = Nemesis()
         quiet.script = nil
-        quiet = quiet.forMembership
+        quiet = quiet.withFailureDetectorOnly
         let measuredIntervalCount: Int64 = 30
         let length = scenario.membership.probeInterval * measuredIntervalCount
         quiet.workload.timeLimit = length
@@ -42,7 +44,7 @@ extension Experiment {
 
 extension Scenario {
     /// The cluster and its faults without clients, running long enough to detect the last fault.
-    var forMembership: Scenario {
+    var withFailureDetectorOnly: Scenario {
         var scenario = self
         scenario.hasDurableNodes = false
         scenario.network.delivery = .ideal

@@ -33,7 +33,7 @@ public struct Experiment: Sendable {
 
         // A cluster that hands out its trace does not measure it. So the overall report must also
         // be built from `groups.measurements`, which cover the whole run.
-        var groups = GroupMeasurements(scenario, in: map.division)
+        var groups = GroupMeasurements(scenario, in: map.namedGroups)
         let cluster = run(while: isWanted) { groups.fold($0, at: $1) }
 
         let report = RunReport(
@@ -82,7 +82,7 @@ public struct Experiment: Sendable {
     func run(
         while isWanted: (RunProgress) -> Bool, tracing receiver: ((RunEvent, Instant) -> Void)?
     ) -> SimulatedCluster {
-        guard let length = scenario.length?.microseconds else {
+        guard let length = scenario.plannedDuration?.microseconds else {
             preconditionFailure("an experiment needs a workload with a time limit")
         }
 
@@ -98,7 +98,7 @@ public struct Experiment: Sendable {
             end = end + slice
             if let receiver { cluster.run(until: end, receiver) } else { cluster.run(until: end) }
             let progress = RunProgress(
-                share: scenario.share(overAt: cluster.now), eventCount: cluster.eventCount)
+                share: scenario.elapsedShare(overAt: cluster.now), eventCount: cluster.eventCount)
             guard isWanted(progress) else { break }
         }
         return cluster
@@ -123,9 +123,9 @@ extension Scenario {
 
     /// Returns the share of the run's simulated time that is over at `now`, 0...1; 0 for a run
     /// without end.
-    func share(overAt now: Instant) -> Double {
-        guard let length else { return 0 }
+    func elapsedShare(overAt now: Instant) -> Double {
+        guard let plannedDuration else { return 0 }
         // A length of zero counts as one microsecond, to avoid dividing by zero.
-        return min(1, now.sinceStart.inSeconds / max(1e-6, length.inSeconds))
+        return min(1, now.sinceStart.inSeconds / max(1e-6, plannedDuration.inSeconds))
     }
 }

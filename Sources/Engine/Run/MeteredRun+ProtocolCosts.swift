@@ -22,7 +22,7 @@ extension MeteredRun.ProtocolCosts {
         // A timer that sends a batch visits its receivers: all nodes, or the node's neighbours. A
         // round of anti-entropy visits the neighbours if it draws several of them as partners.
         // Batches are not charged if the protocol has a failure detector.
-        let sendsBatches = broadcastProtocol.batchTick != nil && !scenario.detectsFailures
+        let sendsBatches = broadcastProtocol.batchTimerInterval != nil && !scenario.detectsFailures
         let drawsSeveralNeighbors =
             broadcastProtocol.gossipsWithNeighbors
             && (broadcastProtocol.antiEntropy?.fanout ?? 1) > 1

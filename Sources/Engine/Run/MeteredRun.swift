@@ -8,7 +8,7 @@
 /// such estimates: `200 * nodeCount` means 200 steps for each node.
 ///
 /// Limits apply to `work`, which is the largest of three numbers: the events, the messages, and the
-/// steps converted into events. The cluster's `effort` and `activity` are merely counters from
+/// steps converted into events. The cluster's `effort` and `roughWorkCount` are merely counters from
 /// which this type learns what to charge, and when.
 ///
 /// Commands and queries add their steps at once, which is why the queries are `mutating`. The steps
@@ -20,7 +20,7 @@ package struct MeteredRun: Sendable {
     /// The simulation's running totals, whose growth is charged in steps.
     private struct Counts {
         /// The counts of timers, rounds, faults, and the contents of messages.
-        var effort = Effort()
+        var effort = WorkCounts()
         var messageCount = 0
         /// The number of times that a message has brought a node a new value.
         var learnedCount = 0
@@ -43,7 +43,7 @@ package struct MeteredRun: Sendable {
     /// The mean length of the lists that a node searches for each message, such as its queue of
     /// values to send, as last measured.
     private var backlog = 0
-    /// The `cluster.activity` at which `backlog` is measured again. The activity is a rough count
+    /// The `cluster.roughWorkCount` at which `backlog` is measured again. The activity is a rough count
     /// of the work so far, cheap enough to read after each event.
     private var nextBacklogActivity = 0
 
@@ -52,7 +52,7 @@ package struct MeteredRun: Sendable {
 
     /// The suspicions and deaths that the failure detectors have declared so far; nil if there is
     /// no detector, or no metric needs them.
-    private(set) var detector: DetectorLog?
+    private(set) var detectorLog: DetectorLog?
     /// The count of changes at the latest `sampleMembers`; nil to force the next sample.
     private var sampledChangeCount: Int?
 
@@ -66,7 +66,7 @@ package struct MeteredRun: Sendable {
         let isObserved = recordsMessages || metrics.contains { $0.subject == .valueCosts }
         cluster = SimulatedCluster(scenario, isMeasured: true, isObserved: isObserved)
         if scenario.detectsFailures, metrics.contains(where: { $0.subject == .detector }) {
-            detector = DetectorLog(start: firstCommand)
+            detectorLog = DetectorLog(start: firstCommand)
         }
         nodeCount = scenario.nodeCount
         steps = 5_000 + 200 * nodeCount + linkSteps
@@ -75,34 +75,36 @@ package struct MeteredRun: Sendable {
 
     /// A further divisor of the steps in `work`. With 1, 100 steps count as one event. Lessons use
     /// 20, so that it takes 2,000 steps, and the estimates stop only a very costly run.
-    package var allowance = 1
+    package var stepCostDivisor = 1
 
     /// The work so far, in events.
     package var work: Int {
         max(
             cluster.simulation.eventCount, counted.messageCount,
-            steps / (Self.stepsPerEvent * allowance))
+            steps / (Self.stepsPerEvent * stepCostDivisor))
     }
 
     package var now: Instant { cluster.simulation.now }
     package var isFinished: Bool { cluster.simulation.phase == .finished }
 
     /// The run with its messages; nil unless they are recorded.
-    package var watched: WatchedRun? { cluster.simulation.isObserved ? WatchedRun(cluster) : nil }
+    package var watchedRun: WatchedRun? {
+        cluster.simulation.isObserved ? WatchedRun(cluster) : nil
+    }
 
     // MARK: Running
 
     /// Runs the events up to `instant`, and moves the clock there. Returns false if it has stopped
     /// earlier, because the work has reached `limit`.
     package mutating func run(until instant: Instant, workLimit limit: Int) -> Bool {
-        var nextCharge = cluster.activity + Self.chargingInterval
+        var nextCharge = cluster.roughWorkCount + Self.chargingInterval
         let eventCountBefore = cluster.simulation.eventCount
         // `cluster.step` runs one event. It has nothing to do with the `steps` of cost.
         while cluster.step(until: instant) {
-            guard cluster.activity >= nextCharge else { continue }
+            guard cluster.roughWorkCount >= nextCharge else { continue }
             chargeNewWork()
             if work >= limit { return false }
-            nextCharge = cluster.activity + Self.chargingInterval
+            nextCharge = cluster.roughWorkCount + Self.chargingInterval
         }
 
         cluster.moveClock(to: instant)
@@ -125,7 +127,7 @@ package struct MeteredRun: Sendable {
             updateProtocolCosts()
         default:
             // The other commands begin or end faults.
-            steps += 10 * nodeCount * (1 + cluster.simulation.faults.count) + inFlightCount
+            steps += 10 * nodeCount * (1 + cluster.simulation.activeFaults.count) + inFlightCount
         }
         chargeNewWork()
     }
@@ -133,7 +135,7 @@ package struct MeteredRun: Sendable {
     // MARK: Failure detection
 
     /// True if `sampleMembers` must be called after each `samplingInterval`.
-    package var samplesMembers: Bool { detector != nil }
+    package var needsMemberSampling: Bool { detectorLog != nil }
 
     /// Returns the simulated time between two samples: at most 10 ms, and at most two operations
     /// at `rate` per second. At a rate of 1,000, that is 2 ms.
@@ -143,18 +145,19 @@ package struct MeteredRun: Sendable {
     }
 
     /// Records the nodes' lists of members in `detector`, if they may have changed since the
-    /// previous sample: `verdictCount` or `faultCount` has grown, or `apply` was called. The first
+    /// previous sample: `memberStatusChangeCount` or `faultChangeCount` has grown, or `apply` was called. The first
     /// counts the detectors' changes of a node's status, and the second the faults that begin or
     /// end.
     ///
     /// A `restart` in the scenario's script takes a node out of its fault without raising
-    /// `faultCount`. Its effect on the lists is therefore recorded only with the next such change.
+    /// `faultChangeCount`. Its effect on the lists is therefore recorded only with the next such change.
     package mutating func sampleMembers() {
         let changeCount =
-            cluster.simulation.effort.verdictCount + cluster.simulation.effort.faultCount
-        guard samplesMembers, sampledChangeCount != changeCount else { return }
+            cluster.simulation.workCounts.memberStatusChangeCount
+            + cluster.simulation.workCounts.faultChangeCount
+        guard needsMemberSampling, sampledChangeCount != changeCount else { return }
         sampledChangeCount = changeCount
-        if let matrix = membership() { detector?.record(matrix, at: cluster.simulation.now) }
+        if let matrix = membership() { detectorLog?.record(matrix, at: cluster.simulation.now) }
     }
 
     // MARK: Results
@@ -183,7 +186,7 @@ package struct MeteredRun: Sendable {
     /// Returns the membership lists of all nodes; nil if they run no failure detector.
     mutating func membership() -> MembershipMatrix? {
         guard let matrix = cluster.membership else { return nil }
-        let doubtedCount = matrix.doubts.suspects.count + matrix.doubts.dead.count
+        let doubtedCount = matrix.unionOfRows.suspects.count + matrix.unionOfRows.dead.count
         steps += nodeCount * (40 + 2 * max(backlog, doubtedCount))
         return matrix
     }
@@ -204,18 +207,20 @@ package struct MeteredRun: Sendable {
 
     // MARK: Counting
 
-    /// The growth of `cluster.activity` after which a running cluster's work is charged again.
+    /// The growth of `cluster.roughWorkCount` after which a running cluster's work is charged again.
     private static let chargingInterval = 256
 
     /// The number of directed links. A complete graph may be implicit, and then stores no links.
     private var linkCount: Int {
-        let isImplicit = cluster.simulation.current.overlay.isImplicitCompleteGraph(
+        let isImplicit = cluster.simulation.currentScenario.overlay.isImplicitCompleteGraph(
             nodeCount: nodeCount)
         return isImplicit ? nodeCount * (nodeCount - 1) : cluster.simulation.links.storedCount
     }
 
     /// The steps for building the links.
-    private var linkSteps: Int { cluster.simulation.current.overlay.steps(forLinks: linkCount) }
+    private var linkSteps: Int {
+        cluster.simulation.currentScenario.overlay.steps(forLinks: linkCount)
+    }
 
     /// The steps for visiting every value at every node.
     private var valueSteps: Int { counted.valueCount * (100 + nodeCount / 2) }
@@ -225,7 +230,7 @@ package struct MeteredRun: Sendable {
     /// Updates the estimates that depend on the protocol and the topology.
     private mutating func updateProtocolCosts() {
         protocolCosts = ProtocolCosts(
-            of: cluster.simulation.current, nodeCount: nodeCount, linkCount: linkCount)
+            of: cluster.simulation.currentScenario, nodeCount: nodeCount, linkCount: linkCount)
     }
 
     /// Adds the steps for everything that has happened since the last call. Each kind of work costs
@@ -233,10 +238,10 @@ package struct MeteredRun: Sendable {
     private mutating func chargeNewWork() {
         let old = counted
         counted = Counts(
-            effort: cluster.simulation.effort, messageCount: cluster.simulation.messageCount,
+            effort: cluster.simulation.workCounts, messageCount: cluster.simulation.messageCount,
             learnedCount: cluster.simulation.measurements.traffic.usefulCopies,
             valueCount: cluster.simulation.measurements.traffic.broadcastCount)
-        if cluster.activity >= nextBacklogActivity { measureBacklog() }
+        if cluster.roughWorkCount >= nextBacklogActivity { measureBacklog() }
 
         let inFlightCount = inFlightCount
         // A *version vector* summarizes a node's values, with one entry for each *origin*, a node
@@ -251,14 +256,14 @@ package struct MeteredRun: Sendable {
     private mutating func chargeMessages(since old: Counts, inFlightCount: Int) {
         // Each message is checked against the active faults and the commands that wait for one.
         let checksPerMessage =
-            cluster.simulation.faults.count + cluster.simulation.pendingCommands.count
+            cluster.simulation.activeFaults.count + cluster.simulation.pendingMessageCommands.count
         steps += (counted.messageCount - old.messageCount) * checksPerMessage
 
         // A message may list values or numbers one by one, or carry a whole set of values. A listed
         // item costs 4 steps, plus a search of the node's lists at 1 step per 8 entries.
-        let listedItemCount = counted.effort.listedCount - old.effort.listedCount
+        let listedItemCount = counted.effort.listItemCount - old.effort.listItemCount
         steps += listedItemCount * (4 + backlog / 8)
-        let valueSetCount = counted.effort.setCount - old.effort.setCount
+        let valueSetCount = counted.effort.setMessageCount - old.effort.setMessageCount
         steps += valueSetCount * counted.wordsPerValueSet * 8
 
         // Messages in flight cost memory, so only those beyond the previous peak are charged.
@@ -293,7 +298,7 @@ package struct MeteredRun: Sendable {
         let valueSetSteps = counted.wordsPerValueSet / 4
         let stateSteps = listSteps + vectorSteps + valueSetSteps
         let timerSteps = protocolCosts.peerStepsPerTimer + searchSteps + stateSteps
-        steps += (counted.effort.timerCount - old.effort.timerCount) * timerSteps
+        steps += (counted.effort.firedTimerCount - old.effort.firedTimerCount) * timerSteps
 
         // The test for convergence after a round is charged per node and per message in flight.
         let roundSteps = 500 + 20 * nodeCount + 4 * inFlightCount
@@ -306,9 +311,9 @@ package struct MeteredRun: Sendable {
         // estimate covers each pair of nodes, whose link a fault may block, each node once more
         // for each fault, and the messages in flight.
         let nodePairSteps = nodeCount * nodeCount
-        let nodeSteps = 20 * nodeCount * (1 + cluster.simulation.faults.count)
+        let nodeSteps = 20 * nodeCount * (1 + cluster.simulation.activeFaults.count)
         let faultSteps = nodePairSteps + nodeSteps + inFlightCount
-        steps += (counted.effort.faultCount - old.effort.faultCount) * faultSteps
+        steps += (counted.effort.faultChangeCount - old.effort.faultChangeCount) * faultSteps
 
         // A crash erases what the node has held, which touches every value.
         let crashCount = counted.effort.crashCount - old.effort.crashCount
@@ -318,11 +323,11 @@ package struct MeteredRun: Sendable {
     /// Measures `backlog` again, and charges the steps for doing so.
     private mutating func measureBacklog() {
         // Measuring visits every node, so a large cluster is measured less often.
-        nextBacklogActivity = cluster.activity + max(2_000, 10 * nodeCount)
+        nextBacklogActivity = cluster.roughWorkCount + max(2_000, 10 * nodeCount)
 
         // A *strategy* is the code of a protocol that has messages and state of its own. For any
         // other protocol, the backlog counts as 0.
-        let hasStrategy = cluster.simulation.current.broadcastProtocol.strategyType != nil
+        let hasStrategy = cluster.simulation.currentScenario.broadcastProtocol.strategyType != nil
         var total = 0
         if hasStrategy {
             for node in cluster.nodes.all { total += node.backlog }

@@ -34,6 +34,6 @@ public struct QueueHold: Sendable {
         let delay = random.span(below: .milliseconds(200))
         // No event is ever handled, so its kind and its node are arbitrary.
         let anyNode = NodeID(heldCount & 0xFFFF)
-        queue.insert(.waking(anyNode), at: now + delay)
+        queue.insert(.inboxDelivery(anyNode), at: now + delay)
     }
 }

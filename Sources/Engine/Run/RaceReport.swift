@@ -104,7 +104,7 @@ public struct RaceReport: Sendable {
     /// Returns the results of `side` in the challenges that apply to it.
     package func results(of side: Side) -> [ChallengeResult] {
         let scenario = self[side].scenario
-        return BroadcastChallenge.judging(scenario, chosen: chosenChallenge).map { challenge in
+        return BroadcastChallenge.applicable(scenario, chosen: chosenChallenge).map { challenge in
             challenge.result(of: heats.map { $0[side] }, in: scenario)
         }
     }
@@ -127,9 +127,9 @@ public struct RaceReport: Sendable {
     ///
     /// If the clients of `a` send values at a fixed interval, they never read, whereas the usual
     /// cost counts reads among the operations. The bytes and the mean delivery time then decide.
-    package var criteria: (cost: Metric, speed: Metric) {
+    package var decidingMetrics: (cost: Metric, speed: Metric) {
         let sendsValuesAtInterval = a.scenario.workload.valueInterval != nil
-        if sendsValuesAtInterval { return (cost: .bytes, speed: .deliveryMean) }
+        if sendsValuesAtInterval { return (cost: .bytes, speed: .meanDeliveryLatency) }
 
         let maximumLatency = Metric.latency(1)  // The quantile 1 is the maximum.
         return (cost: .messagesPerOperation, speed: maximumLatency)
@@ -137,7 +137,7 @@ public struct RaceReport: Sendable {
 
     /// The side whose values reach clearly fewer nodes; nil if both reach about as many, if
     /// the reach is unknown, or if an early end of the runs explains the difference.
-    package var lessReaching: Side? {
+    package var sideWithLowerReach: Side? {
         let reach = comparison(by: .reachedShare)
         guard let a = reach.a.mean, let b = reach.b.mean, !Metric.isSameReach(a, b) else {
             return nil
@@ -151,21 +151,24 @@ public struct RaceReport: Sendable {
     }
 
     /// Returns the side that is significantly better in `metric`; nil if neither is. For the reach,
-    /// higher is better, and for any other metric, lower. The `lessReaching` side is never better,
+    /// higher is better, and for any other metric, lower. The `sideWithLowerReach` side is never better,
     /// because it may have saved time and messages merely by leaving nodes out.
-    package func better(in metric: Metric) -> Side? {
-        if metric == .reachedShare { return lessReaching?.other }
-        guard let lower = comparison(by: metric).lower, lower != lessReaching else { return nil }
+    package func betterSide(in metric: Metric) -> Side? {
+        if metric == .reachedShare { return sideWithLowerReach?.other }
+        guard let lower = comparison(by: metric).lower, lower != sideWithLowerReach else {
+            return nil
+        }
         return lower
     }
 
     /// The verdict on the heats so far.
     public var verdict: RaceVerdict {
-        let latencies = comparison(by: criteria.speed)
+        let latencies = comparison(by: decidingMetrics.speed)
         let sidesWithOnlyValidRuns = Side.allCases.filter { invalidSeeds(of: $0).isEmpty }
         var verdict = RaceVerdict(
             complete: sidesWithOnlyValidRuns,
-            cheaper: better(in: criteria.cost), faster: better(in: criteria.speed))
+            cheaper: betterSide(in: decidingMetrics.cost),
+            faster: betterSide(in: decidingMetrics.speed))
         verdict.areLatenciesKnown = latencies.difference.mean != nil
         return verdict
     }

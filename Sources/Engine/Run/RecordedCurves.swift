@@ -11,8 +11,8 @@ package struct RecordedCurves: Sendable {
 
     /// Creates the curves of `cluster`; nil if it has kept no samples, or has nothing to show.
     init?(_ cluster: SimulatedCluster) {
-        // `monitored` is the view of the cluster that a monitor reads.
-        let monitored = cluster.simulation.monitored(cluster.nodes)
+        // `monitoredCluster` is the view of the cluster that a monitor reads.
+        let monitored = cluster.simulation.monitoredCluster(cluster.nodes)
         guard let monitor = cluster.simulation.convergence.monitor else { return nil }
         let samples = monitor.metricSamples(of: monitored)
 

@@ -18,7 +18,7 @@ extension RunHistory {
 
     /// Goes back to the latest moment at which a node has learned a value. Returns false and
     /// changes nothing if there is none at `limit` or later.
-    package mutating func stepBackToNews(since limit: Instant) -> Bool {
+    package mutating func stepBackToLearnedValue(since limit: Instant) -> Bool {
         stepBack(toLatest: .news, since: limit)
     }
 
@@ -49,7 +49,7 @@ extension RunHistory {
             self = original
             return false
         }
-        go(to: moment)
+        revisit(to: moment)
         return true
     }
 

@@ -81,8 +81,8 @@ public struct RunHistory: Sendable {
         guard !isLive else { return run }
         var history = self
 
-        // `go` replays up to `end`, but stops before the commands given at that very moment.
-        history.go(to: end)
+        // `revisit` replays up to `end`, but stops before the commands given at that very moment.
+        history.revisit(to: end)
         while history.appliedCount < entries.count { history.replayNextCommand() }
         return history.run
     }
@@ -98,7 +98,7 @@ public struct RunHistory: Sendable {
     public mutating func learn(of recording: Recording) {
         markLog.collect(from: recording)
         self.recording = recording
-        run.learn(of: recording)
+        run.updateRecording(of: recording)
         end = WatchedRun.Moment(instant: recording.end, eventCount: recording.events.count)
     }
 
@@ -130,7 +130,7 @@ public struct RunHistory: Sendable {
         let firstKept = recording.events.count - count
         let lastDiscarded = recording.events[firstKept - 1]
         var start = checkpoints.lastOrBeginning { $0.run.moment.eventCount <= firstKept }.run
-        start.learn(of: recording)
+        start.updateRecording(of: recording)
         start.run(to: WatchedRun.Moment(instant: lastDiscarded.instant, eventCount: firstKept))
 
         recording.forget(before: firstKept)
@@ -142,7 +142,7 @@ public struct RunHistory: Sendable {
             restoreLastCheckpoint { $0.run.moment <= start.moment }
         } else {
             // Give `run` the shortened recording, or it would keep the old events in memory.
-            run.learn(of: recording)
+            run.updateRecording(of: recording)
         }
     }
 
@@ -152,7 +152,7 @@ public struct RunHistory: Sendable {
     ///
     /// Use this only if all recorded commands have been applied, as when a history is rebuilt
     /// command by command. That is not checked. The method would run past a command that was
-    /// recorded at the instant of `moment`. To revisit a recorded moment, use `go(to:)`.
+    /// recorded at the instant of `moment`. To revisit a recorded moment, use `revisit(to:)`.
     public mutating func advance(to moment: WatchedRun.Moment) {
         // Advancing to the instant itself would run all its events, and so could pass the moment.
         // Advance to just before the instant, and run the rest by the count of events.
@@ -195,7 +195,7 @@ public struct RunHistory: Sendable {
 
     /// Runs until a node gets a value that is new to it, and returns false if none does at `limit`
     /// or before.
-    package mutating func stepToNews(until limit: Instant) -> Bool {
+    package mutating func stepToLearnedValue(until limit: Instant) -> Bool {
         let oldCount = run.learnedCount
         return step(until: limit) { $0.learnedCount > oldCount }
     }
@@ -280,7 +280,7 @@ public struct RunHistory: Sendable {
     }
 
     /// Shows a moment of the recorded run, before any command given at that moment.
-    mutating func go(to moment: WatchedRun.Moment) {
+    mutating func revisit(to moment: WatchedRun.Moment) {
         // Start strictly before the moment, because a checkpoint at the moment itself may already
         // include the commands given then.
         restoreLastCheckpoint { $0.run.moment < moment }
@@ -299,7 +299,7 @@ public struct RunHistory: Sendable {
         appliedCount = checkpoint.commandCount
 
         // A checkpoint is stored without the events of real nodes.
-        if let recording { run.learn(of: recording) }
+        if let recording { run.updateRecording(of: recording) }
     }
 
     private mutating func replayNextCommand() {

@@ -20,7 +20,7 @@ extension RunOutcome {
         // Take what the report has, and leave the rest to `measure`. Unlike a subscript,
         // `updateValue` also stores nil, which means "nothing to measure".
         for quantity in unmeasured(among: quantities) where quantity.isInReport {
-            readings.updateValue(quantity.metric.value(in: report), forKey: quantity.key)
+            readings.updateValue(quantity.metric.value(in: report), forKey: quantity.readingKey)
         }
         guard measure(quantities, in: report.scenario, while: isWanted) else { return nil }
     }
@@ -37,7 +37,9 @@ extension RunOutcome {
             return false
         }
 
-        for quantity in lacking { readings.updateValue(values[quantity], forKey: quantity.key) }
+        for quantity in lacking {
+            readings.updateValue(values[quantity], forKey: quantity.readingKey)
+        }
         return true
     }
 
@@ -45,23 +47,23 @@ extension RunOutcome {
     package func hasMeasured(_ operand: Quantity) -> Bool {
         // The first test finds an added reading, even one that is nil. The second finds a metric of
         // the fixed list.
-        readings.keys.contains(operand.key) || value(of: operand) != nil
+        readings.keys.contains(operand.readingKey) || value(of: operand) != nil
     }
 
     /// Returns the operands that have yet to be measured for `quantities`.
     private func unmeasured(among quantities: [Quantity]) -> [Quantity] {
         let operands = quantities.flatMap(\.operands)
         // A run whose values missed some nodes could look fast. So in such a run, a goal reads a
-        // substitute for a latency, in which a miss is infinitely late. `judged` returns that
+        // substitute for a latency, in which a miss is infinitely late. `quantityForGoal` returns that
         // substitute, or else the operand itself. Both must be measured.
-        let needed = operands.flatMap { operand in [operand, judged(operand)] }
+        let needed = operands.flatMap { operand in [operand, quantityForGoal(operand)] }
         return needed.filter { !hasMeasured($0) }
     }
 }
 
 extension Quantity {
     /// The name of the quantity among the readings of a run: `detect`, `reached at 1.5`.
-    package var key: String {
+    package var readingKey: String {
         instant.map { "\(metric.name) at \($0.sinceStart.inSeconds)" } ?? metric.name
     }
 

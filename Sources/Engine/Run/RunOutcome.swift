@@ -11,7 +11,7 @@
 ///     ended early, but a value was stuck       true      true        true
 ///
 /// To find the runs that went wrong, ask `hasFailed`. To count those that passed, first leave out
-/// the runs that ended early, with `judged`.
+/// the runs that ended early, with `withVerdict`.
 ///
 /// An outcome is either made from a report or read from a file of earlier runs. A file stores less
 /// than a report has, and older files store even less, so several properties say what they hold in
@@ -30,16 +30,16 @@ public struct RunOutcome: Hashable, Sendable {
     /// spreading.
     package var hasStoppedValues = false
 
-    /// `values[i]` is the value of `Metric.stored[i]`; nil if there was nothing to measure, or if
+    /// `storedMetricValues[i]` is the value of `Metric.storedInOutcomes[i]`; nil if there was nothing to measure, or if
     /// the run comes from a file without it.
-    let values: [Double?]
-    /// Further values that the user has asked for, such as `reached at 1.5`, by `Quantity.key`. A
+    let storedMetricValues: [Double?]
+    /// Further values that the user has asked for, such as `reached at 1.5`, by `Quantity.readingKey`. A
     /// missing key means "not measured", and a nil value means "there was nothing to measure".
     package var readings: [String: Double?] = [:]
     /// The values of the protocol's own metrics.
     package var protocolMetrics: ProtocolMetricValues = [:]
     /// The traffic by kind of message.
-    package var kinds: [KindCounts.Entry] = []
+    package var trafficByKind: [KindCounts.Entry] = []
     /// The messages by their outcome, such as useful or redundant; all zero if the run comes from a
     /// file.
     package private(set) var messageOutcomes = OutcomeCounts()
@@ -56,7 +56,7 @@ public struct RunOutcome: Hashable, Sendable {
     /// sent. Files do not store them.
     package private(set) var unusedCommands: [MessageCommand] = []
 
-    /// Creates an outcome, calling `value` for each metric of `Metric.stored`.
+    /// Creates an outcome, calling `value` for each metric of `Metric.storedInOutcomes`.
     ///
     /// The public `init(seed:digest:isValid:value:)` is the same, but passes its closure a
     /// `RunFigure`, the public name for some of the metrics. A call that ends in `{ _ in 10 }` fits
@@ -67,7 +67,7 @@ public struct RunOutcome: Hashable, Sendable {
         self.seed = seed
         self.digest = digest
         self.isValid = isValid
-        values = Metric.stored.map(value)
+        storedMetricValues = Metric.storedInOutcomes.map(value)
     }
 
     /// Creates the outcome of the run that `report` describes.
@@ -79,10 +79,10 @@ public struct RunOutcome: Hashable, Sendable {
             seed: report.scenario.seed, digest: report.digest,
             isValid: !isJudgedInvalid, measuring: { $0.value(in: report) })
         endsEarly = report.endsEarly
-        hasStoppedValues = endsEarly && report.stoppedCount > 0
+        hasStoppedValues = endsEarly && report.stoppedValueCount > 0
         unusedCommands = report.scriptResult.unusedCommands
         protocolMetrics = report.protocolMetrics
-        kinds = report.traffic.byKind
+        trafficByKind = report.traffic.byKind
         messageOutcomes = report.traffic.outcomes
         disturbances = report.disturbances
         neededForcedHealing = report.forcedHealing != nil
@@ -97,7 +97,7 @@ public struct RunOutcome: Hashable, Sendable {
         // A quantity such as `max / median` has several operands. Any other is its own operand.
         quantity.value { operand in
             // Testing for `isEmpty` first saves building the key.
-            if !readings.isEmpty, let reading = readings[operand.key] { return reading }
+            if !readings.isEmpty, let reading = readings[operand.readingKey] { return reading }
 
             // The stored metrics describe only the end of the run.
             let isAtEnd = operand.instant == nil
@@ -127,9 +127,9 @@ public struct RunOutcome: Hashable, Sendable {
 ///     isSame(as:)           also the seed, the digest and the validity
 ///     ==                    also all other metrics, the readings and the traffic by kind
 extension RunOutcome {
-    /// True if both agree in `Metric.columns`, the metrics that even the oldest files store.
+    /// True if both agree in `Metric.basicColumns`, the metrics that even the oldest files store.
     package func hasSameMetrics(as other: RunOutcome) -> Bool {
-        Metric.columns.allSatisfy { $0.value(in: self) == $0.value(in: other) }
+        Metric.basicColumns.allSatisfy { $0.value(in: self) == $0.value(in: other) }
     }
 
     /// True if both are outcomes of the same run, even if one comes from an older file.
@@ -140,8 +140,10 @@ extension RunOutcome {
 
     /// Returns true if both are outcomes of the same run, and have all the same measurements.
     public static func == (left: RunOutcome, right: RunOutcome) -> Bool {
-        left.isSame(as: right) && left.values == right.values && left.readings == right.readings
-            && left.protocolMetrics == right.protocolMetrics && left.kinds == right.kinds
+        left.isSame(as: right) && left.storedMetricValues == right.storedMetricValues
+            && left.readings == right.readings
+            && left.protocolMetrics == right.protocolMetrics
+            && left.trafficByKind == right.trafficByKind
     }
 
     /// Hashes the seed and the digest.
@@ -153,7 +155,7 @@ extension RunOutcome {
 
 extension [RunOutcome] {
     /// The runs that have a verdict, because they did not end early.
-    package var judged: [RunOutcome] { filter { !$0.endsEarly } }
+    package var withVerdict: [RunOutcome] { filter { !$0.endsEarly } }
 
     /// The protocol's own metrics that any of the runs lists.
     package var protocolMetrics: [Metric] {

@@ -12,7 +12,7 @@
 ///
 /// * Usually these are all nodes.
 /// * A *run until convergence* spreads one value, and ends when the gossip does. It judges only the
-///   live nodes (`Scenario.judgesLiveNodes`), unless it follows the *legacy rules* of version
+///   live nodes (`Scenario.convergesOnLiveNodes`), unless it follows the *legacy rules* of version
 ///   0.7.0, under which all nodes restart for the verdict.
 ///
 /// A value is *missing* if a live node lacks it. The verdict has its own list,
@@ -72,7 +72,7 @@ public struct RunReport: Sendable {
     }
 
     /// The number of missing values that no node spreads any more.
-    package var stoppedCount: Int {
+    package var stoppedValueCount: Int {
         missingValues.filter(\.state.hasStopped).reduce(0) { $0 + $1.count }
     }
 
@@ -80,7 +80,7 @@ public struct RunReport: Sendable {
     package var protocolMetrics: ProtocolMetricValues { protocolReport.metrics }
 
     /// The times from accepting a value until each other node had it.
-    package let deliveries: LatencyHistogram
+    package let deliveryLatencies: LatencyHistogram
     /// The number of deliveries that never happened, among the nodes by which the run is judged.
     let missedDeliveryCount: Int
     /// The kinds of changes and faults that have occurred.
@@ -92,9 +92,9 @@ public struct RunReport: Sendable {
     /// accepted; nil if none was due.
     package let deliveredShare: Double?
     /// The values that a live node lacks, by their states; empty for real nodes.
-    package private(set) var missingValues: [ValueStates.Group] = []
+    package private(set) var missingValues: [ValueStates.StateCount] = []
     /// A missing value that is worth explaining to the user; nil if there is none.
-    package private(set) var missingExample: ValueID?
+    package private(set) var exampleMissingValue: ValueID?
     /// The value with the highest latency; nil if none has reached all nodes.
     package let slowestValue: ValueID?
     /// The number of *missing* values: those that a live node lacks.
@@ -120,9 +120,9 @@ public struct RunReport: Sendable {
         public let latencyCount: Int
         /// The times until all live nodes held a value, over all accepted values; `never` for a
         /// value that did not reach them all.
-        package let waits: Quantiles<TimeSpan>
+        package let timesToAllNodes: Quantiles<TimeSpan>
         /// The times until 99 % of the live nodes held a value, in the same way.
-        package let nearlyAllLatencies: Quantiles<TimeSpan>
+        package let timesToNearlyAllNodes: Quantiles<TimeSpan>
     }
 
     /// True if every value reached every node and Maelstrom would accept the run.
@@ -153,7 +153,7 @@ public struct RunReport: Sendable {
         duration = now.sinceStart
 
         traffic = measurements.traffic
-        deliveries = measurements.periods.deliveries
+        deliveryLatencies = measurements.periods.deliveryLatencies
         self.workload = workload ?? measurements.workload
         disturbances = measurements.disturbances
         nodeCount = measurements.participantCount
@@ -168,23 +168,23 @@ public struct RunReport: Sendable {
         // down, `clusterSize` is 100 and `liveCount` is 90. A run that judges its live nodes then
         // has 90 judged nodes, and any other run has 100.
         let clusterSize = ledger.nodeCount
-        let judgedNodeCount = scenario.judgesLiveNodes ? max(1, ledger.liveCount) : clusterSize
+        let judgedNodeCount = scenario.convergesOnLiveNodes ? max(1, ledger.liveCount) : clusterSize
         let latencies = ledger.latencies
         // The argument `never` is the time to list for a value that did not get that far.
-        let timesUntilAll = ledger.waits(forNearlyAll: false, never: TimeSpan.never)
-        let timesUntilNearlyAll = ledger.waits(forNearlyAll: true, never: TimeSpan.never)
+        let timesUntilAll = ledger.propagationTimes(forNearlyAll: false, never: TimeSpan.never)
+        let timesUntilNearlyAll = ledger.propagationTimes(forNearlyAll: true, never: TimeSpan.never)
         propagation = Propagation(
             completeCount: ledger.count(heldBy: judgedNodeCount),
             incomplete: ledger.values(heldByFewerThan: judgedNodeCount),
             latencies: Quantiles(sorted: latencies), latencyCount: latencies.count,
-            waits: Quantiles(sorted: timesUntilAll),
-            nearlyAllLatencies: Quantiles(sorted: timesUntilNearlyAll))
+            timesToAllNodes: Quantiles(sorted: timesUntilAll),
+            timesToNearlyAllNodes: Quantiles(sorted: timesUntilNearlyAll))
 
         // Each value is due at all judged nodes except its origin.
         let acceptedCount = propagation.completeCount + propagation.incomplete.count
         let dueCount = acceptedCount * (judgedNodeCount - 1)
         missedDeliveryCount =
-            propagation.incomplete.isEmpty ? 0 : max(0, dueCount - deliveries.count)
+            propagation.incomplete.isEmpty ? 0 : max(0, dueCount - deliveryLatencies.count)
 
         let roundClock = RoundClock(scenario.broadcastProtocol)
         coverages = ledger.coverages(on: roundClock)
@@ -236,11 +236,11 @@ public struct RunReport: Sendable {
         report.addProtocolReport(of: cluster)
         report.addEnding(of: cluster)
 
-        if let instant = cluster.simulation.convergence.forcedHealing {
+        if let instant = cluster.simulation.convergence.forcedHealingTime {
             let ledger = (measurements ?? cluster.simulation.measurements).ledger
             // This is 0 if no value was overdue. Otherwise it counts all values that were spreading
             // at `instant` and completed later, overdue or not.
-            let overdueCount = ledger.overdueCount(at: instant)
+            let overdueCount = ledger.spreadingCountIfAnyOverdue(at: instant)
             if overdueCount > 0 { report.forcedHealing = (instant, overdueCount) }
         }
         return report
@@ -248,7 +248,7 @@ public struct RunReport: Sendable {
 
     /// Adds the values that are missing, and the facts that may explain why.
     private mutating func addMissingValues(_ states: ValueStates, in cluster: SimulatedCluster) {
-        missingValues = states.groups
+        missingValues = states.countsByState
 
         // The example is the first that exists of these three:
         //
@@ -259,7 +259,7 @@ public struct RunReport: Sendable {
         // 3. Any missing value. `states.incomplete` lists the missing values.
         let lost = isPartial ? nil : workload.lost.first
         let undelivered = states.incomplete.first(where: \.state.isStranded)?.value
-        missingExample = lost ?? undelivered ?? states.incomplete.first?.value
+        exampleMissingValue = lost ?? undelivered ?? states.incomplete.first?.value
 
         let hasIncompleteValues = !propagation.incomplete.isEmpty
         hasQueuedValues = hasIncompleteValues && cluster.simulation.hasQueuedValues
@@ -270,7 +270,7 @@ public struct RunReport: Sendable {
     private mutating func addProtocolReport(of cluster: SimulatedCluster) {
         guard let monitor = cluster.simulation.convergence.monitor else { return }
 
-        var monitored = cluster.simulation.monitored(cluster.nodes)
+        var monitored = cluster.simulation.monitoredCluster(cluster.nodes)
         monitored.broadcastCount = traffic.broadcastCount
         monitored.disseminationCount = traffic.serverSendCount - traffic.repairSendCount
         protocolReport = monitor.report(on: monitored)
@@ -290,24 +290,24 @@ public struct RunReport: Sendable {
 
         // All live nodes may have had the value at one time, which gave a number of rounds. If a
         // node has restarted without the value since, the run has not converged after all.
-        if scenario.judgesLiveNodes, !propagation.incomplete.isEmpty { epidemic.rounds = nil }
+        if scenario.convergesOnLiveNodes, !propagation.incomplete.isEmpty { epidemic.rounds = nil }
     }
 
     /// Returns the ending of a run until convergence that went on until its time limit. The value
     /// may still have reached all nodes or died out, for example if only redundant copies kept the
     /// run going.
     private func endingAtLimit(of cluster: SimulatedCluster) -> RunEnding {
-        let broadcastProtocol = cluster.simulation.current.broadcastProtocol
+        let broadcastProtocol = cluster.simulation.currentScenario.broadcastProtocol
 
         // We can tell the ending only if converging means that all live nodes have the value. It
         // means something else under the legacy rules, and for a protocol with a goal of its own.
         let hasOwnGoal = broadcastProtocol.traits.goal != nil
-        guard scenario.judgesLiveNodes, !hasOwnGoal else { return .limit }
+        guard scenario.convergesOnLiveNodes, !hasOwnGoal else { return .limit }
 
         if propagation.completeCount > 0 && propagation.incomplete.isEmpty { return .converged }
 
         let hasDiedOut =
-            !broadcastProtocol.repairsLosses && missingValues.allSatisfy(\.state.hasStopped)
+            !broadcastProtocol.hasFullLossRepair && missingValues.allSatisfy(\.state.hasStopped)
         return hasDiedOut ? .diedOut : .limit
     }
 }
@@ -324,7 +324,7 @@ extension SimulatedCluster {
         var report = RunReport(
             on: simulation.measurements,
             workload: simulation.measurements.workload(in: simulation.holdings),
-            of: simulation.scenario, digest: simulation.digest.value, at: now, in: phase
+            of: simulation.initialScenario, digest: simulation.digest.value, at: now, in: phase
         ).addingSimulationResults(of: self, states)
         if simulation.isObserved {
             report.valueCost = valueCost(of: report.traffic, since: .zero, states)

@@ -32,7 +32,7 @@ public struct SeriesReport: Sendable {
     /// The share of valid runs, with its confidence interval. Runs that their script ended early
     /// have no verdict, and are left out.
     public var validShare: MeanEstimate {
-        let judged = outcomes.judged
+        let judged = outcomes.withVerdict
         return MeanEstimate(successCount: judged.count(where: \.isValid), of: judged.count)
     }
 }

@@ -1,8 +1,8 @@
 /// A simulation as the cluster behind a `WatchedRun`. The main job here is to build the
 /// `ClusterSnapshot` that the dashboard draws, including the state that the trace lacks.
 extension SimulatedCluster: WatchedCluster {
-    var scenario: Scenario { simulation.scenario }
-    var current: Scenario { simulation.current }
+    var scenario: Scenario { simulation.initialScenario }
+    var current: Scenario { simulation.currentScenario }
     var digest: UInt64 { simulation.digest.value }
     var measurements: Measurements { simulation.measurements }
     var watchLog: WatchLog { simulation.watchLog }
@@ -29,17 +29,17 @@ extension SimulatedCluster: WatchedCluster {
             blockedLinks: simulation.network.blockedLinks,
             newest: newest)
 
-        snapshot.add(inFlight.messages, measurements.ledger)
+        snapshot.setMessagesInFlight(inFlight.messages, measurements.ledger)
         snapshot.omittedMessageCount = inFlight.omittedCount
         addQueuingDelays(to: &snapshot)
 
         snapshot.endsEarly = scriptResult.endsEarly
-        snapshot.faults = simulation.faults.map(\.fault)
-        snapshot.isHealable = simulation.faults.contains(where: \.isManuallyHealable)
+        snapshot.faults = simulation.activeFaults.map(\.fault)
+        snapshot.isHealable = simulation.activeFaults.contains(where: \.isManuallyHealable)
 
         let sendsBatches = current.broadcastProtocol.batching != .eager
         if sendsBatches, nodes.all.count <= Self.maxNodesWithWaitingCounts {
-            snapshot.waitingCounts = nodes.all.map(\.waitingCount)
+            snapshot.queuedValueCounts = nodes.all.map(\.waitingCount)
         }
         addProtocolState(to: &snapshot)
         if current.detectsFailures { snapshot.declaredDeadCount = declaredDeadCount }
@@ -87,11 +87,11 @@ extension SimulatedCluster: WatchedCluster {
         // 2. Draw the links that the nodes have chosen at present. For a file, these leave out the
         //    links of nodes that are down.
         //
-        // A protocol may also be made for one topology `t`; its routing is then `.own(t)`. The
+        // A protocol may also be made for one topology `t`; its routing is then `.fixedTopology(t)`. The
         // protocol `hub`, for example, is made for a star. Its links are drawn only if the
         // scenario's topology is a star too.
         guard let chosenLinks = snapshot.protocolState.links else { return }
-        let runsOnOwnTopology = broadcastProtocol.routing == .own(current.overlay)
+        let runsOnOwnTopology = broadcastProtocol.routing == .fixedTopology(current.overlay)
         if runsOnOwnTopology || isProtocolFile { snapshot.neighbors = chosenLinks }
     }
 
@@ -105,13 +105,13 @@ extension SimulatedCluster: WatchedCluster {
             .filter(ledger.isAccepted).map(ledger.spread).prefix { $0.acceptedAt >= lastChange }
 
         // The monitor gets two lists of values. `recentValues` are the newest values, which the
-        // snapshot itself lists. `values` is a longer history for statistics, computed on demand.
+        // snapshot itself lists. `spreadsSinceSettingsChange` is a longer history for statistics, computed on demand.
         // It runs from the newest value back to the last change of settings.
-        var cluster = simulation.monitored(nodes)
+        var cluster = simulation.monitoredCluster(nodes)
         cluster.recentValues = snapshot.recentValues
         cluster.isOnItsWay = { states.state(of: $0) == .inFlight }
-        cluster.values = AnySequence(spreadsSinceChange)
-        cluster.isUnderLoad = current.workload.isConcurrent
+        cluster.spreadsSinceSettingsChange = AnySequence(spreadsSinceChange)
+        cluster.isUnderLoad = current.workload.sendsAtRandomTimes
         cluster.copyCount = watchLog.costs.copyCount
         cluster.detection = latestDetection(names: snapshot.names)
         return cluster

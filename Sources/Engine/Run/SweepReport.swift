@@ -126,7 +126,7 @@ public struct SweepReport: Sendable {
 
     /// Returns true if `combination` takes part in `challenge`. A combination that was made for one
     /// challenge takes part in no other, except that 3d and 3e accept each other's combinations.
-    package func enters(_ combination: Combination, in challenge: BroadcastChallenge) -> Bool {
+    package func takesPart(_ combination: Combination, in challenge: BroadcastChallenge) -> Bool {
         guard let own = chosenChallenges[combination.scenario.seeded(0)] else { return true }
         return own == challenge || (own.is3dOr3e && challenge.is3dOr3e)
     }
@@ -135,13 +135,13 @@ public struct SweepReport: Sendable {
 
     /// The latency by which combinations are compared: the maximum stable latency for the
     /// challenges, and otherwise the true maximum time until all nodes have a value.
-    package var latency: Metric {
+    package var latencyMetric: Metric {
         isChallenge ? .maxStableLatency : .maxLatency
     }
 
-    /// The chosen axes, or else `latency` as x and messages per operation as y.
+    /// The chosen axes, or else `latencyMetric` as x and messages per operation as y.
     package var axes: Axes {
-        chosenAxes ?? Axes(x: Quantity(latency), y: Quantity(.messagesPerOperation))
+        chosenAxes ?? Axes(x: Quantity(latencyMetric), y: Quantity(.messagesPerOperation))
     }
 
     /// The Pareto front: indices in `combinations`, by ascending x. O(c log c) for c combinations.
@@ -185,7 +185,8 @@ public struct SweepReport: Sendable {
     package func cheapest(passing challenges: [BroadcastChallenge]) -> Combination? {
         cheapest { combination in
             challenges.allSatisfy {
-                enters(combination, in: $0) && combination.result(in: $0).verdict == .passed
+                takesPart(combination, in: $0)
+                    && combination.result(in: $0).overallVerdict == .passed
             }
         }
     }

@@ -34,7 +34,9 @@ public struct TracedRun: Sendable {
 
     /// The progress of the run.
     public var progress: RunProgress {
-        RunProgress(share: cluster.simulation.scenario.share(overAt: now), eventCount: eventCount)
+        RunProgress(
+            share: cluster.simulation.initialScenario.elapsedShare(overAt: now),
+            eventCount: eventCount)
     }
 
     /// Returns the next events; empty if nothing happens for a long time, and nil at the end. A
@@ -45,7 +47,7 @@ public struct TracedRun: Sendable {
 
         // The simulation buffers its events until `takeTrace` removes them.
         for _ in 0..<Self.maxSteps {
-            let isPieceFull = cluster.simulation.events.count >= pieceLength
+            let isPieceFull = cluster.simulation.bufferedTrace.count >= pieceLength
             if isPieceFull { break }
             guard cluster.step(until: .distantFuture) else { break }
         }

@@ -7,7 +7,7 @@ private enum CostStatus {
     /// Its messages count.
     case counted
 
-    /// The form in which `CostLog.mean` takes the status.
+    /// The form in which `CostLog.meanCost` takes the status.
     var hasSpread: Bool? {
         switch self {
         case .outOfScope: nil
@@ -46,7 +46,8 @@ extension WatchedCluster {
 
         func status(of value: ValueID) -> CostStatus {
             // The ledger has no answer for a value that was not accepted since `start`.
-            guard let hasArrived = ledger.hasArrived(value, from: start, by: arrivalDeadline) else {
+            guard let hasArrived = ledger.hasCompleted(value, from: start, by: arrivalDeadline)
+            else {
                 return .outOfScope
             }
             if hasArrived { return .counted }
@@ -59,10 +60,10 @@ extension WatchedCluster {
             return isHeldUp ? .counted : .spreading
         }
 
-        // `mean` divides the messages by the number of values, and its two flags affect that
+        // `meanCost` divides the messages by the number of values, and its two flags affect that
         // number. With `isSinceChange`, the values from before the last change of settings are left
         // out. With `isOver`, each requested broadcast counts, even if no node accepted it.
-        var cost = watchLog.costs.mean(
+        var cost = watchLog.costs.meanCost(
             of: traffic, isSinceChange: start > .zero, isOver: phase == .finished,
             hasSpread: { status(of: $0).hasSpread })
 
@@ -70,7 +71,7 @@ extension WatchedCluster {
         // copies. When the second begins, the mean over all values drops to 40 / 2 = 20. To avoid
         // that drop, give such a run a mean that leaves out the new value. Other runs leave
         // `redundantCount` nil, and the dashboard then uses the mean over all values.
-        let doValuesComeSingly = !current.workload.isConcurrent
+        let doValuesComeSingly = !current.workload.sendsAtRandomTimes
         if phase == .operating, doValuesComeSingly {
             cost?.redundantCount = settledRedundantCount(of: traffic, status: status)
         }
@@ -113,11 +114,11 @@ extension WatchedCluster {
     func heldRanges(limit: Int) -> [HeldRange] {
         let ledger = measurements.ledger
 
-        // `firstOpen` is the first value that a live node may lack, so the earlier values form a
+        // `firstPossiblyIncomplete` is the first value that a live node may lack, so the earlier values form a
         // single range. That does not apply to real nodes, whose reads may not have shown even old
         // values.
         let isSimulated = self is SimulatedCluster
-        let settledCount = isSimulated ? min(ledger.firstOpen, ledger.valueCount) : 0
+        let settledCount = isSimulated ? min(ledger.firstPossiblyIncomplete, ledger.valueCount) : 0
         var ranges: [HeldRange] = []
         if settledCount > 0 {
             // All live nodes hold these values, and the ledger lists no node that is down as a

@@ -61,11 +61,11 @@ extension ClusterSnapshot {
             nodeStates: nodeStates)
 
         // This stores the states, and marks the nodes that lack an overdue value.
-        use(states)
+        setValueStates(states)
         disturbances = cluster.measurements.disturbances
 
         // The topology names the nodes, and a latency map may divide them into groups.
         names = scenario.overlay.nodeNames
-        names.groups = scenario.network.latencyMap?.division
+        names.groups = scenario.network.latencyMap?.namedGroups
     }
 }

@@ -33,7 +33,7 @@ extension WatchedRun {
     package func backlog(
         of values: Range<Int>, andDelaysOf earlier: Range<Int> = 0..<0, in snapshot: ClusterSnapshot
     ) -> Backlog {
-        let hasObstacles = snapshot.blocksDeliveries
+        let hasObstacles = snapshot.hasBlockingFault
         var backlog = Backlog()
 
         // Adds `lackingCount` missing deliveries of `value`, which include all its delayed ones.
@@ -68,13 +68,13 @@ extension WatchedRun {
         // 1. The complete values. The period has already summed up the undisturbed ones in
         //    `timely`. Its name for a complete, undisturbed value is a *whole* value.
         let completeCount = period.timely.propagation.count
-        let latenciesOfComplete = period.timely.deliveriesOfWholeValues
+        let latenciesOfComplete = period.timely.deliveriesOfTimelyValues
         var undisturbed = UndisturbedValues(count: completeCount, deliveries: latenciesOfComplete)
 
         // 2. The incomplete values. If the settings have changed since `period`, its incomplete
         //    values have met that change, and `candidates` is empty. A new load does not count as
         //    such a change.
-        let latenciesByValue = cluster.measurements.undisturbedLatencies
+        let latenciesByValue = cluster.measurements.timelyLatencyBuffer
         let valuesOfPresentSettings = cluster.measurements.periods.firstValueOfSettings..<Int.max
         let candidates = period.values.clamped(to: valuesOfPresentSettings)
 
@@ -115,9 +115,9 @@ extension WatchedRun {
         let values = values.clamped(to: 0..<measurements.ledger.valueCount)
         return snapshot.valueStates.incomplete.compactMap { entry in
             guard values.contains(entry.value.index) else { return nil }
-            // Despite its name, `heldUpNodes` returns all delayed nodes, including those on a
+            // Despite its name, `faultDelayedNodes` returns all delayed nodes, including those on a
             // detour.
-            let delayedNodes = measurements.deliveryLog?.heldUpNodes(
+            let delayedNodes = measurements.lateDeliveryLog?.faultDelayedNodes(
                 of: measurements.ledger.spread(of: entry.value), in: entry.state, at: now)
             return IncompleteValue(
                 entry: entry, lackingCount: liveCount - entry.holders.count,
@@ -131,7 +131,7 @@ extension ClusterSnapshot {
     /// True if a cut (a fault that blocks links), a paused node or a crashed node is in the way of
     /// values. A paused node is live, so values must still reach it. A crashed node need not get
     /// any value, so a crash counts only if it blocks one.
-    package var blocksDeliveries: Bool {
+    package var hasBlockingFault: Bool {
         !blockedLinks.isEmpty || nodeStates.contains(.paused)
             || valueStates.incomplete.contains { $0.state == .blocked(by: .crash) }
     }

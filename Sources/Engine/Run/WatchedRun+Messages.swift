@@ -37,7 +37,7 @@ extension WatchedRun {
 
         // The search may have gone further back than a diagram may show.
         let firstShown = firstShownEvent(for: filter)
-        return withBodies(found.filter { $0.event >= firstShown })
+        return withBodies(found.filter { $0.eventNumber >= firstShown })
     }
 
     /// Returns the time for which the oldest value of a batch had waited at its sender; nil for
@@ -59,7 +59,9 @@ extension WatchedRun {
     package var faultLog: FaultLog { cluster.measurements.faults }
 
     /// The course of the recovery from a partition; nil if no link was ever cut.
-    package var recovery: PartitionRecovery? { cluster.measurements.periods.recovery }
+    package var partitionRecovery: PartitionRecovery? {
+        cluster.measurements.periods.latestPartition
+    }
 
     /// Returns the present or the latest busy period of a node's *uplink*, the queue in which its
     /// messages wait for a bandwidth limit.
@@ -73,7 +75,7 @@ extension WatchedRun {
         if let record = log[number: number] { return record.copiesInFlight > 0 }
 
         // The log no longer has the message, but a simulation may still have it in its queue.
-        let queued = (cluster as? SimulatedCluster)?.simulation.queuedMessages ?? []
+        let queued = (cluster as? SimulatedCluster)?.simulation.undeliveredMessages ?? []
         return queued.contains { $0.message.number == number }
     }
 
@@ -84,7 +86,7 @@ extension WatchedRun {
     /// never sent. So the diagram begins where the log has both kinds, unless it shows only the
     /// messages in flight.
     private func firstShownEvent(for filter: MessageFilter) -> Int {
-        filter == .inFlight ? 0 : log.firstCompleteEvent
+        filter == .inFlight ? 0 : log.firstFullyKeptEvent
     }
 
     /// A filter in the form in which the log is searched: the time before which no message passes,
@@ -129,7 +131,9 @@ extension WatchedRun {
 
         let isMatch = { (record: MessageRecord) -> Bool in
             let content = record.content
-            if let control = content.controlMessage, control.named.contains(value) { return true }
+            if let control = content.controlMessage, control.namedValues.contains(value) {
+                return true
+            }
             let isLateRepetition = content.kind != .dissemination && record.sentAt > spreadingEnd
             return !isLateRepetition && content.carries(value)
         }
@@ -145,7 +149,7 @@ extension WatchedRun {
         guard let recording = (cluster as? RecordedCluster)?.recording else { return records }
         return records.map { record in
             var record = record
-            record.body = recording.body(atEvent: record.event)
+            record.body = recording.body(atEvent: record.eventNumber)
             return record
         }
     }

@@ -50,7 +50,7 @@ extension WatchedRun {
     }
 }
 
-extension PeriodLog.Ended {
+extension PeriodLog.EndedPeriod {
     /// True if nothing happened in the period, because it ended as soon as it began.
     fileprivate var isEmpty: Bool {
         end == period.start && period.values.isEmpty && traffic.serverSendCount == 0

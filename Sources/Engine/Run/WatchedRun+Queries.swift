@@ -28,8 +28,8 @@ extension WatchedRun {
     /// The time of the next value if clients send values at a fixed interval that is long enough to
     /// watch each value; nil if they do not, or have sent the last one.
     package var nextValueTime: Instant? {
-        guard currentScenario.workload.hasSeparateValues, phase == .operating else { return nil }
-        return (cluster as? SimulatedCluster)?.simulation.nextOperation
+        guard currentScenario.workload.hasSlowFixedInterval, phase == .operating else { return nil }
+        return (cluster as? SimulatedCluster)?.simulation.nextOperationTime
     }
 
     /// Returns the arrivals of `value` at the nodes; nil if no node has learned it, or if it is so
@@ -38,7 +38,8 @@ extension WatchedRun {
         var arrivals = cluster.watchLog.arrivals[value]
         arrivals?.messageCount = cluster.watchLog.costs.carrierCount(of: value)
         arrivals?.redundantCounts = cluster.watchLog.redundancy[value]
-        arrivals?.lateNodes = cluster.measurements.deliveryLog?.lateNodes(of: value) ?? NodeSet()
+        arrivals?.lateNodes =
+            cluster.measurements.lateDeliveryLog?.lateNodes(of: value) ?? NodeSet()
         return arrivals
     }
 

@@ -8,7 +8,7 @@ package struct MessageTrail: Hashable, Sendable {
         /// It was a repair, and brought values that a fault had held up.
         case repaired
         /// A cut (a fault that blocks links) stopped it.
-        case stopped
+        case blockedByCut
         /// It brought its receiver a new value.
         case useful
         /// It brought its receiver nothing new.
@@ -22,7 +22,7 @@ package struct MessageTrail: Hashable, Sendable {
     package let kind: Message.Kind
     package let result: Result
     /// True if the message carried the *focus*, the value whose spread the map shows.
-    package var hasFocus = false
+    package var carriesFocusedValue = false
     /// The number of values that a repair has brought; 0 for any other result.
     package var repairedCount = 0
 
@@ -38,12 +38,12 @@ package struct MessageTrail: Hashable, Sendable {
 package struct TrailTimes: Hashable, Sendable {
     /// The simulated time of one frame. A message that takes at least this long is seen in flight,
     /// and leaves no trail.
-    package let frame: TimeSpan
+    package let frameDuration: TimeSpan
     /// The time for which an ordinary trail stays after its message has arrived or was dropped.
     let life: TimeSpan
 
     package init(frame: TimeSpan, life: TimeSpan) {
-        self.frame = frame
+        self.frameDuration = frame
         self.life = life
     }
 
@@ -72,7 +72,7 @@ extension WatchedRun {
         let network = scenario.network
         let areAllSeenInFlight =
             network.latency.distribution == .constant
-            && network.meanLatencies.lowerBound >= times.frame
+            && network.meanLatencies.lowerBound >= times.frameDuration
         guard !areAllSeenInFlight, scenario.nodeCount <= Self.maxNodesWithTrails else { return [] }
 
         // Only the newest messages are examined: enough for a few floods of a sparse topology.
@@ -109,26 +109,26 @@ extension WatchedRun {
     {
         // A message has a trail if it ended after `fadedUntil`, and took less than a frame.
         let fadedUntil = now - times.life
-        let earliestSending = fadedUntil - times.frame
+        let earliestSending = fadedUntil - times.frameDuration
 
         var trails: [MessageTrail] = []
         cluster.watchLog.messages.forEachNewest(count, since: earliestSending) { record in
             guard let end = record.endedAt else { return }
             let hasFaded = end <= fadedUntil
-            let wasSeenInFlight = end - record.sentAt >= times.frame
+            let wasSeenInFlight = end - record.sentAt >= times.frameDuration
             if hasFaded || wasSeenInFlight || record.content.isEmptyBatch { return }
 
             var result = record.wasUseful ? MessageTrail.Result.useful : .redundant
             if case .dropped(let reason) = record.fate {
                 // A dropped message ends early even on a slow link, where it should leave no trail.
                 guard isFast(from: record.source, to: record.destination, times) else { return }
-                result = reason == .cut ? .stopped : .lost
+                result = reason == .cut ? .blockedByCut : .lost
             }
             trails.append(
                 MessageTrail(
                     source: record.source, destination: record.destination,
                     kind: record.content.kind, result: result,
-                    hasFocus: focus.map(record.content.carries) ?? false))
+                    carriesFocusedValue: focus.map(record.content.carries) ?? false))
         }
         return trails
     }
@@ -143,7 +143,7 @@ extension WatchedRun {
         }
         let repaired = log.useful.filter { repair in
             let isRecent = now - repair.endedAt < times.repairLife
-            let wasTooQuick = repair.endedAt - repair.sentAt < times.frame
+            let wasTooQuick = repair.endedAt - repair.sentAt < times.frameDuration
             return isRecent && wasTooQuick && broughtLateValue(repair)
         }
 
@@ -152,14 +152,14 @@ extension WatchedRun {
                 source: repair.source, destination: repair.destination, kind: .repair,
                 result: result, repairedCount: repair.newValueCount)
         }
-        return stopped.reversed().map { trail(of: $0, .stopped) }
+        return stopped.reversed().map { trail(of: $0, .blockedByCut) }
             + repaired.reversed().map { trail(of: $0, .repaired) }
     }
 
     /// Returns true if a fault had delayed the oldest of the values that `repair` brought.
     private func broughtLateValue(_ repair: RepairLog.Entry) -> Bool {
         guard let value = repair.oldestNewValue,
-            let lateNodes = cluster.measurements.deliveryLog?.lateNodes(of: value)
+            let lateNodes = cluster.measurements.lateDeliveryLog?.lateNodes(of: value)
         else { return false }
         return lateNodes.contains(repair.destination)
     }
@@ -170,6 +170,6 @@ extension WatchedRun {
     /// link. On a slow link, its trail would stand out among messages that are seen in flight. So a
     /// dropped message gets a trail only on a fast link.
     private func isFast(from source: NodeID, to destination: NodeID, _ times: TrailTimes) -> Bool {
-        currentScenario.network.latency(from: source, to: destination).mean < times.frame
+        currentScenario.network.latency(from: source, to: destination).mean < times.frameDuration
     }
 }

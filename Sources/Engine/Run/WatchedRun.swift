@@ -68,14 +68,14 @@ public struct WatchedRun: Sendable {
 
     /// Replaces the run's recording of real nodes with `recording`, a later state of it that may
     /// have more events. Does nothing in a simulation.
-    mutating func learn(of recording: Recording) {
+    mutating func updateRecording(of recording: Recording) {
         guard var recorded = cluster as? RecordedCluster else { return }
         recorded.recording = recording
         cluster = recorded
     }
 
     /// The same moment without the recorded events of real nodes, so that their memory can be
-    /// freed. Call `learn(of:)` before running it further.
+    /// freed. Call `updateRecording(of:)` before running it further.
     var withoutRecording: WatchedRun {
         guard var recorded = cluster as? RecordedCluster else { return self }
         recorded.recording.forget(before: .max)
@@ -148,7 +148,7 @@ public struct WatchedRun: Sendable {
     public var report: RunReport {
         // A mistake in a protocol file ends the run before its time. The report must call such a
         // run partial, which it does for any phase but `.finished`.
-        let hasFailed = failure != nil
+        let hasFailed = protocolFailure != nil
         let phase = hasFailed ? .operating : phase
         var report = RunReport(on: measurements, of: scenario, digest: digest, at: now, in: phase)
         let states = cluster.valueStates
@@ -178,7 +178,9 @@ public struct WatchedRun: Sendable {
     // MARK: Protocol files
 
     /// The mistake in a protocol file that has ended the run.
-    package var failure: ProtocolFailure? { (cluster as? SimulatedCluster)?.simulation.failure }
+    package var protocolFailure: ProtocolFailure? {
+        (cluster as? SimulatedCluster)?.simulation.protocolFailure
+    }
 
     /// The numbers and marks of a protocol file so far; nil if there are none.
     package var recordedCurves: RecordedCurves? {
@@ -191,7 +193,7 @@ public struct WatchedRun: Sendable {
     /// The latest lines that a protocol file has printed, oldest first, each with the number of the
     /// event in the `journal` that follows it.
     package var printedLines: [(number: Int, line: NodeLogLine)] {
-        let printed = cluster.watchLog.printed
+        let printed = cluster.watchLog.printedLines
         return (0..<printed.count).reversed().map { printed[age: $0] }
     }
 }

@@ -55,7 +55,7 @@ extension Fault: CustomStringConvertible {
     /// text is then `kill 30%`, and does not list the nodes that the seed has chosen.
     package func text(with share: FaultShare?) -> String {
         // The nodes or links with the percentage, such as `30%` or `30%|n3`; nil without a share.
-        let typedTarget = share?.place(in: links)
+        let typedTarget = share?.targetText(in: links)
         return switch self {
         case .partition(let kind): "partition \(kind.rawValue)"
         case .cut(let links): "cut \(typedTarget ?? links.description)"

@@ -51,7 +51,7 @@ package enum GossipSubKeys {
     package static let silentNodes = SettingKey<Double>("silent-nodes", default: 0)
 
     /// All settings with their defaults, as a new GossipSub rule stores them.
-    static let defaults: [DisseminationRule.OwnSetting] = [
+    static let defaults: [DisseminationRule.RuleSpecificSetting] = [
         d.setting(), dLow.setting(), dHigh.setting(), dOut.setting(), dLazy.setting(),
         gossipFactor.setting(), heartbeatInterval.setting(), mcacheLen.setting(),
         mcacheGossip.setting(), pruneBackoff.setting(), idontwant.setting(),

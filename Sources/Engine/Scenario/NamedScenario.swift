@@ -217,7 +217,7 @@ extension Scenario {
     /// exchanges, or between a node's attempts to rejoin the cluster, whichever is longer.
     package var recoveryForExchanges: TimeSpan {
         let usual = Scenario().recovery
-        guard broadcastProtocol.traits.sending.missesNodes else { return usual }
+        guard broadcastProtocol.traits.sending.mayMissNodesWithoutFaults else { return usual }
 
         let exchange = broadcastProtocol.exchangeInterval(nodeCount: nodeCount) ?? .zero
         return usual + max(exchange, membership.rejoinInterval ?? .zero)

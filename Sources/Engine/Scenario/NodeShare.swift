@@ -62,7 +62,7 @@ package struct FaultShare: Hashable, Sendable {
 
     /// Returns `links` as text with the percentage in place of its nodes, such as `n3>20%`. For a
     /// fault of nodes, `links` is nil, and the text is the percentage alone.
-    package func place(in links: LinkGroup?) -> String {
+    package func targetText(in links: LinkGroup?) -> String {
         guard let links else { return "\(share)" }
 
         let separator = links.isMutual ? "|" : ">"

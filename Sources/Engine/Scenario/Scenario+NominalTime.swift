@@ -18,7 +18,7 @@ extension Scenario {
     /// `hops` is the length of the value's path. If it is nil, as for a quantile, which has no
     /// path, the nearest whole number of hops is assumed. That guess can be wrong on a long path,
     /// whose jitter adds up to a whole hop, so pass `hops` if it is known.
-    package func nominalTime(_ measured: TimeSpan, hops: Int? = nil) -> TimeSpan {
+    package func timeWithoutJitter(_ measured: TimeSpan, hops: Int? = nil) -> TimeSpan {
         guard let latency = uniformHopTime else { return measured }
 
         let hopCount: Int64

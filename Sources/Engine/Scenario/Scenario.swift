@@ -67,7 +67,7 @@ public struct Scenario: Hashable, Sendable {
 
     /// The planned length of the run: up to the script's end if it has one, and otherwise up to the
     /// final reads; nil if the run has no end. A run may finish earlier.
-    package var length: TimeSpan? {
+    package var plannedDuration: TimeSpan? {
         if let end = script?.end { return end.sinceStart }
         guard let timeLimit = workload.timeLimit else { return nil }
         return timeLimit + recovery
@@ -75,7 +75,7 @@ public struct Scenario: Hashable, Sendable {
 
     /// True if only the nodes that are live (not crashed) at the end must have the value. In any
     /// other run, all nodes restart before the final reads.
-    package var judgesLiveNodes: Bool { endsAtConvergence && !workload.hasLegacyConvergence }
+    package var convergesOnLiveNodes: Bool { endsAtConvergence && !workload.hasLegacyConvergence }
 
     /// True if there are scheduled or random faults.
     package var hasFaults: Bool { !faults.isEmpty || !nemesis.families.isEmpty }

@@ -29,7 +29,7 @@ package struct Script: Hashable, Sendable {
     package var end: Instant?
     /// The number of events after which the run stops, even if more are due at its `end`; nil to
     /// run them all. A stored session may have ended between two events of one instant.
-    package var lastEventCount: Int?
+    package var eventCountAtEnd: Int?
     /// The time after which the run may treat the faults of commands as permanent; nil if the
     /// script allows no such time.
     ///
@@ -44,24 +44,24 @@ package struct Script: Hashable, Sendable {
     ///
     /// A replay must follow the original run in this. `RunFile` therefore sets nil when it loads a
     /// session that did not treat its faults as permanent.
-    package var finalCommandTime: Instant?
+    package var faultsPermanentAfter: Instant?
 
     package init(_ text: String, lines: [String] = [], steps: [Step], end: Instant?) {
         self.text = text
         self.lines = lines
         self.steps = steps
         self.end = end
-        finalCommandTime = end == nil ? steps.last?.instant : nil
+        faultsPermanentAfter = end == nil ? steps.last?.instant : nil
     }
 
     /// True if the seed chooses the nodes or links of a command.
     package var dependsOnSeed: Bool { steps.contains(where: \.command.dependsOnSeed) }
 
-    /// The last instant whose events all run; nil if there is no `end`. With a `lastEventCount`,
+    /// The last instant whose events all run; nil if there is no `end`. With a `eventCountAtEnd`,
     /// only some of the events at `end` may run, so this is the instant before it.
     var lastWholeInstant: Instant? {
         guard let end else { return nil }
-        return lastEventCount == nil ? end : end - .microseconds(1)
+        return eventCountAtEnd == nil ? end : end - .microseconds(1)
     }
 
     package static func == (left: Self, right: Self) -> Bool { left.text == right.text }
@@ -94,12 +94,12 @@ extension Scenario {
     /// True if the script starts faults, and the run may treat them as permanent after the last
     /// command.
     ///
-    /// This is false unless the run `judgesLiveNodes`. Such a run broadcasts one value, and ignores
+    /// This is false unless the run `convergesOnLiveNodes`. Such a run broadcasts one value, and ignores
     /// the nodes that are down. It can end once each other node has the value or can never get it.
     /// After `kill 30%@0s`, it need not wait for a restart.
-    package var hasFinalScriptedFaults: Bool {
-        guard judgesLiveNodes, let script else { return false }
-        let isLastCommandKnown = script.finalCommandTime != nil
+    package var hasPermanentScriptedFaults: Bool {
+        guard convergesOnLiveNodes, let script else { return false }
+        let isLastCommandKnown = script.faultsPermanentAfter != nil
         return isLastCommandKnown && script.steps.contains(where: \.command.isFault)
     }
 
@@ -113,7 +113,7 @@ extension Scenario {
         }
         // The variant may have other events, so the original's count of events does not apply to
         // it.
-        variant?.lastEventCount = nil
+        variant?.eventCountAtEnd = nil
         return variant
     }
 }
@@ -121,7 +121,7 @@ extension Scenario {
 /// The record of how one run followed its script. It is empty if the scenario has no script.
 package struct ScriptResult: Sendable {
     /// Entry i is the number of events before command i. Commands not given have no entry.
-    package var eventCounts: [Int] = []
+    package var eventCountsAtCommands: [Int] = []
     /// True if the script's end stopped the run before it was over.
     package var endsEarly = false
     /// The commands that had no effect, because the message that they name was never sent.

@@ -9,7 +9,7 @@
 package enum ScriptCommand: Hashable, Sendable {
     /// A command that is the same in every run.
     case fixed(LiveCommand)
-    /// The broadcast at the scenario's `usualOrigin`, with which a run without a time limit begins.
+    /// The broadcast at the scenario's `defaultOrigin`, with which a run without a time limit begins.
     case firstBroadcast
     /// Adds or removes a link of a random topology. The seed decides whether the topology has that
     /// link, so the resulting topology must be computed for each run.
@@ -39,7 +39,7 @@ package enum ScriptCommand: Hashable, Sendable {
             return [command]
 
         case .firstBroadcast:
-            return [.broadcast(at: scenario.usualOrigin)]
+            return [.broadcast(at: scenario.defaultOrigin)]
 
         case .edit(let edit):
             let edited = scenario.overlay.editing(edit, nodeCount: nodeCount)
@@ -103,7 +103,7 @@ extension Scenario {
     /// If the protocol gossips in rounds, a node that crashes at time zero could never send the
     /// value. If a scheduled fault names the middle node for such a crash, the origin is the next
     /// node by number that no such fault names.
-    package var usualOrigin: NodeID {
+    package var defaultOrigin: NodeID {
         var crashing = NodeSet()
         for scheduled in crashesBeforeFirstRound {
             guard case .kill(.nodes(let group)) = scheduled.fault else { continue }
@@ -115,7 +115,7 @@ extension Scenario {
         return candidates.first { !crashing.contains($0) } ?? NodeID(middle)
     }
 
-    /// True if the `usualOrigin` depends on the seed, because a percentage of the nodes crashes.
+    /// True if the `defaultOrigin` depends on the seed, because a percentage of the nodes crashes.
     package var hasRandomOrigin: Bool { crashesBeforeFirstRound.contains { $0.share != nil } }
 
     /// The crashes that are scheduled for time zero; none unless the protocol gossips in rounds.

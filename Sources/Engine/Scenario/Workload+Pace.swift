@@ -6,7 +6,7 @@ extension Workload {
     /// The schedule of such clients.
     package enum Pace: Hashable, Sendable {
         /// One value at a time, with this pause after it has reached every node.
-        case rest(TimeSpan)
+        case pauseAfterSpread(TimeSpan)
         /// Values at this fixed interval.
         case interval(TimeSpan)
     }
@@ -16,30 +16,31 @@ extension Workload {
     /// next value begins.
     private static let longestStreamInterval = TimeSpan.milliseconds(200)
 
-    /// The schedule, which is stored in `rest` and `valueInterval`; nil for requests at random
+    /// The schedule, which is stored in `pauseAfterSpread` and `valueInterval`; nil for requests at random
     /// times.
     package var pace: Pace? {
         get {
             if let valueInterval { return .interval(valueInterval) }
-            if let rest { return .rest(rest) }
+            if let pauseAfterSpread { return .pauseAfterSpread(pauseAfterSpread) }
             return nil
         }
         set {
-            rest = if case .rest(let pause)? = newValue { pause } else { nil }
+            pauseAfterSpread =
+                if case .pauseAfterSpread(let pause)? = newValue { pause } else { nil }
             valueInterval = if case .interval(let gap)? = newValue { gap } else { nil }
         }
     }
 
     /// True if clients broadcast at a fixed interval that is too short to watch each value.
-    package var isStream: Bool {
+    package var isRapidlyPaced: Bool {
         guard rate > 0, let valueInterval else { return false }
         return valueInterval <= Self.longestStreamInterval
     }
 
     /// True if clients broadcast at a fixed interval that is long enough to watch each value.
-    package var hasSeparateValues: Bool { valueInterval != nil && !isStream }
+    package var hasSlowFixedInterval: Bool { valueInterval != nil && !isRapidlyPaced }
 
-    /// True if values may overlap, because they come at random times (`isConcurrent`) or in a
+    /// True if values may overlap, because they come at random times (`sendsAtRandomTimes`) or in a
     /// stream.
-    package var isUnderLoad: Bool { isConcurrent || isStream }
+    package var mayOverlapValues: Bool { sendsAtRandomTimes || isRapidlyPaced }
 }

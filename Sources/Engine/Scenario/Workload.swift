@@ -29,9 +29,9 @@ public struct Workload: Hashable, Sendable {
     /// If set, clients broadcast one value at a time and never read. The rate is then ignored,
     /// except that clients stay silent while it is 0. If the nodes send their values in batches,
     /// clients send several values at a time to one node, so that there is something to batch.
-    package var rest: TimeSpan?
+    package var pauseAfterSpread: TimeSpan?
     /// The time from one broadcast to the next, each at a random running node; nil for requests at
-    /// random times. Clients then never read, and the rate is ignored as with `rest`.
+    /// random times. Clients then never read, and the rate is ignored as with `pauseAfterSpread`.
     package var valueInterval: TimeSpan?
     /// The time before the first operation, in which the protocol can settle.
     package var warmUp = TimeSpan.zero
@@ -48,10 +48,10 @@ public struct Workload: Hashable, Sendable {
     public var hasFinalReads = true
 
     /// True if clients send requests at the rate, without waiting for earlier values to spread.
-    package var isConcurrent: Bool { rate > 0 && !isPaced && !isUntilConverged }
+    package var sendsAtRandomTimes: Bool { rate > 0 && !isPaced && !isUntilConverged }
 
-    /// True if clients broadcast by a schedule (`rest` or `valueInterval`), and not at the rate.
-    package var isPaced: Bool { rest != nil || valueInterval != nil }
+    /// True if clients broadcast by a schedule (`pauseAfterSpread` or `valueInterval`), and not at the rate.
+    package var isPaced: Bool { pauseAfterSpread != nil || valueInterval != nil }
 
     /// The approximate number of values that clients broadcast per second. Without a
     /// `valueInterval`, it assumes the default `requests`, half of which are reads.

@@ -1,4 +1,4 @@
-/// The search for the coming events of a protocol file (a protocol written in Python). `Lookahead`
+/// The search for the coming events of a protocol file (a protocol written in Python). `ClusterLookahead`
 /// sends the events that are found to Python together, in a single round trip.
 ///
 /// The search is a *dry run*: a copy of the cluster lists its events, but calls no handlers, and so
@@ -16,7 +16,7 @@ extension SimulatedCluster {
     /// Returns the certain events up to `limit`.
     ///
     /// On Maelstrom's network, the caller must make sure that every node's `Inbox` is *busy*, that
-    /// is, waiting to deliver a message. `Lookahead.requestAttempt` tests this.
+    /// is, waiting to deliver a message. `ClusterLookahead.requestPrefetchIfDue` tests this.
     ///
     /// The reason is that all inboxes draw small delays from one random stream. A busy inbox merely
     /// queues a new message, but an idle inbox draws a delay at once. The dry run omits the
@@ -35,8 +35,9 @@ extension SimulatedCluster {
         while eventCountAfter.count < count, future.step(until: min(limit, start + span)) {
             // A new phase, a fault or the end of a round may change any node, so stop there.
             guard future.simulation.phase == phase,
-                future.simulation.effort.faultCount == simulation.effort.faultCount,
-                future.simulation.effort.roundCount == simulation.effort.roundCount
+                future.simulation.workCounts.faultChangeCount
+                    == simulation.workCounts.faultChangeCount,
+                future.simulation.workCounts.roundCount == simulation.workCounts.roundCount
             else { break }
 
             // One step may have listed any number of events.
@@ -49,7 +50,7 @@ extension SimulatedCluster {
             // inbox of the node that has just acted, so test that inbox. The other kind of network,
             // the ideal one, has no inboxes.
             let node = future.simulation.actingNode
-            if !simulation.isIdeal, !future.simulation.inboxes[node.index].isBusy { break }
+            if !simulation.isNetworkIdeal, !future.simulation.inboxes[node.index].isBusy { break }
         }
 
         let events = (future.simulation.expectedEvents ?? []).prefix(eventCountAfter.count)

@@ -16,7 +16,7 @@ struct SimulatedCluster: Sendable {
     private(set) var nodes: SimulatedNodes
     private let scriptedCommands: [ScriptedCommand]
     /// The course of the script so far. Each command that is given appends one entry to
-    /// `eventCounts`, so the length of that list is the number of commands given.
+    /// `eventCountsAtCommands`, so the length of that list is the number of commands given.
     private var scriptProgress = ScriptResult()
     /// The time of the script's next command, or of its end; `.distantFuture` if there is neither.
     private var nextCommandTime = Instant.distantFuture
@@ -35,14 +35,14 @@ struct SimulatedCluster: Sendable {
     /// Starts the record of late deliveries, those that a fault has delayed. The cluster must be
     /// observed, and at its start.
     mutating func recordLateDeliveries() {
-        let nodeCount = simulation.scenario.nodeCount
-        simulation.measurements.deliveryLog = DeliveryLog(nodeCount: nodeCount)
+        let nodeCount = simulation.initialScenario.nodeCount
+        simulation.measurements.lateDeliveryLog = LateDeliveryLog(nodeCount: nodeCount)
 
         // The log judges whether a delivery is late. The measurements keep a list of latencies for
         // each value, from its acceptance on, and discard it at the first late delivery. `init` may
         // already have broadcast a value, so begin its list here.
         for spread in simulation.measurements.ledger.incompleteSpreads() {
-            simulation.measurements.undisturbedLatencies.begin(spread.value, nodeCount: nodeCount)
+            simulation.measurements.timelyLatencyBuffer.begin(spread.value, nodeCount: nodeCount)
         }
     }
 
@@ -53,31 +53,32 @@ struct SimulatedCluster: Sendable {
     /// The course of the script so far, with the commands that still wait for their messages.
     var scriptResult: ScriptResult {
         var result = scriptProgress
-        result.unusedCommands = simulation.pendingCommands
+        result.unusedCommands = simulation.pendingMessageCommands
         return result
     }
 
     /// The approximate size of the nodes' protocol state and of the messages in flight, in bytes.
     var protocolBytes: Int {
         let kept = nodes.all.reduce(0) { $0 + $1.estimatedBytes }
-        let stored = simulation.stores.reduce(0) { $0 + $1.estimatedBytes }
+        let stored = simulation.durableStores.reduce(0) { $0 + $1.estimatedBytes }
         let queued = simulation.inboxes.reduce(simulation.queue.estimatedBytes) {
             $0 + $1.estimatedBytes
         }
         return kept + stored + queued + simulation.relayBatches.estimatedBytes
-            + simulation.messages.estimatedBytes + simulation.watchLog.uplinks.estimatedBytes
-            + simulation.outages.waiting.bufferBytes
+            + simulation.messageStore.estimatedBytes + simulation.watchLog.uplinks.estimatedBytes
+            + simulation.outages.heldForPausedNodes.bufferBytes
     }
 
     /// A number that grows with the work, and is cheap enough to read after each event. The getter
     /// is mutating, because an unoptimized build would otherwise copy the simulation.
-    var activity: Int {
+    var roughWorkCount: Int {
         mutating get {
             // A fault or the end of a round may visit all nodes, so it counts as many events.
-            let sweepCount = simulation.effort.faultCount + simulation.effort.roundCount
+            let sweepCount =
+                simulation.workCounts.faultChangeCount + simulation.workCounts.roundCount
             let eventsPerSweep = 256
             // A message that lists many values costs more than a message with one.
-            let itemsInMessages = simulation.effort.listedCount
+            let itemsInMessages = simulation.workCounts.listItemCount
             return simulation.eventCount + simulation.messageCount + itemsInMessages
                 + eventsPerSweep * sweepCount
         }
@@ -103,7 +104,7 @@ struct SimulatedCluster: Sendable {
 
         while true {
             // `convergence` holds the protocol's monitor, and the time of its next sample.
-            let nextSample = simulation.convergence.nextSample
+            let nextSample = simulation.convergence.nextSampleTime
             if simulation.step(until: min(limit, min(nextCommandTime, nextSample)), &nodes) {
                 break
             }
@@ -120,7 +121,7 @@ struct SimulatedCluster: Sendable {
             guard nextSample < limit else { return false }
             // With neither a limit nor another event, the samples would go on for ever.
             guard limit < .distantFuture || nextInstant != nil else { return false }
-            simulation.takeSample(of: nodes)
+            simulation.takeMonitorSample(of: nodes)
         }
 
         if simulation.phase == .finished { stopNodes() }
@@ -135,14 +136,14 @@ struct SimulatedCluster: Sendable {
         // 1. A protocol file looks ahead. This loop handles all due events.
         //    An observed run skips this, because on the dashboard a command may come at any time.
         if !simulation.isObserved,
-            let runner = simulation.current.broadcastProtocol.traits.file?.runner
+            let runner = simulation.currentScenario.broadcastProtocol.traits.file?.runner
         {
             runWithLookahead(by: runner, until: instant)
         }
 
         // 2. The cluster's own `step` also takes samples and gives commands. Use it until no sample
         //    is due before `instant`, and the script has neither a command nor its end left.
-        while simulation.convergence.nextSample < instant || nextCommandTime < .distantFuture {
+        while simulation.convergence.nextSampleTime < instant || nextCommandTime < .distantFuture {
             guard step(until: instant) else { break }
         }
 
@@ -179,15 +180,15 @@ struct SimulatedCluster: Sendable {
     mutating func takeTrace() -> [TimedEvent] { simulation.takeTrace() }
 
     /// Passes the buffered events to `receiver`, without allocating a new array.
-    mutating func handOver(to receiver: (RunEvent, Instant) -> Void) {
-        guard !simulation.events.isEmpty else { return }
-        for next in simulation.events { receiver(next.event, next.instant) }
-        simulation.events.removeAll(keepingCapacity: true)
+    mutating func drainTrace(to receiver: (RunEvent, Instant) -> Void) {
+        guard !simulation.bufferedTrace.isEmpty else { return }
+        for next in simulation.bufferedTrace { receiver(next.event, next.instant) }
+        simulation.bufferedTrace.removeAll(keepingCapacity: true)
     }
 
     /// Does the same as `run(until:)`, and gives the trace to `receiver` step by step.
     mutating func run(until instant: Instant, _ receiver: (RunEvent, Instant) -> Void) {
-        repeat { handOver(to: receiver) } while step(until: instant)
+        repeat { drainTrace(to: receiver) } while step(until: instant)
         moveClock(to: instant)
     }
 
@@ -199,19 +200,20 @@ struct SimulatedCluster: Sendable {
     /// The script's `lastWholeInstant` is the last instant whose events all belong to the run. That
     /// is normally its `end`. For the exception, see `stopAtEnd(of:)` below.
     private mutating func scheduleNextCommand() {
-        let givenCount = scriptProgress.eventCounts.count
+        let givenCount = scriptProgress.eventCountsAtCommands.count
         let next = scriptedCommands.dropFirst(givenCount).first?.instant
-        nextCommandTime = next ?? simulation.scenario.script?.lastWholeInstant ?? .distantFuture
+        nextCommandTime =
+            next ?? simulation.initialScenario.script?.lastWholeInstant ?? .distantFuture
     }
 
     /// Gives the script's next command, or stops the run at its end.
     private mutating func followScript() {
-        guard let script = simulation.scenario.script else { return }
+        guard let script = simulation.initialScenario.script else { return }
         moveClock(to: nextCommandTime)
 
-        let givenCount = scriptProgress.eventCounts.count
+        let givenCount = scriptProgress.eventCountsAtCommands.count
         if givenCount < scriptedCommands.count {
-            scriptProgress.eventCounts.append(eventCount)
+            scriptProgress.eventCountsAtCommands.append(eventCount)
             apply(scriptedCommands[givenCount].command)
             scheduleNextCommand()
         } else {
@@ -225,10 +227,10 @@ struct SimulatedCluster: Sendable {
     /// five events at 3 s. This method is then called at 2.999999 s, the `lastWholeInstant`, and
     /// runs just those two events.
     private mutating func stopAtEnd(of script: Script) {
-        // Only a stored session has a `lastEventCount`. `run` calls `step`, and `step` calls this
+        // Only a stored session has a `eventCountAtEnd`. `run` calls `step`, and `step` calls this
         // method whenever the script's end is due. So clear `nextCommandTime` first, to avoid an
         // endless recursion.
-        if let end = script.end, let lastEventCount = script.lastEventCount {
+        if let end = script.end, let lastEventCount = script.eventCountAtEnd {
             nextCommandTime = .distantFuture
             run(to: end, eventCount: lastEventCount)
         }
@@ -272,7 +274,7 @@ struct SimulatedCluster: Sendable {
 
     /// Tells the nodes of a protocol file that the run is over. A second call does nothing.
     mutating func stopNodes() {
-        guard simulation.current.broadcastProtocol.traits.file != nil else { return }
+        guard simulation.currentScenario.broadcastProtocol.traits.file != nil else { return }
         for index in nodes.all.indices where simulation.outages.states[index] != .down {
             simulation.actingNode = NodeID(index)
             nodes.stop(NodeID(index), on: &simulation)
@@ -289,14 +291,14 @@ extension SimulatedCluster {
     mutating func stopMeasuring() { simulation.stopMeasuring() }
 
     /// Stops the cluster's own requests, apart from the final reads.
-    mutating func dismissClients() {
+    mutating func stopClientRequests() {
         // A request can come from three sources: the schedule of values that are sent one at a time
         // (`pacer`), the next queued request, and a request that waits for a free client.
         simulation.pacer = nil
-        simulation.nextOperation = nil
+        simulation.nextOperationTime = nil
         simulation.isOperationOverdue = false
         // Commands that wait to drop, delay or duplicate a message are meant for the live run.
-        simulation.pendingCommands = []
+        simulation.pendingMessageCommands = []
     }
 
     /// Sends a request of another run now, unless this run is over or has sent that value itself.

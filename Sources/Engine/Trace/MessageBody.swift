@@ -9,13 +9,13 @@ package struct MessageBody: Hashable, Sendable {
     package let isTruncated: Bool
     /// A summary for display, such as `write "n" 3`; nil if the message's type and the values that
     /// it carries are enough to describe it.
-    package var words: String?
+    package var shortDescription: String?
 
     /// Creates a body from the compact JSON text of an object.
     package init(_ text: [UInt8], words: String? = nil) {
         isTruncated = text.count > Self.maxLength
         bytes = isTruncated ? Array(text.prefix(Self.maxLength)) : text
-        self.words = words
+        self.shortDescription = words
     }
 
     /// The number of bytes that are kept.

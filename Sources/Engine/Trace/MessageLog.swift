@@ -71,7 +71,7 @@ package struct MessageLog: Sendable {
 
         messages.append(
             MessageRecord(
-                event: eventNumber, kind: .message(message.number), source: message.source,
+                eventNumber: eventNumber, kind: .message(message.number), source: message.source,
                 destination: message.destination, content: message.content, sentAt: message.sentAt))
     }
 
@@ -128,7 +128,8 @@ package struct MessageLog: Sendable {
 
         clientMessages.append(
             MessageRecord(
-                event: eventNumber, kind: kind, source: operation.node, destination: operation.node,
+                eventNumber: eventNumber, kind: kind, source: operation.node,
+                destination: operation.node,
                 content: content, sentAt: instant, fate: fate, endedAt: instant,
                 copiesInFlight: 0))
     }
@@ -157,7 +158,7 @@ package struct MessageLog: Sendable {
             switch effect {
             case .drop: record.isDroppedByCommand = true
             case .delay(let span):
-                record.delay = record.delay + span
+                record.commandedDelay = record.commandedDelay + span
                 // If the message was waiting at a paused node, it is now travelling again.
                 record.waitingSince = nil
             // The `duplicated` event counts the copy.
@@ -181,7 +182,7 @@ package struct MessageLog: Sendable {
         var found: [MessageRecord] = []
         for pages in [messages, clientMessages] {
             var takenCount = 0
-            var index = pages.firstNumber { $0.event >= start }
+            var index = pages.firstNumber { $0.eventNumber >= start }
             while index < pages.end, takenCount < count {
                 if isMatch(pages[index]) {
                     found.append(pages[index])
@@ -190,7 +191,7 @@ package struct MessageLog: Sendable {
                 index += 1
             }
         }
-        return Array(found.sorted { $0.event < $1.event }.prefix(count))
+        return Array(found.sorted { $0.eventNumber < $1.eventNumber }.prefix(count))
     }
 
     /// Returns the last `count` matching messages whose event numbers are below `end`, oldest
@@ -204,7 +205,7 @@ package struct MessageLog: Sendable {
         for pages in [messages, clientMessages] {
             var takenCount = 0
             let first = pages.firstNumber { $0.sentAt >= instant }
-            var index = pages.firstNumber { $0.event >= end } - 1
+            var index = pages.firstNumber { $0.eventNumber >= end } - 1
             while index >= first, takenCount < count {
                 if isMatch(pages[index]) {
                     found.append(pages[index])
@@ -213,7 +214,7 @@ package struct MessageLog: Sendable {
                 index -= 1
             }
         }
-        return Array(found.sorted { $0.event < $1.event }.suffix(count))
+        return Array(found.sorted { $0.eventNumber < $1.eventNumber }.suffix(count))
     }
 
     /// Calls `body` with the last `count` messages between nodes that were sent at `instant` or
@@ -228,18 +229,18 @@ package struct MessageLog: Sendable {
     func firstEvent(since instant: Instant) -> Int {
         func firstEvent(in pages: MessageRecordPages) -> Int {
             let index = pages.firstNumber { $0.sentAt >= instant }
-            return index < pages.end ? pages[index].event : .max
+            return index < pages.end ? pages[index].eventNumber : .max
         }
         return min(firstEvent(in: messages), firstEvent(in: clientMessages))
     }
 
     /// The event number at which the log becomes complete: the messages of this event and of all
     /// later events are still kept. It is 0 if no message has been discarded.
-    var firstCompleteEvent: Int {
+    var firstFullyKeptEvent: Int {
         func firstCompleteEvent(in pages: MessageRecordPages) -> Int {
             let isTruncated = pages.start > 0
             let hasRecords = pages.start < pages.end
-            return isTruncated && hasRecords ? pages[pages.start].event : 0
+            return isTruncated && hasRecords ? pages[pages.start].eventNumber : 0
         }
         return max(firstCompleteEvent(in: messages), firstCompleteEvent(in: clientMessages))
     }

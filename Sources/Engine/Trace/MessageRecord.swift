@@ -27,7 +27,7 @@ package struct MessageRecord: Hashable, Sendable {
     }
 
     /// The number of the event that sent the message. It orders all messages of a run.
-    package let event: Int
+    package let eventNumber: Int
     package let kind: Kind
     /// The sender and the receiver. For a client's request or reply, both are the client's node.
     package let source: NodeID
@@ -43,7 +43,7 @@ package struct MessageRecord: Hashable, Sendable {
     /// The time spent in its sender's outgoing connection; zero without a bandwidth limit.
     package internal(set) var transmission = Transmission()
     /// The delay that the user's commands have added.
-    package internal(set) var delay = TimeSpan.zero
+    package internal(set) var commandedDelay = TimeSpan.zero
     /// The number of times that the message was duplicated.
     package internal(set) var duplicateCount: Int32 = 0
     /// The number of copies that are still in flight, including the original.

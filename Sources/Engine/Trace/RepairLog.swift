@@ -46,7 +46,7 @@ struct RepairLog: Sendable {
     }
 
     /// Records that a cut has stopped a message; ignored unless it is a repair.
-    mutating func recordStop(of message: Message, at instant: Instant) {
+    mutating func recordStopByCut(of message: Message, at instant: Instant) {
         guard message.content.isRepair else { return }
         if stopped.count == Self.capacity { stopped.removeFirst() }
         stopped.append(Entry(message, endedAt: instant))

@@ -61,7 +61,7 @@ extension TraceDigest: TraceEventWriter {
             fold(network.latency.meanMilliseconds)
             fold(network.loss.bitPattern)
         case .rate(let rate): fold(rate.bitPattern)
-        case .pace(.rest(let pause)): fold("rest \(pause.microseconds)")
+        case .pace(.pauseAfterSpread(let pause)): fold("rest \(pause.microseconds)")
         case .pace(.interval(let gap)): fold("value-interval \(gap.microseconds)")
         // The nemesis injects random faults of some families, at an interval.
         case .nemesis(let nemesis):

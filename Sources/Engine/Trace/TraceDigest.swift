@@ -119,7 +119,7 @@ struct TraceDigest: Hashable, Sendable {
     /// Adds a protocol's own data in a message, such as an offer that names some values.
     private mutating func foldControl(_ controlMessage: ControlMessage) {
         fold(controlMessage.verb)
-        for value in controlMessage.named { fold(value.index) }
+        for value in controlMessage.namedValues { fold(value.index) }
         for number in controlMessage.numbers { fold(number) }
         if !controlMessage.data.isEmpty { fold(controlMessage.dataText) }
     }

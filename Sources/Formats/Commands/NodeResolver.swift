@@ -34,7 +34,7 @@ package struct NodeResolver: Sendable {
     package init(_ scenario: Scenario) {
         let (names, shown) = (scenario.overlay.names, scenario.overlay.nodeNames.list)
         self.init(
-            nodeCount: scenario.nodeCount, groups: scenario.network.latencyMap?.division,
+            nodeCount: scenario.nodeCount, groups: scenario.network.latencyMap?.namedGroups,
             names: names.isEmpty ? shown : names, shown: shown)
         seed = scenario.seed
     }
@@ -42,7 +42,7 @@ package struct NodeResolver: Sendable {
     /// Creates the resolver for real nodes, which have their own `names`, in a run of `scenario`.
     package init(_ scenario: Scenario, realNodes names: NodeNames) {
         self.init(
-            nodeCount: scenario.nodeCount, groups: scenario.network.latencyMap?.division,
+            nodeCount: scenario.nodeCount, groups: scenario.network.latencyMap?.namedGroups,
             names: names.list, shown: names.list)
         (prefersNames, seed) = (true, scenario.seed)
     }

@@ -70,7 +70,7 @@ package struct LegacyModel: Sendable, Equatable {
         LegacyModel(
             subject: "a hub without anti-entropy", effect: .noAntiEntropy,
             lastRelease: ReleaseNumber(0, 10),
-            affects: { $0.scenario.broadcastProtocol.traits.recovery.isBuiltIn }),
+            affects: { $0.scenario.broadcastProtocol.traits.recovery.hasBuiltInFullRepair }),
         LegacyModel(
             subject: "the commands of seed 42 in every run", effect: .commandsOfOneSeed(42),
             lastRelease: ReleaseNumber(0, 10), affects: { $0.scenario.script != nil }),

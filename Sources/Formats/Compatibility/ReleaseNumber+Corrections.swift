@@ -12,7 +12,7 @@ extension ReleaseNumber {
 
         let hasOutdatedScript =
             (self < ReleaseNumber(0, 12) && run.hasCorrectedScript)
-            || (self < ReleaseNumber(0, 13) && run.scenario.hasFinalScriptedFaults)
+            || (self < ReleaseNumber(0, 13) && run.scenario.hasPermanentScriptedFaults)
         return hasOutdatedScript ? "the effect of '--do' was \(ending)" : nil
     }
 

@@ -65,8 +65,8 @@ package enum GoalText {
             let values =
                 share == 1
                 ? "every value is" : "\(Int((share * 100).rounded())) % of the values are"
-            if metric == .untilAll(share) { return "\(values) at all nodes within \(time)" }
-            if metric == .untilNearlyAll(share) {
+            if metric == .timeToAllNodes(share) { return "\(values) at all nodes within \(time)" }
+            if metric == .timeToNearlyAllNodes(share) {
                 return "\(values) at 99 % of the nodes within \(time)"
             }
         }
@@ -75,7 +75,7 @@ package enum GoalText {
         case .messagesPerOperation, .bytesPerOperation: "at most \(limit.plain) \(metric.title)"
         case .rounds: "convergence within \(limit.plain) rounds"
         case .residue: "a value reaches at least \(percent.plain) % of the nodes"
-        case .detection: "95 % of the crashes are known to all within \(time)"
+        case .detectionTime: "95 % of the crashes are known to all within \(time)"
         case .falseDeaths where limit == 0: "no live node is declared dead"
         case .falseDeaths: "at most \(limit.plain) live nodes are declared dead in a run"
         default: nil

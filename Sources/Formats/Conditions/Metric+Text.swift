@@ -54,7 +54,7 @@ extension Metric {
     /// Returns the names of `metrics`, with one name for all kinds of messages.
     static func list(of metrics: [Metric]) -> String {
         let names = metrics.map { metric in
-            guard metric.path.starts(with: kindsPath) else { return metric.name }
+            guard metric.jsonPath.starts(with: kindsPath) else { return metric.name }
             return metric.unit == .bytes ? "KIND-bytes (such as ihave-bytes)" : "KIND-messages"
         }
         return names.reduce([]) { $0.last == $1 ? $0 : $0 + [$1] }.joined(separator: ", ")
@@ -106,7 +106,7 @@ extension Metric {
         guard value != .infinity else { return infinityText }
         guard unit != .real, abs(value) < 1e14 else { return value.significant() }
         let isWhole = isTime || unit == .bytes || unit == .count
-        return (value * scale).fixed(isWhole ? 0 : 2)
+        return (value * displayFactor).fixed(isWhole ? 0 : 2)
     }
 }
 

@@ -86,7 +86,7 @@ package struct Contenders: Hashable, Sendable {
             omissions.isEmpty
             ? nil : "a race uses only scenarios, without " + omissions.joined(separator: " and ")
         try Self.checkFairness(of: scenarios, called: words)
-        guard allowsNoTimeLimit || scenarios[0].length != nil else {
+        guard allowsNoTimeLimit || scenarios[0].plannedDuration != nil else {
             throw ValidationError(
                 "'\(words[0])' has no time limit, since the dashboard needs none: give one for "
                     + "both, outside of quotes, such as '--time-limit 20'.")
@@ -236,7 +236,9 @@ private struct ContenderReader {
         let base = try Scenario(storedIn: json, allowsNoTimeLimit: true)
         // The file replaces the preset.
         let options = common.filter { $0.name != "--preset" }
-        guard base.network.hasEqualLinks || !options.contains(where: { $0.name == "--latency" })
+        guard
+            base.network.hasSingleMeanLatency
+                || !options.contains(where: { $0.name == "--latency" })
         else {
             throw ValidationError(
                 "'--latency' contradicts the "

@@ -4,22 +4,23 @@ package import JSON
 extension ChallengeResult {
     /// The words after "passed" if these runs cannot show all that the challenge asks for.
     package var proviso: String? {
-        verdict == .passed && limits?.needsSecondRun == true ? "without partitions" : nil
+        overallVerdict == .passed && limits?.needsSecondRun == true ? "without partitions" : nil
     }
 
     /// The runs that have the same word as the verdict on all runs.
     private var agreeingVerdicts: [ChallengeVerdict] {
-        let word = verdict.word
+        let word = overallVerdict.word
         return verdicts.filter { $0.word == word }
     }
 
-    private var reasons: [String] { verdict.reasons(in: agreeingVerdicts) }
+    private var reasons: [String] { overallVerdict.reasons(in: agreeingVerdicts) }
 
     /// The verdict with its proviso or its reasons.
     package var statement: String {
-        var text = [verdict.text(with: reasons), proviso].compactMap(\.self).joined(separator: " ")
+        var text = [overallVerdict.text(with: reasons), proviso].compactMap(\.self).joined(
+            separator: " ")
         // Some protocols choose a longer recovery period, unless a challenge is named.
-        for case .recovery in verdict.gaps {
+        for case .recovery in overallVerdict.gaps {
             text += " (try --challenge \(name), without --recovery)"
         }
         return text
@@ -28,7 +29,7 @@ extension ChallengeResult {
     /// The `statement` and, for several runs, the number of runs for which it holds.
     package var text: String {
         guard verdicts.count > 1 else { return statement }
-        let verdict = verdict
+        let verdict = overallVerdict
         var text = statement
 
         let count = agreeingVerdicts.count
@@ -43,7 +44,7 @@ extension ChallengeResult {
 
     package var json: JSONValue {
         [
-            "name": .string(name), "verdict": .string(verdict.word),
+            "name": .string(name), "verdict": .string(overallVerdict.word),
             "reasons": .array(reasons.map { .string($0) }),
             "proviso": proviso.map { .string($0) } ?? .null,
             "run-count": JSONValue(verdicts.count), "passed-count": JSONValue(passedCount),

@@ -90,7 +90,7 @@ extension ChallengeVerdict.Gap {
         case .recovery(let time, let required):
             "the recovery period is \(time.spaced), not \(required.spaced)"
         case .option(let name): "--\(name) is not as in the challenge"
-        case .changed: "settings were changed"
+        case .settingsChanged: "settings were changed"
         case .faults: "the run has faults"
         case .noPartitions:
             "it needs random partitions that separate nodes for at least "
@@ -112,13 +112,13 @@ extension Metric {
     fileprivate var limitName: String {
         switch self {
         case .messagesPerOperation: "msgs/op"
-        case .stable(1): "max"
+        case .stableLatency(1): "max"
         default: "median"
         }
     }
 }
 
-extension Lateness {
+extension MachineLateness {
     /// The lost time as a clause.
     package var text: String {
         "the machine was busy or suspended: the tester lost \(total.inSeconds.fixed(2)) s"

@@ -33,9 +33,9 @@ extension ProtocolReport {
     /// The members, or else the metrics, as JSON; nil if the protocol has neither.
     var json: JSONValue? {
         let pairs =
-            members.isEmpty
+            jsonFields.isEmpty
             ? metrics.entries.map { ($0.metric.name, JSONValue($0.value)) }
-            : members.map { ($0.name, $0.json) }
+            : jsonFields.map { ($0.name, $0.json) }
         // A plain `nil` would be JSON's null.
         return pairs.isEmpty ? .none : JSONValue(members: pairs)
     }

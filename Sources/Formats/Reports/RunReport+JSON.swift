@@ -19,7 +19,7 @@ extension RunReport {
         return .report(by: Origin.current.members, results, isPartial: isPartial)
             .with(
                 Self.earlyEndKey,
-                endsEarly ? .some(["stopped-count": JSONValue(stoppedCount)]) : .none
+                endsEarly ? .some(["stopped-count": JSONValue(stoppedValueCount)]) : .none
             )
             .with(protocolReport.name, protocolReport.json)
     }
@@ -36,7 +36,7 @@ extension RunReport {
             .with("delivery-latencies", deliveriesJSON)
             .with("duplicates-per-node", JSONValue(Metric.duplicatesPerNode.value(in: self)))
         return Coverage.Level.allCases.reduce(json) {
-            $0.with(Metric.time(to: $1).path[1], coverageJSON($1))
+            $0.with(Metric.time(to: $1).jsonPath[1], coverageJSON($1))
         }
     }
 
@@ -45,14 +45,15 @@ extension RunReport {
         let count: JSONValue = ["reached-count": JSONValue(coverage(level).reachedCount)]
         return Metric.coverage(level).reduce(count) { json, metric in
             let value = metric.value(in: self).map { $0.isFinite ? JSONValue($0) : JSONValue.null }
-            return json.with(metric.path[2], value)
+            return json.with(metric.jsonPath[2], value)
         }
     }
 
     private var deliveriesJSON: JSONValue {
-        guard deliveries.count > 0 else { return .null }
-        let metrics = [Metric.deliveryMean] + Quantiles<Int>.shares.map(Metric.delivery)
-        return JSONValue(members: metrics.map { ($0.path[2], JSONValue($0.value(in: self))) })
+        guard deliveryLatencies.count > 0 else { return .null }
+        let metrics =
+            [Metric.meanDeliveryLatency] + Quantiles<Int>.shares.map(Metric.deliveryLatency)
+        return JSONValue(members: metrics.map { ($0.jsonPath[2], JSONValue($0.value(in: self))) })
     }
 }
 
@@ -156,8 +157,8 @@ extension RunReport.Propagation {
             "incomplete-count": JSONValue(incomplete.count),
             "incomplete": .array(incomplete.map { JSONValue($0.index) }),
             "latency-count": JSONValue(latencyCount),
-            "until-all-nodes": waits.json(\.waitJSON),
-            "until-99-percent-of-nodes": nearlyAllLatencies.json(\.waitJSON),
+            "until-all-nodes": timesToAllNodes.json(\.waitJSON),
+            "until-99-percent-of-nodes": timesToNearlyAllNodes.json(\.waitJSON),
             "latencies": latencies.json { JSONValue($0.inMilliseconds) },
         ]
     }
@@ -178,21 +179,23 @@ extension Quantiles {
 }
 
 extension Metric {
-    /// The metric's name in JSON and CSV: its `path` without `net`, joined by dots.
-    package var key: String { path.drop { $0 == "net" }.joined(separator: ".") }
+    /// The metric's name in JSON and CSV: its `jsonPath` without `net`, joined by dots.
+    package var key: String { jsonPath.drop { $0 == "net" }.joined(separator: ".") }
 
     /// Returns the value in the JSON `report` on a run; nil if there is none, or if it is no
     /// possible value.
     package func value(inReport report: JSONValue) -> Double? {
-        guard case .number(let number) = report.value(at: path) else {
+        guard case .number(let number) = report.value(at: jsonPath) else {
             // A report counts the nodes that are down only if there are any.
             if self == .down { return 0 }
             // The same holds for a kind of message.
-            if path.starts(with: Self.kindsPath), case .object? = report.value(at: Self.kindsPath) {
+            if jsonPath.starts(with: Self.kindsPath),
+                case .object? = report.value(at: Self.kindsPath)
+            {
                 return 0
             }
             // The time or the cost until nodes have a value is null if they never do.
-            let isWait = path.count > 1 && path[1].hasPrefix("until-")
+            let isWait = jsonPath.count > 1 && jsonPath[1].hasPrefix("until-")
             return isWait && isNull(inReport: report) ? .infinity : nil
         }
         return Double(number.text).flatMap { (0...1e15).contains($0) ? $0 : nil }
@@ -200,7 +203,7 @@ extension Metric {
 
     /// Returns true if `report` has a null at the metric's path, or at a prefix of it.
     package func isNull(inReport report: JSONValue) -> Bool {
-        path.indices.contains { report.value(at: Array(path[...$0])) == .null }
+        jsonPath.indices.contains { report.value(at: Array(jsonPath[...$0])) == .null }
     }
 }
 

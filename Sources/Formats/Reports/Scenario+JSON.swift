@@ -115,7 +115,7 @@ extension Scenario {
         self = try GivenSettings(settings).scenario()
         if object["time-limit"] == .null { workload.timeLimit = nil }
         if case .string(let text)? = object[Self.scriptKey] { self = try following(text) }
-        guard allowsNoTimeLimit || length != nil else {
+        guard allowsNoTimeLimit || plannedDuration != nil else {
             throw ValidationError(
                 "the scenario has no time limit: only the dashboard runs without end")
         }

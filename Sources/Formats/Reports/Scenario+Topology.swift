@@ -12,7 +12,8 @@ extension Scenario {
     /// The warnings about settings that do not take effect as given.
     package var settingWarnings: [String] {
         let isolations = faults.filter { $0.share == nil }.map { $0.fault.isolationNote(in: self) }
-        let adjustment = broadcastProtocol.traits.wording.adjustment?(broadcastProtocol.rule)
+        let adjustment = broadcastProtocol.traits.wording.adjustedSettingWarning?(
+            broadcastProtocol.rule)
         return ([adjustment] + isolations).compactMap(\.self) + (script?.notes(in: self) ?? [])
     }
 
@@ -40,7 +41,9 @@ extension Scenario {
     package var editWarning: String? {
         let edits = overlay.ineffectiveEdits(nodeCount: nodeCount)
         guard let (edit, neighbors) = edits.first else { return nil }
-        let (node, others) = ("n\(edit.numbers[0])", neighbors.map { "n\($0)" }.listed(atMost: 6))
+        let (node, others) = (
+            "n\(edit.editNumbers[0])", neighbors.map { "n\($0)" }.listed(atMost: 6)
+        )
         let reason =
             if case .link = edit {
                 "the link exists, and '~\(edit.description.dropFirst())' would remove it"
@@ -82,7 +85,7 @@ extension Scenario {
     /// The `connectivityWarning`, if the protocol sends values along the links.
     package var disconnection: String? {
         let spreading = broadcastProtocol
-        return spreading.routing == .given || spreading.gossipsWithNeighbors
+        return spreading.routing == .scenarioTopology || spreading.gossipsWithNeighbors
             ? connectivityWarning : nil
     }
 

@@ -26,7 +26,7 @@ extension Scenario {
         var cluster = "\(overlay.title) of \(nodeCount)"
         let isPhrase = overlay.title.contains(" ") || overlay.givenGraph != nil
         if links != overlay.title || isPhrase { cluster = "\(nodeCount) nodes, \(links)" }
-        if case .own = broadcastProtocol.routing, unusedTopologyRemark != nil {
+        if case .fixedTopology = broadcastProtocol.routing, unusedTopologyRemark != nil {
             cluster = nodeCount.of("node")
         }
         return ([cluster] + phrases).joined(separator: ", ") + limit
@@ -45,7 +45,7 @@ extension Scenario {
     /// follow its links, or if it makes no difference that they do not.
     package var unusedTopologyRemark: String? {
         let spreading = broadcastProtocol
-        guard spreading.routing != .given, spreading.routing != .own(overlay),
+        guard spreading.routing != .scenarioTopology, spreading.routing != .fixedTopology(overlay),
             !spreading.usesTopology
         else { return nil }
         guard spreading.routing == .random, spreading.canGossipWithNeighbors else {
@@ -109,7 +109,7 @@ extension Scenario {
         if let interval = workload.valueInterval, workload.rate > 0 {
             return "a value every \(interval.spaced)"
         }
-        if workload.rest != nil, workload.rate > 0 {
+        if workload.pauseAfterSpread != nil, workload.rate > 0 {
             return broadcastProtocol.batching == .eager
                 ? "one value at a time"
                 : "\(Workload.burstSize) values at a time"
@@ -129,7 +129,8 @@ extension Scenario {
         guard case .every(let interval, let sendsEmpty) = broadcastProtocol.batching else {
             return way
         }
-        let clock = broadcastProtocol.batchTick == nil ? .periodic : broadcastProtocol.batchClock
+        let clock =
+            broadcastProtocol.batchTimerInterval == nil ? .periodic : broadcastProtocol.batchClock
         let batches =
             "batches \(clock.preposition) \(interval.spaced)"
             + (sendsEmpty ? ", empty ones too" : "")
@@ -207,7 +208,7 @@ extension NetworkModel {
     /// `pause n17-n24`.
     package func naming(_ text: String) -> String {
         var names = NodeNames()
-        names.groups = latencyMap?.division
+        names.groups = latencyMap?.namedGroups
         return names.naming(text)
     }
 

@@ -78,7 +78,7 @@ extension Scenario {
     func line(changingTo next: Overlay) -> String {
         let undone = overlay.edits.filter { !next.edits.contains($0) }.compactMap(\.inverse)
         for edit in next.edits.suffix(1) + undone.prefix(1) where !edit.changesNodes {
-            let nodes = edit.numbers.map(overlay.node(withEditNumber:))
+            let nodes = edit.editNumbers.map(overlay.node(withEditNumber:))
             guard nodes.allSatisfy({ $0.index < nodeCount }) else { continue }
             let edited = try? setting(
                 link: (nodes[0], nodes[1]), isPresent: edit.addsLink, isOneWay: edit.isOneWay)
@@ -89,7 +89,7 @@ extension Scenario {
 
     /// Returns the command for the `edit` of a link.
     func line(of edit: TopologyEdit) -> String {
-        let ends = edit.numbers.map { "\(overlay.node(withEditNumber: $0))" }
+        let ends = edit.editNumbers.map { "\(overlay.node(withEditNumber: $0))" }
             .joined(separator: edit.isOneWay ? ">" : " ")
         return unambiguous("\(edit.addsLink ? "link" : "unlink") \(ends)")
     }

@@ -17,7 +17,7 @@ extension Scenario {
     /// The options of stored commands still apply to `opening`, so that they repeat the same run.
     package static var playground: Scenario {
         var scenario = opening
-        scenario.workload.rest = .milliseconds(250)
+        scenario.workload.pauseAfterSpread = .milliseconds(250)
         return scenario
     }
 
@@ -29,7 +29,7 @@ extension Scenario {
 
     /// The scenario with the anti-entropy of `opening`, unless it repairs losses.
     package var withAntiEntropy: Scenario {
-        guard !broadcastProtocol.repairsLosses else { return self }
+        guard !broadcastProtocol.hasFullLossRepair else { return self }
         var scenario = self
         scenario.broadcastProtocol.antiEntropy = Self.opening.broadcastProtocol.antiEntropy
         let fanout = scenario.broadcastProtocol.antiEntropy?.fanout ?? 1
@@ -46,7 +46,7 @@ extension Scenario {
     /// The broadcast that starts an endless run, so that there is something to see at once. Nil for
     /// a run with a warm-up, or with a time limit, whose statistics must match `gossip-lab`'s.
     package var firstBroadcast: LiveCommand? {
-        broadcastInTheMiddle == nil ? nil : .broadcast(at: usualOrigin)
+        broadcastInTheMiddle == nil ? nil : .broadcast(at: defaultOrigin)
     }
 
     /// The broadcast that starts a new run on the dashboard. If values follow the links of a grid,
@@ -55,9 +55,9 @@ extension Scenario {
     /// A `--do` line keeps the `firstBroadcast` unless it names another origin.
     package var openingBroadcast: LiveCommand? {
         let followsLinks =
-            broadcastProtocol.routing == .given && !broadcastProtocol.fileIgnoresTopology
+            broadcastProtocol.routing == .scenarioTopology && !broadcastProtocol.fileIgnoresTopology
         let isPlainGrid = overlay == .grid && followsLinks && faults.isEmpty
-        guard firstBroadcast != nil, isPlainGrid, workload.rest != nil else {
+        guard firstBroadcast != nil, isPlainGrid, workload.pauseAfterSpread != nil else {
             return firstBroadcast
         }
         return .broadcast(at: NodeID(0))

@@ -32,7 +32,7 @@ extension Scenario {
         if var file = protocolFile {
             file.settings = []
             file.hasLegacyCopying = false
-            base.broadcastProtocol.adopt(DisseminationRule(file))
+            base.broadcastProtocol.switchRule(DisseminationRule(file))
         }
         return candidates.filter {
             (try? ScenarioOptions.parse(reading: $0).scenario(base: base)) == self
@@ -63,7 +63,7 @@ extension Scenario {
             switch setting.name {
             case "node-count" where overlay.fixedNodeCount != nil: continue
             case Setting.topologyFormat.name where topology.hasPrefix(InlineGraph.prefix): continue
-            case "recovery" where broadcastProtocol.traits.sending.missesNodes:
+            case "recovery" where broadcastProtocol.traits.sending.mayMissNodesWithoutFaults:
                 implied.recovery = recoveryForExchanges
             default: break
             }

@@ -21,7 +21,7 @@ struct ScriptWriter {
         current = scenario
         guard scenario.firstBroadcast != nil else { return }
 
-        if let origin, origin != scenario.usualOrigin || scenario.hasRandomOrigin {
+        if let origin, origin != scenario.defaultOrigin || scenario.hasRandomOrigin {
             lines.append("\(SessionLine.originPrefix)\(origin)")
             append(.fixed(.broadcast(at: origin)), at: .start)
         } else {
@@ -56,17 +56,17 @@ struct ScriptWriter {
     private func line(of command: ScriptCommand, typedSettings: [String]) -> String {
         switch command {
         case .fixed(let command): command.line(over: current, naming: typedSettings)
-        case .firstBroadcast: LiveCommand.broadcast(at: current.usualOrigin).line(over: current)
+        case .firstBroadcast: LiveCommand.broadcast(at: current.defaultOrigin).line(over: current)
         case .edit(let edit): current.line(of: edit)
         case .strike(let fault, let share): current.unambiguous(fault.text(with: share))
-        case .heal(let links, let share): current.unambiguous("heal \(share.place(in: links))")
+        case .heal(let links, let share): current.unambiguous("heal \(share.targetText(in: links))")
         case .restart(let nodes, let share): line("restart", nodes, or: share)
         case .resume(let nodes, let share): line("resume", nodes, or: share)
         }
     }
 
     private func line(_ verb: String, _ nodes: NodeGroup, or share: FaultShare?) -> String {
-        if let share { return "\(verb) \(share.place(in: nil))" }
+        if let share { return "\(verb) \(share.targetText(in: nil))" }
         return nodes == .everyone ? verb : current.unambiguous("\(verb) \(nodes)")
     }
 }

@@ -27,9 +27,9 @@ extension Session {
         let steps = ((scenario.script?.steps ?? []) + added).sorted { $0.instant < $1.instant }
         var script = (try? scripted())?.script ?? Script("", steps: steps, end: nil)
         script.end = end?.instant
-        script.lastEventCount = end?.eventCount
+        script.eventCountAtEnd = end?.eventCount
         if !hasFinalFaults || scenario.script != nil {
-            script.finalCommandTime = scenario.script?.finalCommandTime
+            script.faultsPermanentAfter = scenario.script?.faultsPermanentAfter
         }
 
         var replayed = scenario
@@ -48,7 +48,7 @@ extension Session {
             guard let first = rest.popFirst(), first.moment.instant == .zero,
                 case .broadcast(let node) = first.liveCommand
             else { return nil }
-            if node != scenario.usualOrigin { origin = node }
+            if node != scenario.defaultOrigin { origin = node }
         }
 
         var writer = ScriptWriter(scenario, origin: origin)
@@ -90,7 +90,7 @@ extension Session {
 
     /// Throws a `ValidationError` if the session would run for ever.
     private func checkEnd() throws {
-        guard end == nil, scenario.length == nil else { return }
+        guard end == nil, scenario.plannedDuration == nil else { return }
         let last = Int(entries.last?.moment.instant.sinceStart.inSeconds ?? 0)
         let seconds = last < 20 ? 20 : last + 20
         let start = planned.lineStart(hasEnd: true, isEndless: false).first

@@ -148,7 +148,7 @@ extension Session {
     /// Returns the session with the moments and the digest that its run had in `report`.
     package func recorded(by report: RunReport) -> Session {
         let end = WatchedRun.Moment(instant: .zero + report.duration, eventCount: report.eventCount)
-        var moments = zip(entries, report.scriptResult.eventCounts).map {
+        var moments = zip(entries, report.scriptResult.eventCountsAtCommands).map {
             WatchedRun.Moment(instant: $0.moment.instant, eventCount: $1)
         }
         // The commands after the end of a whole run have no effect.
@@ -165,7 +165,7 @@ extension Session {
         // The typed line is kept only if it says more than the entries.
         let derived = session.recordedScript(endingAt: report.isPartial ? end.instant : nil)
         if !report.isInterrupted, typed != derived { session.typed = typed }
-        session.hasFinalFaults = report.scenario.hasFinalScriptedFaults && !report.isPartial
+        session.hasFinalFaults = report.scenario.hasPermanentScriptedFaults && !report.isPartial
         session.challenge = challenge
         session.comparisonFacts = comparisonFacts
         return session

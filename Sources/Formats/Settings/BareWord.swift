@@ -112,7 +112,7 @@ package enum BareWord {
     /// none.
     package static func name(of scenario: Scenario) -> String? {
         let spreading = scenario.broadcastProtocol
-        return spreading.rule.sendsNothing ? spreading.repairMode?.name : nil
+        return spreading.rule.sendsNothing ? spreading.antiEntropyMode?.name : nil
     }
 
     /// Returns true if `word` looks like a generator with arguments or a file with a graph, so that

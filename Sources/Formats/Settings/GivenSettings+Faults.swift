@@ -91,7 +91,7 @@ extension Scenario {
     /// faults, such as `one`.
     func text(of fault: ScheduledFault) -> String {
         let text = network.naming("\(fault)")
-        var nodes = NodeResolver(nodeCount: nodeCount, groups: network.latencyMap?.division)
+        var nodes = NodeResolver(nodeCount: nodeCount, groups: network.latencyMap?.namedGroups)
         nodes.seed = seed
         let statement = try? FaultStatement(text, nodes: nodes)
         return unambiguous(statement?.meaning == .fault(fault) ? text : "\(fault)")

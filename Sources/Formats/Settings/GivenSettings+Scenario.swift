@@ -107,12 +107,12 @@ extension GivenSettings {
     /// unless the user or a challenge has set the recovery period.
     private func adjustRecovery(of scenario: inout Scenario, from base: Scenario) {
         guard !contains("recovery"), challenge == nil,
-            scenario.broadcastProtocol.traits.sending.missesNodes
+            scenario.broadcastProtocol.traits.sending.mayMissNodesWithoutFaults
         else { return }
 
         // The base keeps its own recovery period unless the exchanges have changed.
         let hasSameExchanges =
-            !contains("preset") && base.broadcastProtocol.traits.sending.missesNodes
+            !contains("preset") && base.broadcastProtocol.traits.sending.mayMissNodesWithoutFaults
             && base.recoveryForExchanges == scenario.recoveryForExchanges
         if !hasSameExchanges { scenario.recovery = scenario.recoveryForExchanges }
     }
@@ -216,7 +216,7 @@ extension GivenSettings {
     /// Rejects values that do not fit into a packet, because the nodes would never send them.
     private func checkValueSize(of scenario: Scenario) throws {
         let traits = scenario.broadcastProtocol.traits
-        guard let limit = traits.messages.valueLimit else { return }
+        guard let limit = traits.messages.valueSizeLimit else { return }
         let isStreamed = scenario.network.opensConnections
         let largest = isStreamed ? limit.inStream : limit.inDatagram
         guard scenario.workload.valueSize > largest else { return }

@@ -116,7 +116,7 @@ extension [GivenSettings] {
 extension Scenario {
     /// True if anti-entropy is to compare version vectors, but the messages name no origins.
     var lacksOriginsForVectors: Bool {
-        broadcastProtocol.repairMode?.usesVectors == true
+        broadcastProtocol.antiEntropyMode?.usesVectors == true
             && !broadcastProtocol.traits.recovery.carriesOrigins
     }
 
@@ -131,7 +131,8 @@ extension Scenario {
             "'--value-interval' sets the times of values"
         case "rest" where workload.rate == 0, "value-interval" where workload.rate == 0:
             "with '--rate 0', there are no clients"
-        case "latency-dist" where network.hasEqualLinks && network.latency.meanMilliseconds == 0:
+        case "latency-dist"
+        where network.hasSingleMeanLatency && network.latency.meanMilliseconds == 0:
             "the latency is 0"
         default: nil
         }

@@ -97,7 +97,7 @@ extension Scenario {
         var stated: Set = ["seed"]
         if broadcastProtocol.traits.tuning.hasOwnDefaults {
             let rule = DisseminationRule.all.first { $0.name == broadcastProtocol.rule.name }
-            standard.broadcastProtocol.adopt(rule ?? broadcastProtocol.rule)
+            standard.broadcastProtocol.switchRule(rule ?? broadcastProtocol.rule)
             if challenge == nil { standard.recovery = recoveryForExchanges }
             stated.formUnion(["dissemination", Setting.protocolFile.name, Setting.assignments.name])
             standard.hasLegacyCopying = false

@@ -132,7 +132,7 @@ extension Overlay {
                 String(size.dropFirst()), in: nodeCounts.lowerBound...largest) : largest
         var (count, removed) = (baseCount, Set<Int>())
         for edit in edits {
-            if let absent = edit.numbers.first(where: { $0 >= count || removed.contains($0) }) {
+            if let absent = edit.editNumbers.first(where: { $0 >= count || removed.contains($0) }) {
                 throw ValidationError("'\(edit)' names n\(absent), which is not in the graph")
             }
             if edit == .addNode { count += 1 }

@@ -7,7 +7,7 @@ extension Scenario {
     /// which has too many links to use them all.
     func checkLargeCompleteGraph() throws {
         let problem = "'--topology \(overlay.name)' has too many links: '--node-count' is at most"
-        guard broadcastProtocol.traits.routing != .given else {
+        guard broadcastProtocol.traits.routing != .scenarioTopology else {
             throw ValidationError(
                 "\(problem) \(overlay.nodeCounts.upperBound), not \(nodeCount). Gossip with random "
                     + "neighbours uses few of them, and runs with up to "

@@ -50,8 +50,8 @@ extension Setting {
             """,
             .duration(in: .milliseconds), example: "250ms",
             steps: ["100ms", "250ms", "500ms", "1s", "2s"],
-            get: { $0.workload.rest },
-            set: { $0.workload.pace = .rest($1) }),
+            get: { $0.workload.pauseAfterSpread },
+            set: { $0.workload.pace = .pauseAfterSpread($1) }),
         Setting(
             "time-limit", .clients, isLive: false,
             "The workload's duration, in seconds. (default: 20)",
@@ -124,7 +124,7 @@ extension Setting {
                 read: { try OptionText.choice($0, among: rules.map { ($0.name, $0) }) },
                 value: { .text($0.name) }, choices: rules.map(\.name)),
             get: { $0.protocolFile == nil ? $0.broadcastProtocol.rule : nil },
-            set: { $0.broadcastProtocol.adopt($1) }
+            set: { $0.broadcastProtocol.switchRule($1) }
         ).reading(builtInProtocol),
         protocolFile, assignments,
         Setting(
@@ -144,8 +144,8 @@ extension Setting {
             """,
             .wholeNumber(1...1_000), example: "4",
             steps: ["1", "2", "3", "4", "5", "6", "8"],
-            get: { $0.broadcastProtocol.rule.multiplier },
-            set: { $0.broadcastProtocol.rule.multiplier = $1 },
+            get: { $0.broadcastProtocol.rule.retransmitMultiplier },
+            set: { $0.broadcastProtocol.rule.retransmitMultiplier = $1 },
             ifAbsent: Inactivity(
                 reason: "not memberlist",
                 advice: "needs a retransmit queue: choose '--protocol memberlist'.")),
@@ -155,9 +155,9 @@ extension Setting {
             Run memberlist's failure detector (SWIM): nodes probe each other, and piggyback \
             updates on the probes. (default: on)
             """, .flag, steps: [], neutral: false,
-            get: { $0.broadcastProtocol.rule.probes },
+            get: { $0.broadcastProtocol.rule.runsFailureDetector },
             set: {
-                $0.broadcastProtocol.rule.probes = $1
+                $0.broadcastProtocol.rule.runsFailureDetector = $1
                 if !$1 { $0.broadcastProtocol = $0.broadcastProtocol.withoutProbes }
             },
             ifAbsent: Inactivity(
@@ -226,7 +226,7 @@ extension Setting {
         get: { $0.broadcastProtocol.batchClock }, set: { $0.broadcastProtocol.batchClock = $1 },
         inactivity: {
             let spreading = $0.broadcastProtocol
-            guard spreading.batchTick == nil else { return nil }
+            guard spreading.batchTimerInterval == nil else { return nil }
             let reason =
                 spreading.batching == .eager
                 ? "no batches" : "\(spreading.rule.name) times its own batches"
@@ -275,8 +275,8 @@ extension Setting {
             "The anti-entropy mode: periodic exchanges with random peers, which repair losses.",
             discussion: modes.choices.joined(separator: ", "), modes,
             neutral: .some(nil),
-            get: { .some($0.broadcastProtocol.repairMode) },
-            set: { $0.broadcastProtocol.repairMode = $1 },
+            get: { .some($0.broadcastProtocol.antiEntropyMode) },
+            set: { $0.broadcastProtocol.antiEntropyMode = $1 },
             inactivity: nothingToRepair),
         Setting(
             "gossip-interval", .repair,
@@ -320,7 +320,7 @@ extension Setting {
 
     @Sendable private static func nothingToRepair(_ scenario: Scenario) -> Inactivity? {
         let traits = scenario.broadcastProtocol.traits
-        guard traits.recovery.isBuiltIn, traits.goal != nil else { return nil }
+        guard traits.recovery.hasBuiltInFullRepair, traits.goal != nil else { return nil }
         return Inactivity(
             reason: "\(traits.name) has no repair",
             advice: "has no use with '--protocol \(traits.name)', whose rounds have "

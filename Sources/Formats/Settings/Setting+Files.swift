@@ -65,7 +65,7 @@ extension GivenSetting {
     /// Creates the setting `--protocol` with a file that is already known.
     init(_ file: ProtocolFile) {
         self.init(name: Setting.protocolFile.name, text: file.path, file: file) {
-            $0.broadcastProtocol.adopt(DisseminationRule(file))
+            $0.broadcastProtocol.switchRule(DisseminationRule(file))
         }
     }
 }

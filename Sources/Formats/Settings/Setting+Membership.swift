@@ -104,13 +104,19 @@ extension Setting {
         Simulate memberlist as version 0.6.0 did, to repeat its runs: values reach nodes that were \
         declared dead. (default: off)
         """, .flag, steps: [], neutral: false,
-        get: { $0.detectsFailures ? $0.broadcastProtocol.rule.isLegacy : nil },
-        set: { if $1 { $0.makeLegacy() } else { $0.broadcastProtocol.rule.isLegacy = false } },
+        get: { $0.detectsFailures ? $0.broadcastProtocol.rule.usesLegacyMemberlist : nil },
+        set: {
+            if $1 {
+                $0.makeLegacy()
+            } else {
+                $0.broadcastProtocol.rule.usesLegacyMemberlist = false
+            }
+        },
         ifAbsent: noProbes)
 
     @Sendable private static func ifLegacyOrNoProbes(_ scenario: Scenario) -> Inactivity? {
         guard scenario.detectsFailures else { return noProbes }
-        guard scenario.broadcastProtocol.rule.isLegacy == true else { return nil }
+        guard scenario.broadcastProtocol.rule.usesLegacyMemberlist == true else { return nil }
         return Inactivity(
             reason: "legacy memberlist",
             advice: "has no effect with '--legacy-memberlist': add '--no-legacy-memberlist'.")
@@ -151,7 +157,7 @@ extension Scenario {
     /// Makes memberlist behave as in engine 3, which lacks the later settings.
     fileprivate mutating func makeLegacy() {
         guard detectsFailures else { return }
-        broadcastProtocol.rule.isLegacy = true
+        broadcastProtocol.rule.usesLegacyMemberlist = true
         membership.rejoinInterval = nil
         membership.gossipToDeadTime = MembershipSettings().gossipToDeadTime
     }

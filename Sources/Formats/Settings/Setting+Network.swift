@@ -12,7 +12,7 @@ extension Setting {
             get: { $0.network.latencyMap == nil ? $0.network.latency.meanMilliseconds : nil },
             set: {
                 $0.network.latency.meanMilliseconds = $1
-                $0.network.makeLinksEqual()
+                $0.network.removePerLinkLatencies()
             },
             ifAbsent: Inactivity(reason: "the run has a latency map", advice: nil)),
         latencyMap, linkLatency,
@@ -93,7 +93,7 @@ extension Setting {
         get: { $0.network.opensConnections }, set: { $0.network.opensConnections = $1 })
 
     private static func use(_ map: LatencyMap, in scenario: inout Scenario) {
-        scenario.network.makeLinksEqual()
+        scenario.network.removePerLinkLatencies()
         scenario.network.latencyMap =
             map.nodeCount > 0 ? map : map.divided(among: scenario.nodeCount)
         scenario.network.latency.meanMilliseconds = NetworkModel().latency.meanMilliseconds

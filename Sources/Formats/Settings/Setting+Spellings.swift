@@ -80,7 +80,7 @@ extension Setting {
     static func builtInProtocol(_ name: String) -> GivenSetting? {
         if let rule = rule(called: name) {
             return GivenSetting(name: "dissemination", text: name) {
-                $0.broadcastProtocol.adopt(rule)
+                $0.broadcastProtocol.switchRule(rule)
             }
         }
         guard let word = BareWord.gossipNames.first(where: { $0.nameKey == name.nameKey }),
@@ -101,7 +101,7 @@ extension Scenario {
     /// Returns the options of this scenario under their usual names.
     package func usualSpelling(of arguments: [String]) -> [String] {
         namingGossip(in: arguments).map { word in
-            if word == "--gossip-interval", broadcastProtocol.rule.probes != nil {
+            if word == "--gossip-interval", broadcastProtocol.rule.runsFailureDetector != nil {
                 return "--push-pull-interval"
             }
             return word.hasPrefix("--")

@@ -90,7 +90,7 @@ struct AdviceText {
 
     private var protocolText: String {
         let rule = usual.broadcastProtocol.rule
-        if usual.keepsMemberLists {
+        if usual.usesMemberlist {
             return "\(rule.name); change it with --protocol"
         }
         if let name = usual.textbookGossipName { return "\(name) (anti-entropy only)" }
@@ -103,7 +103,7 @@ struct AdviceText {
     private var answer: [Fact] {
         let settings = text(withTimeout: shown.settings)
         // The goal's own max is the median of the runs.
-        let longest = metrics.contains { $0.metric == .untilAll(1) } ? "at worst" : "max"
+        let longest = metrics.contains { $0.metric == .timeToAllNodes(1) } ? "at worst" : "max"
         let measured = Fact(
             "",
             metricsText(of: shown)
@@ -115,7 +115,7 @@ struct AdviceText {
         }
         let hint = Fact("", "Nothing repairs losses here: add --gossip-mode push-pull-digest.")
         return [Fact("NONE", "no settings meet \(goalWords). Nearest: \(settings)"), measured]
-            + (usual.broadcastProtocol.repairsLosses ? [] : [hint])
+            + (usual.broadcastProtocol.hasFullLossRepair ? [] : [hint])
     }
 
     /// Returns the number of runs that meet the goals, in words; nil if all do.

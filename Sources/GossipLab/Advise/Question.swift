@@ -86,7 +86,7 @@ struct Question {
         let current = space.axes.map { $0.at(usual.text(of: $0.name)) }
         (self.base, self.isAboutFailureDetection) = (base, isAboutFailureDetection)
         search = SettingSearch(
-            space, current: current, keepsCurrent: usual.keepsMemberLists,
+            space, current: current, keepsCurrent: usual.usesMemberlist,
             goals: goals, cost: cost, seedCount: seedCount ?? (isAboutFailureDetection ? 60 : 10)
         ) { [conditions, scenarios, base] settings in
             try? zip(conditions, scenarios).map { condition, scenario in
@@ -157,7 +157,7 @@ struct Question {
 extension Question {
     /// The programs that the question may apply to; empty unless the protocol is memberlist.
     var programs: [MemberlistProgram] {
-        guard scenarios[0].keepsMemberLists else { return [] }
+        guard scenarios[0].usesMemberlist else { return [] }
         return MemberlistProgram.all(
             for: scenarios, isAboutFailureDetection: isAboutFailureDetection)
     }

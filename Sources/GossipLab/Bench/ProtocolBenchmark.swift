@@ -36,7 +36,7 @@ struct ProtocolBenchmark {
         var (scenario, file) = (try GivenSettings(arguments: options.shellWords()).scenario(), file)
         let counter = CountingRunner(file.runner)
         file.runner = counter
-        scenario.broadcastProtocol.adopt(DisseminationRule(file))
+        scenario.broadcastProtocol.switchRule(DisseminationRule(file))
         let seconds = seconds { _ = Experiment(scenario).run() }
         return Part(
             name: name, eventCount: counter.count.load(ordering: .relaxed), seconds: seconds)

@@ -291,7 +291,7 @@ struct ExplainCommand: ParsableCommand {
         }
         // The protocol of real nodes is not known.
         var scenario = plan.scenario
-        scenario.broadcastProtocol.rule = .gossipOnly
+        scenario.broadcastProtocol.rule = .antiEntropyOnly
         scenario.broadcastProtocol.antiEntropy = AntiEntropy(.push, every: .seconds(5), fanout: 1)
         var explanation = Explanation(
             scenario: scenario, journey: journey, title: plan.summary,

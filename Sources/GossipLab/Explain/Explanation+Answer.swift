@@ -88,7 +88,7 @@ extension Explanation {
     }
 
     private func causesInState(of absences: [ValueJourney.Absence]) -> [String] {
-        let sentence = "It \(journey.state.predicate())"
+        let sentence = "It \(journey.state.verbPhrase())"
         switch journey.state {
         case .complete: return []
         case .unknown: return observedDrops(before: absences)

@@ -82,7 +82,7 @@ extension Explanation {
     /// hop. Other messages than copies of the value count only if their size matters.
     private func queueCause(of hop: Hop) -> String? {
         guard hop.times[.queue] * 100 > hop.span else { return nil }
-        let ahead = hop.carrier.departure.ahead
+        let ahead = hop.carrier.departure.queueAhead
         let counts = [
             ahead.copyCount > 0 ? ahead.copyCount.grouped("copy", plural: "copies") : nil,
             10 * ahead.otherBytes > ahead.copyBytes

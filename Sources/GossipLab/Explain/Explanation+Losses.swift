@@ -16,7 +16,9 @@ extension Explanation {
     private var messagesText: String {
         let counts = journey.carriers
         guard counts.sentCount > 0 else { return "none carried it" }
-        let own = counts.ownExchangeCounts.sorted { $0.key < $1.key }.map { ($0.value, $0.key) }
+        let own = counts.protocolExchangeCounts.sorted { $0.key < $1.key }.map {
+            ($0.value, $0.key)
+        }
         let otherCount = own.reduce(counts.exchangeCount) { $0 - $1.0 }
         let exchanges = (own + [(otherCount, exchangeName)]).filter { $0.0 > 0 }
             .map { count, name in
@@ -60,7 +62,7 @@ extension Explanation {
     /// The nodes that dissemination missed, for each exchange that brought them the value.
     private var repairFacts: [Fact] {
         let rule = scenario.broadcastProtocol.rule
-        guard rule.repairsOnlyByGossip || scenario.broadcastProtocol.partialRepair != nil else {
+        guard rule.forwardsWithoutRetries || scenario.broadcastProtocol.partialRepair != nil else {
             return []
         }
         let groups = journey.learnings.grouped { $0.carrier.flatMap(exchangeName(of:)) ?? "" }
@@ -113,7 +115,7 @@ extension Explanation {
 
     /// The nodes that are down at the end of a run that is judged by its live nodes.
     var excusedNodes: NodeSet {
-        scenario.judgesLiveNodes && lastReads == nil ? journey.outages.downNodes : NodeSet()
+        scenario.convergesOnLiveNodes && lastReads == nil ? journey.outages.downNodes : NodeSet()
     }
 
     var downFacts: [Fact] {
@@ -184,7 +186,7 @@ private struct AbsenceCauses {
         let spreading = scenario.broadcastProtocol
         floods = spreading.rule.floods
         self.journey = journey
-        omission = spreading.traits.wording.omission
+        omission = spreading.traits.wording.reasonForNotSending
         silentNodes = spreading.silentNodes(among: scenario.nodeCount)
         // If no node has the value, none could send it.
         guard floods || spreading.traits.recovery.partialRepair != nil, journey.heldCount > 0 else {

@@ -140,7 +140,7 @@ extension Explanation {
 
     /// Returns the name of the exchange to which a message belongs; nil if it disseminates.
     func exchangeName(of carrier: Carrier) -> String? {
-        carrier.isRepair ? carrier.departure.ownExchange ?? exchangeName : nil
+        carrier.isRepair ? carrier.departure.protocolExchangeName ?? exchangeName : nil
     }
 
     private func text(of hop: Hop) -> String {

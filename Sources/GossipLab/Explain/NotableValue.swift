@@ -43,7 +43,7 @@ enum NotableValue: String, EnumerableFlag {
     func value(in report: RunReport) -> ValueID? {
         let spread = report.propagation
         guard spread.completeCount + spread.incomplete.count > 0 else { return Self.placeholder }
-        return self == .lost ? report.missingExample : report.slowestValue
+        return self == .lost ? report.exampleMissingValue : report.slowestValue
     }
 
     /// Reads a trace or the log of a test, and returns the value; nil if the run has none.

@@ -53,7 +53,7 @@ struct TopologyReport {
 
     /// The links' own latencies, or the ways to get them; nil if the file has none.
     private var latency: String? {
-        guard scenario.network.hasEqualLinks else { return scenario.network.latencyPhrase }
+        guard scenario.network.hasSingleMeanLatency else { return scenario.network.latencyPhrase }
         let choices = scenario.linkLatencyChoices.map(\.shellWord)
         return choices.isEmpty
             ? nil : "'--link-latency' can be \(choices.listed(atMost: 8, separator: ", "))"

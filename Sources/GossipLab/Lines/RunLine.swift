@@ -125,7 +125,7 @@ struct RunLine {
         outcome = try Self.outcome(in: json, seed: scenario.seed, endsEarly: endsEarly)
         outcome.protocolMetrics = Self.metrics(of: scenario.broadcastProtocol.rule, in: json)
         if case .object(let kinds)? = json.value(at: Metric.kindsPath) {
-            outcome.kinds = kinds.members.map {
+            outcome.trafficByKind = kinds.members.map {
                 KindCounts.Entry(
                     kind: $0.key, messageCount: $0.value.value(at: "send-count")?.integer ?? 0,
                     byteCount: $0.value.value(at: "byte-count")?.integer ?? 0)
@@ -182,9 +182,9 @@ struct RunLine {
         guard case .bool(let isValid)? = endsEarly ? true : json.value(at: "valid?") else {
             throw .missing("valid?")
         }
-        for metric in Metric.columns
+        for metric in Metric.basicColumns
         where metric.value(inReport: json) == nil && !metric.isNull(inReport: json) {
-            throw .missing(metric.path.joined(separator: "."))
+            throw .missing(metric.jsonPath.joined(separator: "."))
         }
         var outcome = RunOutcome(
             seed: seed, digest: digest, isValid: isValid, measuring: { $0.value(inReport: json) })

@@ -16,11 +16,13 @@ struct RunTable {
     init(records: [String] = [], quantities: [Quantity] = []) {
         recorded = Set(records).sorted().flatMap(ProtocolMetric.statistics).map(Metric.of)
         let usual = [
-            Metric.columns, Self.laterMetrics, Metric.deliveryColumns, recorded,
+            Metric.basicColumns, Self.laterMetrics, Metric.deliveryColumns, recorded,
             Metric.coverageColumns,
         ]
         var keys = Set(usual.joined().map(\.name))
-        asked = quantities.filter { $0.metric.subject != .settings && keys.insert($0.key).inserted }
+        asked = quantities.filter {
+            $0.metric.subject != .settings && keys.insert($0.readingKey).inserted
+        }
     }
 
     /// The names of the columns.
@@ -29,9 +31,9 @@ struct RunTable {
         let later = Self.withRounds(options.later.map(\.name), Self.laterMetrics.map(\.key))
         let names: [[String]] = [
             ["version"], options.first.map(\.name), ["latency-map-text", "digest", "valid"],
-            Metric.columns.map(\.key), ["engine"], later, Metric.deliveryColumns.map(\.key),
+            Metric.basicColumns.map(\.key), ["engine"], later, Metric.deliveryColumns.map(\.key),
             Self.withRecorded(options.newest.map(\.name), recorded.map(\.name)),
-            Metric.coverageColumns.map(\.key), asked.map(\.key),
+            Metric.coverageColumns.map(\.key), asked.map(\.readingKey),
         ]
         return Array(names.joined()).csvRow
     }
@@ -46,7 +48,7 @@ struct RunTable {
             [origin.version], options.first.map(\.value.text),
             [scenario.network.latencyMap.map { "\($0)" } ?? ""],
             [outcome.digest.digestText, outcome.endsEarly ? "unknown" : "\(outcome.isValid)"],
-            Metric.columns.map(cell),
+            Metric.basicColumns.map(cell),
             ["\(origin.engine.number)"], later, Metric.deliveryColumns.map(cell),
             Self.withRecorded(options.newest.map(\.value.text), recorded.map(cell)),
             Metric.coverageColumns.map(cell), asked.map { outcome.value(of: $0)?.plain ?? "" },

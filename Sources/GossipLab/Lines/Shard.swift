@@ -64,7 +64,7 @@ extension Shard {
 extension Scenario {
     /// The approximate number of deliveries, as a measure of the work of a run.
     fileprivate var size: Double {
-        let seconds = (workload.timeLimit ?? length)?.inSeconds ?? 0
+        let seconds = (workload.timeLimit ?? plannedDuration)?.inSeconds ?? 0
         return Double(nodeCount) * max(1, workload.valueRate * seconds)
     }
 }

@@ -6,7 +6,7 @@ extension RaceReport {
     /// The report as a JSON object. The contenders are always `a` and `b`, and latencies are in
     /// milliseconds. Unmeasured metrics are null, and so is the winner if there is none.
     var json: JSONValue {
-        let metrics = (Metric.columns + Metric.deliveryColumns).map {
+        let metrics = (Metric.basicColumns + Metric.deliveryColumns).map {
             ($0.key, json(of: $0))
         }
         let results: JSONObject = [
@@ -32,7 +32,7 @@ extension RaceReport {
         return [
             "a": comparison.a.json, "b": comparison.b.json,
             "difference": comparison.difference.json,
-            "winner": Self.json(of: better(in: metric)),
+            "winner": Self.json(of: betterSide(in: metric)),
         ]
     }
 

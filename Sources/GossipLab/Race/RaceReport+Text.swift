@@ -71,7 +71,7 @@ extension RaceReport {
         let meanings: [(metric: Metric, fact: Fact)] = [
             (.latency(1), Fact("latency", "the true latency: until all nodes have a value")),
             (
-                .stable(1),
+                .stableLatency(1),
                 Fact("stable", "until all reads show a value: the latency that challenges limit")
             ),
         ]
@@ -80,7 +80,7 @@ extension RaceReport {
 
     /// Returns the number of valid runs; a dash if all `outcomes` ended early.
     private static func validCell(of outcomes: [RunOutcome]) -> String {
-        let judged = outcomes.judged
+        let judged = outcomes.withVerdict
         return judged.isEmpty && !outcomes.isEmpty ? "-" : "\(judged.count(where: \.isValid))"
     }
 
@@ -186,10 +186,10 @@ extension RaceReport {
         guard a.scenario.hasClients else { return [.messages, .bytes] + recorded }
         var metrics = [Metric.messagesPerOperation, .messagesPerBroadcast, .bytesPerOperation]
         metrics += [0.5, 0.95, 0.99, 1].map { .latency($0) }
-        metrics += [.deliveryMean, .delivery(0.95), .duplicatesPerNode]
+        metrics += [.meanDeliveryLatency, .deliveryLatency(0.95), .duplicatesPerNode]
         // The challenges set limits on Maelstrom's estimates, so show those as well.
         if Side.allCases.contains(where: { ChallengeLimits.areMeant(for: self[$0].scenario) }) {
-            metrics += [0.5, 1].map { .stable($0) }
+            metrics += [0.5, 1].map { .stableLatency($0) }
         }
         if [a, b].allSatisfy(\.scenario.endsAtConvergence), comparison(by: .rounds).a.mean != nil {
             metrics.append(.rounds)
@@ -218,10 +218,11 @@ extension RaceReport {
             }
             let title = metric.shortHeading.replacing("delivery latency", with: "delivery")
             return Self.row(
-                title, comparison.cells(scale: metric.scale), better: name(better(in: metric)))
+                title, comparison.cells(scale: metric.displayFactor),
+                better: name(betterSide(in: metric)))
         }
         let valid = series.map { Self.validCell(of: $0.outcomes) }
-        let counts = series.map { $0.outcomes.judged.count(where: \.isValid) }
+        let counts = series.map { $0.outcomes.withVerdict.count(where: \.isValid) }
         let difference = endsEarly ? "-" : "\(counts[0] - counts[1])"
         return [Self.row(meansText ?? "", heads + ["A - B", "± 95 %", "A/B"], better: "better")]
             + rows

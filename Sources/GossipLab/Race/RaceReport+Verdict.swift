@@ -33,7 +33,7 @@ extension RaceReport {
         }
         let verdict = verdict
         let areValid = verdict.complete.count == 2
-        if !areValid || endsEarly, let side = lessReaching {
+        if !areValid || endsEarly, let side = sideWithLowerReach {
             let reach = comparison(by: .reachedShare)
             let shares = [side, side.other].map { (100 * (reach[$0].mean ?? 0)).fixed(1) }
             return (areValid ? "on" : "\(validityText) On")
@@ -41,8 +41,10 @@ extension RaceReport {
                 + "\(self[side].name), and \(shares[1]) % with \(self[side.other].name), so their "
                 + "costs and latencies are not comparable.\(repairText)"
         }
-        let (cost, speed) = (comparison(by: criteria.cost), comparison(by: criteria.speed))
-        let (costName, speedName) = (criteria.cost.name, criteria.speed.title)
+        let (cost, speed) = (
+            comparison(by: decidingMetrics.cost), comparison(by: decidingMetrics.speed)
+        )
+        let (costName, speedName) = (decidingMetrics.cost.name, decidingMetrics.speed.title)
         let metrics = verdict.text(
             names: [a.name, b.name], verb: areValid && verdict.areLatenciesKnown ? "wins" : nil,
             cost: (
@@ -92,7 +94,7 @@ extension RaceReport {
                 + "\(counts[0]) \(ofRuns) and \(b.name) in \(counts[1])."
         }
         let loser = self[winner.other]
-        let node = loser.scenario.judgesLiveNodes && loser.scenario.hasFaults ? "live " : ""
+        let node = loser.scenario.convergesOnLiveNodes && loser.scenario.hasFaults ? "live " : ""
         let failure =
             loser.scenario.broadcastProtocol.traits.goal.map { "not \($0.condition)" }
             ?? "values are lost or missing at some \(node)node"
@@ -109,8 +111,8 @@ extension RaceReport {
                 ? "the one seed that both finished shows no difference."
                 : "one seed shows no difference: take '--runs 2' or more."
         }
-        return "no significant difference at 95 %, in \(criteria.cost.name) or in "
-            + "\(criteria.speed.title): more '--runs' may show one."
+        return "no significant difference at 95 %, in \(decidingMetrics.cost.name) or in "
+            + "\(decidingMetrics.speed.title): more '--runs' may show one."
     }
 }
 

@@ -135,11 +135,11 @@ struct ReportCommand: ParsableCommand {
             "give this axis or goal to 'gossip-lab sweep', which measures it, and with a new "
             + "'--output' also stores it"
         var seen: Set<String> = []
-        return try quantities.filter { seen.insert($0.key).inserted }.flatMap { quantity in
+        return try quantities.filter { seen.insert($0.readingKey).inserted }.flatMap { quantity in
             guard collection.outcomes.contains(where: { $0.hasMeasured(quantity) }) else {
                 throw InputFailure("no stored run has '\(quantity.text)': \(advice).")
             }
-            let count = collection.outcomes.count { !$0.hasMeasured($0.judged(quantity)) }
+            let count = collection.outcomes.count { !$0.hasMeasured($0.quantityForGoal(quantity)) }
             let subject = count.grouped("run was", plural: "runs were")
             let fact = Fact("caution", "\(subject) stored without '\(quantity.text)': \(advice)")
             return count > 0 ? fact.lines(columns: SweepReport.columns) : []

@@ -138,10 +138,10 @@ struct SweepNames {
                 $0.name == first.broadcastProtocol.rule.name
             })
         {
-            base.broadcastProtocol.adopt(rule)
+            base.broadcastProtocol.switchRule(rule)
             always.insert("dissemination")
         }
-        if !first.network.hasEqualLinks { always.remove("latency") }
+        if !first.network.hasSingleMeanLatency { always.remove("latency") }
         let own = [first].fileSettingNames
         let options = zip(first.optionsWithoutSeed(and: own), base.optionsWithoutSeed(and: own))
         return preset

@@ -4,7 +4,7 @@ import Formats
 /// The choice of the metrics by which a sweep compares its combinations.
 extension SweepReport {
     private static let deliveryAxes = Axes(
-        x: Quantity(.duplicatesPerNode), y: Quantity(.deliveryMean))
+        x: Quantity(.duplicatesPerNode), y: Quantity(.meanDeliveryLatency))
 
     /// The largest number of tasks that each get an answer.
     static let maxAnsweredTasks = 8

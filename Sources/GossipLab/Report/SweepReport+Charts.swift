@@ -43,7 +43,7 @@ extension TradeOffChart {
                 combination, on: axes, label: label.isEmpty ? name : label, name: name)
             guard var point else { continue }
             if front.contains(index) { point.rank = .front }
-            point.bestFor = best.filter { $0.1 == combination.scenario }.map(\.0)
+            point.bestForChallenges = best.filter { $0.1 == combination.scenario }.map(\.0)
             point.panel = names.text(of: combination, for: panelOptions)
             points.append((names.seriesName(of: combination, without: panelOptions), point))
         }
@@ -61,7 +61,7 @@ extension TradeOffChart {
             isChallenge: report.isChallenge, hasLines: names.lineOption != nil,
             subtitle: [names.subtitle, most > 1 ? "means of \(seeds) seeds" : ""]
                 .filter { !$0.isEmpty }.joined(separator: "; "), axes: report.chosenAxes)
-        if report.chosenAxes != nil { labelName = names.lineOption.map { "--\($0)" } }
+        if report.chosenAxes != nil { labelOptionName = names.lineOption.map { "--\($0)" } }
     }
 
     /// Returns a letter for each series: its initial if that is unique, otherwise the next free
@@ -102,11 +102,12 @@ extension TradeOffChart {
     private func keyEntries(in charts: [CellChart]) -> [String] {
         var entries: [String] = []
         for (index, series) in series.enumerated() where !series.name.isEmpty {
-            let cover = charts.lazy.compactMap { $0.cover(ofSeries: index) }.first
+            let cover = charts.lazy.compactMap { $0.characterCovering(ofSeries: index) }.first
             entries.append("\(series.sign) \(series.name)\(cover.map { " (under \($0))" } ?? "")")
         }
-        if let labelName {
-            entries.append("\(joinsLabels ? "after" : "beside") a letter: \(labelName)")
+        if let labelOptionName {
+            entries.append(
+                "\(appendsLabelsToSigns ? "after" : "beside") a letter: \(labelOptionName)")
         }
         if points.contains(where: { $0.rank == .front }) { entries.append("CAPITAL on the front") }
         if points.contains(where: { $0.rank == .incomparable }) {
@@ -130,7 +131,8 @@ extension GrowthChart {
             let points = clusters.compactMap { cluster -> Point? in
                 let time =
                     countsRounds
-                    ? cluster.outcomes.mean(of: .rounds) : cluster.outcomes.mean(of: report.latency)
+                    ? cluster.outcomes.mean(of: .rounds)
+                    : cluster.outcomes.mean(of: report.latencyMetric)
                 let cost =
                     countsRounds
                     ? cluster.messagesPerNode : cluster.outcomes.mean(of: .messagesPerBroadcast)

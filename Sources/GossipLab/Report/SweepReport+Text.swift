@@ -129,7 +129,7 @@ extension SweepReport {
     private func answer(_ names: SweepNames, columns: Int) -> [String] {
         guard !challenges.isEmpty else { return extremes(names).map(\.line) }
         var lines: [String] = []
-        let verdicts = combinations.flatMap { challenges.map($0.result).map(\.verdict) }
+        let verdicts = combinations.flatMap { challenges.map($0.result).map(\.overallVerdict) }
         if !isChallenge || (!verdicts.contains(.passed) && verdicts.contains { !$0.gaps.isEmpty }) {
             lines = extremes(names).map(\.line)
         }
@@ -176,11 +176,13 @@ extension SweepReport {
     /// Returns the reason why no combination passes all `challenges`.
     private func shortfall(in challenges: [BroadcastChallenge], _ names: SweepNames) -> String {
         let combinations = combinations.filter { combination in
-            challenges.allSatisfy { enters(combination, in: $0) }
+            challenges.allSatisfy { takesPart(combination, in: $0) }
         }
         let results: [[ChallengeResult]] = combinations.map { challenges.map($0.result) }
-        let unrefuted = results.first { $0.allSatisfy(\.verdict.failures.isEmpty) }
-        if let open = unrefuted?.first(where: { $0.verdict != .passed }) { return open.statement }
+        let unrefuted = results.first { $0.allSatisfy(\.overallVerdict.failures.isEmpty) }
+        if let open = unrefuted?.first(where: { $0.overallVerdict != .passed }) {
+            return open.statement
+        }
 
         let counts = zip(combinations, results).map { combination, results in
             combination.outcomes.indices.count { run in
@@ -198,7 +200,7 @@ extension SweepReport {
     private func description(of combination: Combination, _ names: SweepNames) -> String {
         let latencies: [Metric] =
             isChallenge
-            ? [.stable(0.5), .stable(1)]
+            ? [.stableLatency(0.5), .stableLatency(1)]
             : [.latency(0.5), .latency(1)]
         let means = ([.messagesPerOperation] + latencies).map {
             combination.outcomes.mean(of: $0).mean.map($0.cell) ?? "-"

@@ -124,13 +124,15 @@ struct SweepTable {
             notes.append("(1) mean over this many runs: the others \(reason)")
         }
         let results = report.combinations.flatMap { combination in
-            report.challenges.filter { report.enters(combination, in: $0) }.map(combination.result)
+            report.challenges.filter { report.takesPart(combination, in: $0) }.map(
+                combination.result)
         }
-        if results.contains(where: { $0.verdict == .passed && $0.passedCount < $0.verdicts.count })
-        {
+        if results.contains(where: {
+            $0.overallVerdict == .passed && $0.passedCount < $0.verdicts.count
+        }) {
             notes.append("runs without a lasting partition neither pass nor fail")
         }
-        if let open = results.map(\.verdict).first(where: { !$0.gaps.isEmpty }),
+        if let open = results.map(\.overallVerdict).first(where: { !$0.gaps.isEmpty }),
             let reason = open.reasons.first
         {
             notes.append("? \(open.word): \(reason)")
@@ -197,14 +199,14 @@ struct SweepTable {
         if !rows.allSatisfy(\.isValid) {
             columns.append(
                 Column(("valid", "runs"), of: rows) {
-                    share($0.outcomes.judged.count(where: \.isValid), of: $0)
+                    share($0.outcomes.withVerdict.count(where: \.isValid), of: $0)
                 })
         }
         columns += report.challenges.map { challenge in
             Column(("within", challenge.name), of: rows) {
-                guard report.enters($0, in: challenge) else { return "-" }
+                guard report.takesPart($0, in: challenge) else { return "-" }
                 let result = $0.result(in: challenge)
-                return result.verdict.gaps.isEmpty ? share(result.passedCount, of: $0) : "?"
+                return result.overallVerdict.gaps.isEmpty ? share(result.passedCount, of: $0) : "?"
             }
         }
         return columns
@@ -257,8 +259,8 @@ struct SweepTable {
         if report.endsAtConvergence && report.hasRounds { return [cost] }
         if report.isChallenge {
             return [
-                cost, column(("stable", "p50, ms"), .stable(0.5), in: rows),
-                column(("stable", "max, ms"), .stable(1), in: rows),
+                cost, column(("stable", "p50, ms"), .stableLatency(0.5), in: rows),
+                column(("stable", "max, ms"), .stableLatency(1), in: rows),
                 column(("true", "max, ms"), .latency(1), in: rows, isOptional: true),
             ]
         }
@@ -290,9 +292,9 @@ struct SweepTable {
 
     private func deliveryColumns(of rows: [Combination]) -> [Column] {
         var columns = [
-            column(("delivery", "mean, ms"), .deliveryMean, in: rows, isOptional: true),
+            column(("delivery", "mean, ms"), .meanDeliveryLatency, in: rows, isOptional: true),
             column(("duplicates", "per node"), .duplicatesPerNode, in: rows, isOptional: true),
-            column(("delivery", "p95, ms"), .delivery(0.95), in: rows, isOptional: true),
+            column(("delivery", "p95, ms"), .deliveryLatency(0.95), in: rows, isOptional: true),
             column(of: Quantity(.bytes), in: rows, isOptional: true),
             column(("", "msgs/op"), .messagesPerOperation, in: rows, isOptional: true),
         ]

@@ -18,7 +18,7 @@ extension GroupReport {
                     "latency-count": JSONValue(group.latencies.count),
                     "latencies": group.latencies.json,
                     "missed-count": JSONValue(group.missedCount),
-                    "longest-wait": JSONValue(group.longestWait?.inMilliseconds),
+                    "longest-wait": JSONValue(group.longestCatchUpTime?.inMilliseconds),
                     "incomplete-count": JSONValue(group.incompleteCount),
                     "sent": JSONValue(members: sent),
                 ]

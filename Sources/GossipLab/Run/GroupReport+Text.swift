@@ -109,7 +109,7 @@ extension GroupReport.Group {
             return (missedCount > 0 ? "\(missed), " : "") + "\(incompleteCount) missing in the end"
         }
         guard missedCount > 0 else { return nil }
-        let wait = longestWait.map { $0.brief.replacing(Fact.nonBreakingSpace, with: " ") }
+        let wait = longestCatchUpTime.map { $0.brief.replacing(Fact.nonBreakingSpace, with: " ") }
         return missed + (wait.map { ", all there \($0) later" } ?? "")
     }
 }

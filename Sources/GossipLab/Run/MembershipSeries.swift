@@ -23,13 +23,16 @@ extension MembershipReport {
 
     private static func fact(on crash: Crash) -> Fact {
         let name = "\(crash.node) crashed"
-        guard let declared = crash.declared, let suspected = crash.suspected else {
-            let suspicion = crash.suspected.map {
+        guard let declared = crash.timeToDeclaration, let suspected = crash.timeToSuspicion else {
+            let suspicion = crash.timeToSuspicion.map {
                 "suspected after \($0.inTenths), never declared dead"
             }
             return Fact(name, suspicion ?? "nobody noticed")
         }
-        let known = [("half", crash.half), ("99 %", crash.nearly), ("all", crash.all)].map {
+        let known = [
+            ("half", crash.timeUntilHalfKnow), ("99 %", crash.timeUntilNearlyAllKnow),
+            ("all", crash.timeUntilAllKnow),
+        ].map {
             "\($0) \($1.map { "after \($0.inTenths)" } ?? "never")"
         }
         return Fact(
@@ -57,9 +60,11 @@ extension MembershipReport {
                 crashes.map { crash in
                     [
                         "node": .string("\(crash.node)"), "at": time(crash.at.sinceStart),
-                        "suspected": time(crash.suspected), "declared": time(crash.declared),
-                        "half": time(crash.half), "99-percent": time(crash.nearly),
-                        "all": time(crash.all),
+                        "suspected": time(crash.timeToSuspicion),
+                        "declared": time(crash.timeToDeclaration),
+                        "half": time(crash.timeUntilHalfKnow),
+                        "99-percent": time(crash.timeUntilNearlyAllKnow),
+                        "all": time(crash.timeUntilAllKnow),
                     ]
                 }),
             "false-alarms": .array(
@@ -104,7 +109,7 @@ struct MembershipSeries {
         traffic = Experiment(scenario).probeTraffic
         for number in 0..<UInt64(seedCount) {
             guard shouldContinue(reports.count) else { break }
-            reports.append(Experiment(scenario.seeded(scenario.seed + number)).membership())
+            reports.append(Experiment(scenario.seeded(scenario.seed + number)).runFailureDetector())
         }
     }
 
@@ -117,11 +122,11 @@ struct MembershipSeries {
 
     private var rows: [(title: String, key: String, times: [TimeSpan?])] {
         [
-            ("crash suspected", "suspected", crashes.map(\.suspected)),
-            ("declared dead", "declared", crashes.map(\.declared)),
-            ("known to half", "half", crashes.map(\.half)),
-            ("known to 99 %", "99-percent", crashes.map(\.nearly)),
-            ("known to all", "all", crashes.map(\.all)),
+            ("crash suspected", "suspected", crashes.map(\.timeToSuspicion)),
+            ("declared dead", "declared", crashes.map(\.timeToDeclaration)),
+            ("known to half", "half", crashes.map(\.timeUntilHalfKnow)),
+            ("known to 99 %", "99-percent", crashes.map(\.timeUntilNearlyAllKnow)),
+            ("known to all", "all", crashes.map(\.timeUntilAllKnow)),
         ]
     }
 

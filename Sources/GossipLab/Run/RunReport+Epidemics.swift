@@ -139,7 +139,7 @@ extension RunReport {
     /// The verdict on the only value of a run until convergence; nil if no live node lacks it, and
     /// for any other run.
     var shortfall: String? {
-        guard scenario.judgesLiveNodes, !propagation.incomplete.isEmpty else { return nil }
+        guard scenario.convergesOnLiveNodes, !propagation.incomplete.isEmpty else { return nil }
         return unreachedText.map { "the value is missing at \($0)" }
     }
 

@@ -63,7 +63,7 @@ extension RunReport {
     /// Returns the verdict of the `chosen` challenge, or else of those whose load the run has.
     fileprivate func challengeFacts(_ chosen: BroadcastChallenge?) -> [Fact] {
         guard chosen != nil || !isInterrupted else { return [] }
-        return BroadcastChallenge.judging(scenario, chosen: chosen).map {
+        return BroadcastChallenge.applicable(scenario, chosen: chosen).map {
             Fact($0.result(of: [ChallengeEvidence(self)]))
         }
     }
@@ -130,9 +130,9 @@ extension RunReport {
 
     /// The latency per delivery and the duplicates per node, as far as they were measured.
     private var deliveryFacts: [Fact] {
-        let latency = Metric.deliveryMean.value(in: self).map { mean in
+        let latency = Metric.meanDeliveryLatency.value(in: self).map { mean in
             let quantiles = [0.5, 0.95, 0.99, 1].compactMap { (share: Double) in
-                Metric.delivery(share).value(in: self).map {
+                Metric.deliveryLatency(share).value(in: self).map {
                     "\(share.percentileLabel) \($0.fixed(0))"
                 }
             }
@@ -146,7 +146,7 @@ extension RunReport {
     }
 
     /// The word for a node that must have all values.
-    private var judgedNoun: String { scenario.judgesLiveNodes ? nodeNoun : "node" }
+    private var judgedNoun: String { scenario.convergesOnLiveNodes ? nodeNoun : "node" }
 
     private var propagationFacts: [Fact] {
         let incomplete = propagation.incomplete.count
@@ -199,7 +199,7 @@ extension RunReport {
     /// Returns a predicate without the word "lost", which a report keeps for Maelstrom's verdict.
     private static func cause(of state: ValueState, count: Int, in run: PlannedRun) -> String {
         let were = count == 1 ? "was" : "were"
-        let usual = state.predicate(count: count)
+        let usual = state.verbPhrase(count: count)
         return switch state {
         case .lost(.cut): "\(were) stopped by a cut"
         case .lost(.lost): "\(were) not sent again after a message was dropped"
@@ -221,7 +221,7 @@ extension RunReport {
     /// The value for the command `explain`; nil if all have arrived or are merely under way.
     var valueToExplain: ValueID? {
         let hasFailed = isPartial ? missingValues.contains(where: \.state.isStranded) : !isValid
-        return hasFailed && protocolReport.progress == nil ? missingExample : nil
+        return hasFailed && protocolReport.progress == nil ? exampleMissingValue : nil
     }
 
     /// The likely causes of missing values.

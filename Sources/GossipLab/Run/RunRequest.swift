@@ -114,7 +114,7 @@ struct RunRequest {
     /// The options that name the file of a session whose end only that file has exactly; nil for
     /// any other run.
     private var storedArguments: [String]? {
-        guard scenario.script?.lastEventCount != nil, let path = repetition?.scenario else {
+        guard scenario.script?.eventCountAtEnd != nil, let path = repetition?.scenario else {
             return nil
         }
         return ["--scenario", path] + (scenario.protocolFile.map { ["--protocol", $0.path] } ?? [])

@@ -25,7 +25,7 @@ struct RunResults {
         (report, groups) = experiment.runByGroups(while: isWanted)
         if scenario.detectsFailures, !report.isInterrupted {
             let detection = Experiment(scenario.forDetection(endsEarly: report.isPartial))
-            membership = detection.membership { progress in
+            membership = detection.runFailureDetector { progress in
                 line.update { "failure detection: \(progress.text)" }
             }
         }
@@ -37,7 +37,8 @@ struct RunResults {
     ) {
         if hasGroups { groups = Experiment(scenario).runByGroups().groups }
         if hasMembership {
-            membership = Experiment(scenario.forDetection(endsEarly: report.isPartial)).membership()
+            membership = Experiment(scenario.forDetection(endsEarly: report.isPartial))
+                .runFailureDetector()
         }
     }
 

@@ -13,7 +13,7 @@ extension SeriesReport {
         ].compactMap(\.self)
         let costText = costs.joined(separator: ", ") + meansRemark(on: .messagesPerBroadcast)
         let stable =
-            hasOnlyFinalReads ? RunReport.unmeasuredStableText : meanQuantiles(Metric.stable)
+            hasOnlyFinalReads ? RunReport.unmeasuredStableText : meanQuantiles(Metric.stableLatency)
 
         let facts = [
             costs.isEmpty ? nil : Fact("messages", costText),
@@ -77,7 +77,7 @@ extension SeriesReport {
         let rounds = hasRounds ? outcomes.map { Metric.rounds.value(in: $0) ?? .infinity } : []
         let runs = outcomes.count.grouped("run")
         var facts = Self.facts(
-            "propagation", [(values(of: .untilAll(1)), "ms"), (rounds, "rounds")])
+            "propagation", [(values(of: .timeToAllNodes(1)), "ms"), (rounds, "rounds")])
         facts.append(Fact("", "until all nodes have the value: quantiles over \(runs)"))
 
         for level in Coverage.Level.allCases {

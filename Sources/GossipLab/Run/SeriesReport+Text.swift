@@ -29,7 +29,7 @@ extension SeriesReport {
     func text(for request: RunRequest, membership: MembershipSeries? = nil) -> String {
         let challenge = request.challenge
         let preset = request.preset
-        let challenges = BroadcastChallenge.judging(scenario, chosen: challenge)
+        let challenges = BroadcastChallenge.applicable(scenario, chosen: challenge)
         let results = outcomes.isEmpty ? [] : challenges.map { Fact($0.result(of: evidence)) }
         let runs = ["--runs", "\(requestedCount)"]
         let cautions = Fact.cautionLines(on: [(scenario, outcomes)]) {
@@ -54,11 +54,12 @@ extension SeriesReport {
         let rounds: [Metric] = hasRounds ? [.rounds] : []
         guard scenario.hasClients else { return [.messages, .messagesPerSecond, .bytes] + rounds }
 
-        var omitted = hasReads && !hasOnlyFinalReads ? [] : Quantiles<Int>.shares.map(Metric.stable)
+        var omitted =
+            hasReads && !hasOnlyFinalReads ? [] : Quantiles<Int>.shares.map(Metric.stableLatency)
         // All quantiles of a single value are equal.
         if hasOneValue { omitted += Quantiles<Int>.shares.dropLast().map(Metric.latency) }
-        var metrics = Metric.columns.filter { !omitted.contains($0) }
-        metrics += [.deliveryMean, .delivery(0.95), .duplicatesPerNode]
+        var metrics = Metric.basicColumns.filter { !omitted.contains($0) }
+        metrics += [.meanDeliveryLatency, .deliveryLatency(0.95), .duplicatesPerNode]
         metrics += rounds
         if hasRounds || outcomes.mean(of: .reachedShare).mean ?? 1 < 1 {
             metrics.append(.reachedShare)
@@ -90,7 +91,7 @@ extension SeriesReport {
         let isOfSome = !values.isEmpty && values.count < outcomes.count
         let remark = isOfSome ? "  of \(values.count.grouped("run"))" : ""
         guard metric.unit == .real else {
-            return Self.row(metric.shortHeading, estimate, times: metric.scale) + remark
+            return Self.row(metric.shortHeading, estimate, times: metric.displayFactor) + remark
         }
         let numbers = [estimate.mean, estimate.interval?.lowerBound, estimate.interval?.upperBound]
         return Self.row(metric.name, numbers.map { $0.map(metric.cell) ?? "-" }) + remark
@@ -157,7 +158,7 @@ extension SeriesReport {
 
     /// The report as a JSON object; the mean and the interval of an unmeasured metric are null.
     var json: JSONValue {
-        var metrics = Metric.columns + [.reachedShare] + (hasRounds ? [.rounds] : [])
+        var metrics = Metric.basicColumns + [.reachedShare] + (hasRounds ? [.rounds] : [])
         if outcomes.mean(of: .down).mean ?? 0 > 0 { metrics.append(.down) }
         let means = (metrics + Metric.deliveryColumns).map { ($0.key, outcomes.mean(of: $0).json) }
         let own = outcomes.protocolMetrics.filter { $0.unit == .real }.map {

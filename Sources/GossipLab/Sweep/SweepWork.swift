@@ -105,7 +105,7 @@ struct SweepWork {
     /// The table for the runs.
     var table: RunTable {
         RunTable(
-            records: plan.combinations.flatMap { $0.protocolFile?.declarations?.records ?? [] },
+            records: plan.combinations.flatMap { $0.protocolFile?.declarations?.recordNames ?? [] },
             quantities: sweep.quantities)
     }
 

@@ -32,7 +32,7 @@ extension TestCommand {
             var plan = try plan.withoutFaults
             plan.scenario.seed = seed
             judged = try addRun(plan, titled: "no faults", to: &addedRuns) {
-                $0.result?.verdict.text ?? "valid"
+                $0.result?.overallVerdict.text ?? "valid"
             }
             if judged.status != 0 { return judged }
         }

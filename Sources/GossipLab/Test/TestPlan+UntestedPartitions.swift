@@ -15,7 +15,7 @@ extension TestPlan {
             scenario.nemesis.families.contains(.partition)
             || scenario.faults.contains { $0.fault.isCut }
         let result = results.first { result in
-            BroadcastChallenge.named(result.name) != nil && result.verdict.failures.isEmpty
+            BroadcastChallenge.named(result.name) != nil && result.overallVerdict.failures.isEmpty
                 && Challenge.named(result.name)?.requiresPartitions == false
         }
         guard let result, !hasPartitions, names.count > 1, !program.isEmpty else { return [] }

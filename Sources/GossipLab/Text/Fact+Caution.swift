@@ -6,7 +6,7 @@ extension Fact {
     /// Creates the caution that the model is unreliable for one of `scenarios`; nil if it is not.
     init?(limitOfModelIn scenarios: [Scenario]) {
         let limits = scenarios.lazy.compactMap {
-            $0.broadcastProtocol.traits.wording.limitOfModel?($0.workload.valueSize)
+            $0.broadcastProtocol.traits.wording.valueSizeCaveat?($0.workload.valueSize)
         }
         guard let limit = limits.first else { return nil }
         self.init("caution", limit)
@@ -80,7 +80,7 @@ extension Scenario {
         let spreading = broadcastProtocol
         let forwards = !spreading.rule.sendsToAll && nodeCount > 2
         guard forwards, spreading.batchClock == .synchronous, spreading.batching != .eager,
-            let interval = spreading.batchTick, let latency = network.constantLatency,
+            let interval = spreading.batchTimerInterval, let latency = network.constantLatency,
             latency > .zero, latency.microseconds.isMultiple(of: interval.microseconds)
         else { return nil }
         return (latency, interval)

@@ -8,7 +8,7 @@ extension Fact {
     /// Creates the command that tests the nodes of `scenario` both with and without partitions; nil
     /// unless `result` lacks one of those runs.
     init?(completing result: ChallengeResult?, of scenario: Scenario, preset: String?) {
-        guard let result, result.proviso != nil || result.verdict.gaps == [.faults] else {
+        guard let result, result.proviso != nil || result.overallVerdict.gaps == [.faults] else {
             return nil
         }
 

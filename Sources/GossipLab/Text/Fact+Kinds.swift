@@ -12,7 +12,7 @@ extension Fact {
 
     /// Creates the fact with the means over several runs; nil if nothing was sent.
     init?(_ name: String, kindsOf outcomes: [RunOutcome], in scenario: Scenario) {
-        self.init(name, kindsOfRuns: outcomes.map(\.kinds), in: scenario)
+        self.init(name, kindsOfRuns: outcomes.map(\.trafficByKind), in: scenario)
     }
 
     private init?(_ name: String, kindsOfRuns runs: [[KindCounts.Entry]], in scenario: Scenario) {

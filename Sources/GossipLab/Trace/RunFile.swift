@@ -121,7 +121,7 @@ struct RunFile: ~Copyable {
             throw lines.failure("\(error)", line: number, advice: advice)
         }
         var scenario = try run.scenario.withCode(from: code)
-        if run.session?.hasFinalFaults == false { scenario.script?.finalCommandTime = nil }
+        if run.session?.hasFinalFaults == false { scenario.script?.faultsPermanentAfter = nil }
         return Entry(run: run, scenario: scenario, line: number, isPretty: isPretty)
     }
 

@@ -42,7 +42,7 @@ struct CrashReport {
 
         var input = words
         if needsTime(at: now) {
-            input = "[\(now.fineClock)] \(words)"
+            input = "[\(now.preciseClockText)] \(words)"
             lastTime = now
         }
         inputs.append(input)

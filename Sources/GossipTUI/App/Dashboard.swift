@@ -44,7 +44,7 @@ struct Dashboard: ~Copyable {
     /// The time at which the screen opened, from which frames are timed.
     private let openingTime: ContinuousClock.Instant
     /// The screens of the last minute, which a key may export as a replay.
-    private var replayBuffer = ReplayBuffer()
+    private var replayBuffer = RecentScreens()
     /// Draws the frames. Until it is invalidated, it may reuse the last frame and only move the
     /// messages in flight.
     private var painter = ScreenPainter()
@@ -55,19 +55,19 @@ struct Dashboard: ~Copyable {
     /// the run uses a protocol file, the user's own Python code.
     private var protocolFileSession: Session?
     /// Writes every screen of the session to a file, if the user has asked for that; otherwise nil.
-    /// If writing fails, `input.remark` gets a message, which the model shows as a notice.
+    /// If writing fails, `input.noticeText` gets a message, which the model shows as a notice.
     var recorder: Recorder?
 
     init(terminal: Terminal, _ model: DashboardModel) {
         openingTime = clock.now
         self.terminal = terminal
         state = model.state
-        waitLimit = model.isOpeningDeferred ? Self.lessonOpeningWaitLimit : Self.usualWaitLimit
+        waitLimit = model.hasDeferredChapter ? Self.lessonOpeningWaitLimit : Self.usualWaitLimit
         self.model = ModelThread(model)
         crashReport = CrashReport(
             command: ClusterRun.command(Array(Swift.CommandLine.arguments.dropFirst())),
             columns: state.columns, rows: state.rows)
-        Terminal.printAfterCrash(crashReport.text)
+        Terminal.setCrashMessage(crashReport.text)
     }
 
     /// Runs until the user quits (nil) or a signal asks the program to end (its number).
@@ -100,7 +100,7 @@ struct Dashboard: ~Copyable {
     /// Returns the signal number if a signal ends the program.
     private mutating func waitForEvents(until deadline: ContinuousClock.Instant?) -> Int32? {
         // A remark says that `recorder` has failed. Do not wait, so that the user sees it at once.
-        if input.remark != nil { return takeEvents(waitingAtMost: .zero) }
+        if input.noticeText != nil { return takeEvents(waitingAtMost: .zero) }
         return takeEvents(waitingAtMost: deadline.map { max(.zero, $0 - clock.now) })
     }
 
@@ -134,11 +134,11 @@ struct Dashboard: ~Copyable {
         waitLimit = wasSlow ? .zero : Self.usualWaitLimit
 
         state = report.state
-        protocolFileSession = report.session
+        protocolFileSession = report.protocolFileSession
         isScreenCurrent = false
         // Input may have changed any part of the screen, so moving the messages is not enough.
         if hasInput { painter.invalidate() }
-        if let text = report.copiedText { terminal.copy(text) }
+        if let text = report.copiedText { terminal.copyToClipboard(text) }
         return report.hasQuit ? .ended(signal: nil) : turn
     }
 
@@ -158,9 +158,9 @@ struct Dashboard: ~Copyable {
 
         while true {
             let noticeBeforeKeys = state.notice.text
-            // With `avoidsWaiting`, a large graph whose layout is not ready is drawn as simple
+            // With `skipsSlowLayouts`, a large graph whose layout is not ready is drawn as simple
             // tiles. Waiting for the layout would block this loop.
-            let hasQuit = ClusterLayout.$avoidsWaiting.withValue(true) {
+            let hasQuit = ClusterLayout.$skipsSlowLayouts.withValue(true) {
                 preview(keys, mayInterrupt: mayInterrupt)
             }
             if hasQuit { return .ended(signal: nil) }
@@ -170,7 +170,7 @@ struct Dashboard: ~Copyable {
                 noteProgress(after: clock.now - turnStart, keeping: response)
                 nextProgressTime += Self.progressInterval
             }
-            if !isScreenCurrent { ClusterLayout.$avoidsWaiting.withValue(true) { show() } }
+            if !isScreenCurrent { ClusterLayout.$skipsSlowLayouts.withValue(true) { show() } }
 
             // New keys stay in `input` for the model's next turn, and are previewed meanwhile.
             let oldKeyCount = input.keys.count
@@ -215,7 +215,7 @@ struct Dashboard: ~Copyable {
             isScreenCurrent = false
             painter.invalidate()
             crashReport.record(event, at: state.run.cluster.now)
-            Terminal.printAfterCrash(crashReport.text)
+            Terminal.setCrashMessage(crashReport.text)
             switch event {
             case .key(let key):
                 // The redraw key repaints every cell, whatever else has written to the terminal.
@@ -223,7 +223,7 @@ struct Dashboard: ~Copyable {
                 input.keys.append(key)
                 // The key may ask for an export. The model writes it, but only this loop has the
                 // past screens, so they are sent along.
-                input.replayBuffer = replayBuffer
+                input.recentScreens = replayBuffer
             case .resized(let columns, let rows):
                 state.display.columns = columns
                 state.display.rows = rows
@@ -248,7 +248,7 @@ struct Dashboard: ~Copyable {
         // A recording stops at its first failure, which the user is told once.
         guard recorder?.failure == nil else { return }
         recorder?.record(canvas, in: state.shownTheme, at: time)
-        if let failure = recorder?.failure { input.remark = "recording stopped: \(failure)" }
+        if let failure = recorder?.failure { input.noticeText = "recording stopped: \(failure)" }
     }
 
     // MARK: Ending
@@ -284,7 +284,7 @@ struct Dashboard: ~Copyable {
 
     /// Waits for the model, and returns the lines that `body` produces for printing on exit, or a
     /// line with its error.
-    func lastLines(_ body: (inout DashboardModel) throws -> [String]) -> [String] {
+    func finishModel(_ body: (inout DashboardModel) throws -> [String]) -> [String] {
         do {
             return try model.finish(body)
         } catch {
@@ -294,6 +294,6 @@ struct Dashboard: ~Copyable {
 
     /// Returns the exit message of a simulated run, after applying any remaining keys.
     func exitMessage() -> [String] {
-        lastLines { [keys = input.keys] in try $0.exitMessage(after: keys) }
+        finishModel { [keys = input.keys] in try $0.exitMessage(after: keys) }
     }
 }

@@ -10,10 +10,10 @@ struct DashboardInput: Sendable {
     var elapsed = Duration.zero
     /// The screens of the last minute, in case one of the `keys` exports them as a recording; nil
     /// if there are no keys.
-    var replayBuffer: ReplayBuffer?
+    var recentScreens: RecentScreens?
     /// A notice that the main loop wants the model to show, such as that a recording has failed.
-    var remark: String?
+    var noticeText: String?
 
     /// True if nothing has happened, apart from the passing of time.
-    var isEmpty: Bool { keys.isEmpty && size == nil && !hasResumed && remark == nil }
+    var isEmpty: Bool { keys.isEmpty && size == nil && !hasResumed && noticeText == nil }
 }

@@ -39,11 +39,11 @@ enum UnoptimizedBuild {
     }
 
     /// Notes that the screen has opened, so that `adviseIfSlowToStart` prints nothing.
-    static func noteStart() { screenHasOpened.signal() }
+    static func noteScreenOpened() { screenHasOpened.signal() }
 
     /// Replaces the process with the script, which builds and starts an optimized program, if one
     /// of `scenarios` is large. Otherwise, or if no script has started the program, it returns.
-    static func handOver(ifLarge scenarios: [Scenario]) {
+    static func relaunchOptimized(ifLarge scenarios: [Scenario]) {
         guard !isOptimized, let script else { return }
         guard let count = scenarios.map(\.nodeCount).max(), count > maxNodeCount else { return }
 

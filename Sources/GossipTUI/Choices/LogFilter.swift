@@ -3,7 +3,7 @@ import Engine
 import Formats
 
 /// The events that the log shows. The user sets it with a command such as `:log faults n3`, or
-/// cycles through `ladder` with a key.
+/// cycles through `cycleOrder` with a key.
 ///
 /// Besides events, the log can show *printed lines*: the output of a protocol file's own code.
 struct LogFilter: Hashable {
@@ -25,14 +25,14 @@ struct LogFilter: Hashable {
     var showsPrinted: Bool { showsOnlyPrinted || showsEverything }
 
     /// The filters that a key cycles through: everything, then one kind at a time.
-    static let ladder: [LogFilter] =
+    static let cycleOrder: [LogFilter] =
         [LogFilter()] + Journal.Kind.allCases.map { LogFilter(kinds: [$0]) }
 
     /// The next filter that a key shows, for the same node.
     var next: LogFilter {
         // The filter `printed` is not on the ladder. The key treats it like `all`.
         let current = showsOnlyPrinted ? Journal.Kind.allCases : kinds
-        return LogFilter(kinds: Self.ladder.map(\.kinds).element(1, after: current), node: node)
+        return LogFilter(kinds: Self.cycleOrder.map(\.kinds).element(1, after: current), node: node)
     }
 
     /// The filter as text: `all`, `faults n3`.

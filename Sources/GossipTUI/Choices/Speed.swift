@@ -16,19 +16,19 @@ struct Speed: Hashable {
     /// The speed of the opening scenario: slow enough for the eye to follow one hop of 100 ms.
     static let opening = Speed(thousandths: 250)
     /// The wall clock's speed.
-    static let real = Speed(thousandths: 1_000)
+    static let realTime = Speed(thousandths: 1_000)
 
     /// Returns the highest speed at which `span` of simulated time lasts at least six seconds on
     /// the screen, or else the slowest speed.
     static func slowMotion(of span: TimeSpan) -> Speed {
-        all.last { span >= $0.clusterTime(of: .seconds(6)) } ?? all[0]
+        all.last { span >= $0.simulatedSpan(of: .seconds(6)) } ?? all[0]
     }
 
     /// True if the speed is real time or faster, and false in slow motion.
-    var isAtLeastRealTime: Bool { thousandths >= Self.real.thousandths }
+    var isAtLeastRealTime: Bool { thousandths >= Self.realTime.thousandths }
 
     /// True if the eye can follow a value, which it can up to twice real time.
-    var isWatchable: Bool { thousandths <= 2 * Self.real.thousandths }
+    var isWatchable: Bool { thousandths <= 2 * Self.realTime.thousandths }
 
     /// The simulated times that govern trails at this speed. A trail marks a message that was too
     /// quick to be seen in flight, because it took less than a frame.
@@ -38,7 +38,7 @@ struct Speed: Hashable {
         // A trail outlasts the longest time between two full redraws.
         let trailOnScreen = TimeSpan.milliseconds(250)
         return TrailTimes(
-            frame: clusterTime(of: frameOnScreen), life: clusterTime(of: trailOnScreen))
+            frame: simulatedSpan(of: frameOnScreen), life: simulatedSpan(of: trailOnScreen))
     }
 
     /// Returns the time at which a command given at `now` takes effect.
@@ -46,7 +46,7 @@ struct Speed: Hashable {
     /// The shell command that repeats a run lists these times, and round times keep it short. So
     /// `now` is rounded up to 100 ms or to 10 ms if the user cannot notice that, and else to 1 ms.
     func commandTime(at now: Instant) -> Instant {
-        let unnoticedDelay = clusterTime(of: .milliseconds(50))
+        let unnoticedDelay = simulatedSpan(of: .milliseconds(50))
         let unit: TimeSpan =
             if unnoticedDelay >= .milliseconds(100) {
                 .milliseconds(100)
@@ -61,7 +61,7 @@ struct Speed: Hashable {
     }
 
     /// Returns the time that passes in the cluster while `time` passes on the wall clock.
-    func clusterTime(of time: TimeSpan) -> TimeSpan {
+    func simulatedSpan(of time: TimeSpan) -> TimeSpan {
         .microseconds(time.microseconds * Int64(thousandths) / 1_000)
     }
 

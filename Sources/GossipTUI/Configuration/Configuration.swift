@@ -105,7 +105,8 @@ extension Configuration {
             let advice =
                 name.nearest(among: Self.settingNames).map { "did you mean '\($0)'?" }
                 ?? "there are \(Self.settingNames.joined(separator: ", ")) and the table [keys]"
-            throw line.error("there is no '\(name.brief)' in a configuration: \(advice)")
+            throw line.error(
+                "there is no '\(name.truncatedForError)' in a configuration: \(advice)")
         }
     }
 
@@ -135,7 +136,7 @@ extension Configuration {
             let advice =
                 name.nearest(among: all).map { "did you mean '\($0)'?" }
                 ?? "there are \(all.joined(separator: ", "))"
-            throw line.error("there is no action '\(name.brief)': \(advice)")
+            throw line.error("there is no action '\(name.truncatedForError)': \(advice)")
         }
         guard !line.values.isEmpty else {
             throw line.error(
@@ -157,7 +158,8 @@ extension Configuration {
                 text.nearest(among: names).map { "did you mean \"\($0)\"?" }
                 ?? "it must be a single character, \(names.joined(separator: ", ")), or Ctrl- and "
                 + "a letter"
-            throw line.error("there is no key \"\(text.brief)\" for '\(name)': \(advice)")
+            throw line.error(
+                "there is no key \"\(text.truncatedForError)\" for '\(name)': \(advice)")
         }
 
         // Ctrl-C and Escape keep their actions, so that there is always a way out.

@@ -34,7 +34,7 @@ struct ConfigurationLine: Hashable {
                 // A blank line or a comment.
                 continue
 
-            case .sign("["):
+            case .punctuation("["):
                 try readKeysHeader(from: &reader)
                 if isInKeysTable { throw reader.error("[keys] is there already") }
                 isInKeysTable = true
@@ -51,7 +51,7 @@ struct ConfigurationLine: Hashable {
                 }
                 lines.append(line)
 
-            case .sign(let sign):
+            case .punctuation(let sign):
                 throw reader.error("a line begins with a name, not '\(sign)'")
             }
 
@@ -87,7 +87,7 @@ struct ConfigurationLine: Hashable {
             return try parse(text)
         } catch let failure {
             let reason = "\(failure)".replacing("\n", with: " ")
-            throw error("'\(name)' is \"\(text.brief)\": \(reason)")
+            throw error("'\(name)' is \"\(text.truncatedForError)\": \(reason)")
         }
     }
 }

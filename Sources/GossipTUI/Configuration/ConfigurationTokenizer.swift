@@ -12,12 +12,12 @@ struct ConfigurationTokenizer {
         /// A bare word or number, or a string without its quotes.
         case word(String)
         /// One of `=`, `[`, `]` and `,`.
-        case sign(Unicode.Scalar)
+        case punctuation(Unicode.Scalar)
 
         var description: String {
             switch self {
-            case .word(let word): word.brief
-            case .sign(let sign): "\(sign)"
+            case .word(let word): word.truncatedForError
+            case .punctuation(let sign): "\(sign)"
             }
         }
     }
@@ -59,7 +59,7 @@ struct ConfigurationTokenizer {
         switch first {
         case "=", "[", "]", ",":
             rest.removeFirst()
-            return .sign(first)
+            return .punctuation(first)
         case "\"", "'":
             rest.removeFirst()
             return .word(try readString(until: first))
@@ -106,13 +106,13 @@ struct ConfigurationTokenizer {
 
     /// Skips `sign`. Throws if something else comes next.
     mutating func expect(_ sign: Unicode.Scalar) throws {
-        guard try next() == .sign(sign) else { throw error("expected '\(sign)'") }
+        guard try next() == .punctuation(sign) else { throw error("expected '\(sign)'") }
     }
 
     /// Reads what follows the `=`: a value such as `30`, or a list such as `["p", "P"]`.
     mutating func readValues() throws -> (values: [String], isList: Bool) {
         let start = rest
-        if try next() == .sign("[") { return (try readList(), true) }
+        if try next() == .punctuation("[") { return (try readList(), true) }
 
         // It is not a list, so read the same token again as a value.
         rest = start
@@ -127,11 +127,11 @@ struct ConfigurationTokenizer {
         while case .word(let word)? = token {
             values.append(word)
             token = try nextAcrossLines()
-            guard token == .sign(",") else { break }
+            guard token == .punctuation(",") else { break }
             token = try nextAcrossLines()
         }
 
-        guard token == .sign("]") else {
+        guard token == .punctuation("]") else {
             throw ConfigurationError(
                 file: file, line: firstLine,
                 message: "the list must look like [\"p\", \"P\"], with a ']' at its end")

@@ -47,7 +47,7 @@ extension DefaultScenario {
 
         scenario = try options.asReadFromFile.interactiveScenario(base: Self.standard.scenario)
         // A preset plays in real time, and the opening scenario in slow motion.
-        speed = options.presetWasGiven ? .real : .opening
+        speed = options.presetWasGiven ? .realTime : .opening
         fileChoosesAntiEntropy = options.choosesAntiEntropy
     }
 
@@ -61,7 +61,7 @@ extension DefaultScenario {
 
         let traits = scenario.broadcastProtocol.traits
         let hasOwnAntiEntropyDefault = traits.tuning.hasOwnDefaults
-        let recoversWithoutAntiEntropy = traits.recovery.isBuiltIn
+        let recoversWithoutAntiEntropy = traits.recovery.hasBuiltInFullRepair
         if hasOwnAntiEntropyDefault || recoversWithoutAntiEntropy { return false }
         if scenario.needsAntiEntropy { return false }
 

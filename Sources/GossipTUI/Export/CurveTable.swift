@@ -18,7 +18,7 @@ struct CurveTable {
 
     /// The first lines of our own tables. They tell those tables from the user's other files, which
     /// an export must not overwrite.
-    static let kinds = [header, raceHeader].map { FileKind(start: $0.csvRow + "\n") }
+    static let fileKinds = [header, raceHeader].map { FileKind(start: $0.csvRow + "\n") }
 
     /// The file without its last line break.
     let text: String

@@ -8,7 +8,7 @@ import Text
 /// Mermaid limits the length of a text, so its file may have fewer messages than the picture.
 ///
 /// An export overwrites an existing file only if that is empty, is one of `ownFiles`, or looks like
-/// an earlier export: it matches the `FileKind` called `picture` or `mermaid`.
+/// an earlier export: it matches the `FileKind` called `svgFileKind` or `mermaid`.
 struct DiagramExport {
     let diagram: SequenceDiagram
     /// True to keep the newest messages if not all fit in a Mermaid file; false for the oldest.
@@ -22,14 +22,15 @@ struct DiagramExport {
     static let mermaidSuffix = ".mmd"
 
     /// The pattern of exported pictures.
-    static let picture = FileKind(start: SequenceDiagram.svgStart)
+    static let svgFileKind = FileKind(start: SequenceDiagram.svgStart)
     /// The pattern of exported Mermaid files: two fixed lines, followed only by lines of the forms
     /// that we write. `#58;` is Mermaid's escape for a colon.
     ///
     ///     sequenceDiagram
     ///         title Messages#58; value 12
     ///         participant p0 as n0
-    static let mermaid = FileKind(start: "sequenceDiagram\n    title Messages#58; ") { text in
+    static let mermaidFileKind = FileKind(start: "sequenceDiagram\n    title Messages#58; ") {
+        text in
         let participant = #/ {4}participant p\d+ as /#
         let timedNote = #/ {4}Note over p0(,p\d+)?: \d/#
         let timedMessage = #/ {4}p\d+\S+p\d+: [\d:.]+ s /#
@@ -66,7 +67,8 @@ struct DiagramExport {
             let isSVG = path.hasSuffix(".svg")
             do throws(SystemFailure) {
                 var file = try AtomicFile(
-                    path: path, inPlaceOf: [isSVG ? Self.picture : Self.mermaid], or: ownFiles)
+                    path: path, inPlaceOf: [isSVG ? Self.svgFileKind : Self.mermaidFileKind],
+                    or: ownFiles)
                 try file.write((isSVG ? diagram.svg : mermaidDiagram.mermaid) + "\n")
                 try file.finish()
             } catch {

@@ -60,13 +60,13 @@ struct Exports {
         /// The patterns of the existing files that an export of this kind may replace. They keep it
         /// from overwriting a file that our programs did not write. A `FileKind` has the start of
         /// the file, with `%` for any number or version, and may have a test of the file's text.
-        var replaced: [FileKind] {
+        var replaceableFileKinds: [FileKind] {
             switch self {
             case .json: Self.sessions
-            case .csv: MetricsTable.kinds + CurveTable.kinds
+            case .csv: MetricsTable.fileKinds + CurveTable.fileKinds
             case .txt: [Self.screen]
-            case .svg: [ScreenSVG.kind]
-            case .cast: [Asciicast.kind]
+            case .svg: [ScreenSVG.fileKind]
+            case .cast: [Asciicast.fileKind]
             }
         }
 
@@ -89,7 +89,7 @@ struct Exports {
         func write(
             _ text: String, to path: String, ownFiles: Set<FileVersion> = []
         ) throws(SystemFailure) {
-            var file = try AtomicFile(path: path, inPlaceOf: replaced, or: ownFiles)
+            var file = try AtomicFile(path: path, inPlaceOf: replaceableFileKinds, or: ownFiles)
             try file.write(text + "\n")
             try file.finish()
         }

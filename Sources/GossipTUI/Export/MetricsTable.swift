@@ -17,14 +17,16 @@ struct MetricsTable {
     private static let contenderColumn = "contender"
     private static let timeColumns = ["start-seconds", "end-seconds"]
     /// The metrics of a stretch. The two that are left out are only known for a whole run.
-    private static let metrics = Metric.columns.filter { $0 != .lost && $0 != .messagesPerSecond }
+    private static let metrics = Metric.basicColumns.filter {
+        $0 != .lost && $0 != .messagesPerSecond
+    }
 
     /// The patterns of our own tables, for a single cluster and for a race. They tell those tables
     /// from the user's other files, which an export must not overwrite.
     ///
     /// A table of an older version matches too, because only the first columns are required. A
     /// table to which the user has added a column does not match.
-    static let kinds = [timeColumns, [contenderColumn] + timeColumns].map { leadingColumns in
+    static let fileKinds = [timeColumns, [contenderColumn] + timeColumns].map { leadingColumns in
         let start = (leadingColumns + ["node-count", "topology", "rate"]).csvRow + ","
         return FileKind(start: start) { hasOnlyKnownColumns($0) }
     }

@@ -55,13 +55,13 @@ extension ScreenSVG {
     /// Returns `elements` as a group that is visible only during `frames`.
     private func group(_ elements: String, in frames: FrameRange) -> String {
         let isVisibleAtStart = frames.first == 0
-        let isVisibleAtEnd = frames.end == times.count
+        let isVisibleAtEnd = frames.end == frameTimes.count
         if isVisibleAtStart && isVisibleAtEnd { return elements }
 
         // The animation has two parallel lists: at each key time, which is a fraction of the loop,
         // the group takes the matching opacity.
-        let duration = times[times.count - 1] - times[0] + Self.lastFrameSeconds
-        let keyTime = { (frame: Int) in ((times[frame] - times[0]) / duration).fixed(4) }
+        let duration = frameTimes[frameTimes.count - 1] - frameTimes[0] + Self.lastFrameSeconds
+        let keyTime = { (frame: Int) in ((frameTimes[frame] - frameTimes[0]) / duration).fixed(4) }
         var opacities = isVisibleAtStart ? "1" : "0;1"
         var keyTimes = isVisibleAtStart ? "0" : "0;\(keyTime(frames.first))"
         if !isVisibleAtEnd {
@@ -97,8 +97,8 @@ extension ScreenSVG {
     private static func textAttributes(of look: Appearance) -> String {
         var attributes = ""
         if let background = look.background {
-            // Each background comes with the colour of the text on it, its `ink`.
-            attributes += #" fill="\#(ArrivalColor.hexadecimal(background.ink))""#
+            // Each background comes with the colour of the text on it, its `textPaletteIndex`.
+            attributes += #" fill="\#(ArrivalColor.hexadecimal(background.textPaletteIndex))""#
         } else if look.attributes.contains(.reverse) {
             attributes += #" fill="\#(pageColor)""#
         } else if look.color != nil {

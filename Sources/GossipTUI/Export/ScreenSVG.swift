@@ -22,7 +22,7 @@ import Text
 struct ScreenSVG {
     /// The start of our own pictures, in which `%` stands for a number. It tells them from the
     /// user's other files, which an export must not overwrite.
-    static let kind = FileKind(
+    static let fileKind = FileKind(
         start: """
             <svg xmlns="http://www.w3.org/2000/svg" viewBox="-10 -10 % %" width="%" height="%" \
             fill="#d8dade" stroke-width="17" shape-rendering="crispEdges"
@@ -46,7 +46,7 @@ struct ScreenSVG {
     /// The title of the document, which browsers show.
     var title = "Gossip cluster"
     /// The time of each frame, in seconds.
-    private(set) var times: [Double]
+    private(set) var frameTimes: [Double]
     /// The size of the largest screen.
     private(set) var size: (columns: Int, rows: Int)
 
@@ -70,7 +70,7 @@ struct ScreenSVG {
         latestCanvas = canvas
         latestTheme = theme
         unchangedSince = Array(repeating: 0, count: canvas.columns * canvas.rows)
-        times = [time]
+        frameTimes = [time]
         size = (canvas.columns, canvas.rows)
     }
 
@@ -94,14 +94,14 @@ struct ScreenSVG {
     // MARK: Frames
 
     private func isFrameDue(at time: Double) -> Bool {
-        time - times[times.count - 1] > Self.frameDueSeconds
+        time - frameTimes[frameTimes.count - 1] > Self.frameDueSeconds
     }
 
     private func isWithinBudget(at time: Double) -> Bool {
         // `byteCount` leaves out two frames that the document will have too: the latest frame, and
         // the pending screen. Reserve an estimate for each.
         let reservedBytes = 2 * latestFrameBytes
-        let budget = Self.bytesPerSecond * (time - times[0]) - Double(reservedBytes)
+        let budget = Self.bytesPerSecond * (time - frameTimes[0]) - Double(reservedBytes)
         return Double(byteCount) <= budget
     }
 
@@ -116,7 +116,7 @@ struct ScreenSVG {
             || next.rows != latestCanvas.rows
         guard replacesAllCells || next != latestCanvas else { return }
 
-        let newFrame = times.count
+        let newFrame = frameTimes.count
         let bytesBefore = byteCount
         retireCells(replacedBy: next, all: replacesAllCells, at: newFrame)
         latestFrameBytes = byteCount - bytesBefore
@@ -127,7 +127,7 @@ struct ScreenSVG {
         }
         latestCanvas = next
         latestTheme = nextTheme
-        times.append(time)
+        frameTimes.append(time)
         size = (max(size.columns, next.columns), max(size.rows, next.rows))
     }
 
@@ -155,7 +155,7 @@ struct ScreenSVG {
         var layers = pastLayers
         for row in 0..<latestCanvas.rows {
             for column in 0..<latestCanvas.columns {
-                addCell(column, row, until: times.count, to: &layers)
+                addCell(column, row, until: frameTimes.count, to: &layers)
             }
         }
         return layers
@@ -170,7 +170,7 @@ struct ScreenSVG {
         // The right half of a double-width character counts as a blank.
         var cell = latestCanvas[column, row]
         if cell.glyph == Cell.covered { cell.glyph = " " }
-        let look = latestTheme.look(of: cell.style)
+        let look = latestTheme.appearance(of: cell.style)
         guard cell.glyph != " " || look.showsOnBlanks else { return 0 }
 
         let frames = FrameRange(

@@ -19,7 +19,7 @@ extension ChapterState {
 
     /// The quantity that the chapter's curves plot: the nodes that a value has reached, or those
     /// that still miss it. The view `missing` switches to the latter once no question is open.
-    var measure: CurveChart.Measure {
+    var curveMeasure: CurveChart.Measure {
         if let chosenMeasure { return chosenMeasure }
         let showsMissingNodes = chapter.view == .missing && !hasOpenQuestion
         return showsMissingNodes ? .missing : .reached
@@ -45,6 +45,6 @@ extension ChapterState {
     /// The wall time in which the run plays up to its next stop.
     var playingTime: Duration {
         // Divide the simulated time by the speed, which is stored in thousandths.
-        .microseconds((stop - start).microseconds * 1_000 / Int64(speed.thousandths))
+        .microseconds((nextStopTime - start).microseconds * 1_000 / Int64(speed.thousandths))
     }
 }

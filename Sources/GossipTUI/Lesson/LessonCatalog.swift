@@ -16,7 +16,7 @@ struct LessonCatalog: Hashable {
 
     /// The step at which the user resumes the lessons. Before any step was opened in this session,
     /// that is the chapter of the first course at which the user left off.
-    var resumption: LessonStep { lastOpenedStep ?? step(in: Lesson.first, chapter: nil) }
+    var stepToResume: LessonStep { lastOpenedStep ?? step(in: Lesson.first, chapter: nil) }
 
     /// Returns the step for the chapter at `index`. If `index` is nil, that is the chapter at which
     /// the user left off, according to `progress`.

@@ -23,7 +23,7 @@ protocol FirstWordCommand: ParsableCommand {
 
 extension FirstWordCommand {
     static var configuration: CommandConfiguration {
-        command(called: LeadingCommands.name(of: word))
+        command(called: FirstWordCommands.name(of: word))
     }
 
     /// The stand-in for this command in the parent's list of subcommands.
@@ -31,7 +31,7 @@ extension FirstWordCommand {
 }
 
 /// The commands that may be the first word after `gossip-tui`.
-enum LeadingCommands {
+enum FirstWordCommands {
     /// The tester that the program is built with, which supplies the command `test`.
     /// `runGossipTUI` sets it once for the whole program, before `commands` is first read.
     @TaskLocal static var tester: any NodeTester.Type = MissingTester.self

@@ -42,7 +42,8 @@ extension WatchRaceCommand: DocumentedCommand {
                 "gossip-tui race grid '--topology tree4 --batch-interval 50ms'",
             ], options: ShortHelp.scenarioOptions + ["speed", "projector"], takesScenario: true,
             summaries: [
-                "projector": "Show the score in large letters, in \(ScreenOptions.projectorNeeds).",
+                "projector":
+                    "Show the score in large letters, in \(ScreenOptions.projectorWindowRequirement).",
                 "view": "The view to open with: map, spread or statistics. (default: map)",
                 "rate":
                     "Client operations per second, for the statistics that P shows. (default: 100)",
@@ -63,7 +64,7 @@ extension PlayLessonCommand: DocumentedCommand {
             summaries: [
                 "projector": """
                 Show each chapter's title and answer in large letters, in \
-                \(ScreenOptions.projectorNeeds). Page Down and Page Up, which many remotes send, \
+                \(ScreenOptions.projectorWindowRequirement). Page Down and Page Up, which many remotes send, \
                 then move by one frame.
                 """,
                 "view":

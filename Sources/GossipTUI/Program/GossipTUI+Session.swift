@@ -14,7 +14,7 @@ extension GossipTUI {
     /// Shows `session` in the dashboard, or prints it if `--print` was given.
     func openSession(_ session: Session, _ configuration: Configuration) throws {
         // For a large cluster, a debug build may replace itself here with an optimized build.
-        UnoptimizedBuild.handOver(ifLarge: [session.scenario])
+        UnoptimizedBuild.relaunchOptimized(ifLarge: [session.scenario])
 
         let isExported = session.digest != nil
         if isExported {
@@ -42,11 +42,11 @@ extension GossipTUI {
         }
 
         let moment = defaultPrintMoment(of: session)
-        if try printIfRequested(session, in: run, at: moment, speed: .real, configuration) {
+        if try printIfRequested(session, in: run, at: moment, speed: .realTime, configuration) {
             return
         }
 
-        try screen.openDashboard(on: run, speed: .real, configuration) { model in
+        try screen.openDashboard(on: run, speed: .realTime, configuration) { model in
             model.state.run.clock.playback = .paused
             // The run is at the session's end already, so playback need not stop there.
             model.state.run.clock.sessionEnd = nil
@@ -87,13 +87,13 @@ extension GossipTUI {
     /// no digest plays in slow motion too, whatever its scenario.
     private func playbackSpeed(for session: Session) -> Speed {
         let assumesDefaultScenario = session.isRecorded && !options.presetWasGiven
-        return assumesDefaultScenario ? .opening : .real
+        return assumesDefaultScenario ? .opening : .realTime
     }
 
     /// Returns the time that `--print` shows by default. It is nil for a recorded session, which is
     /// shown as far as it has been simulated.
     private func defaultPrintMoment(of session: Session) -> Instant? {
-        session.isRecorded ? nil : PrintOptions.usualMoment
+        session.isRecorded ? nil : PrintOptions.defaultPrintTime
     }
 
     /// Prints the session's notes, and its `run`. Returns false if `--print` was not given.
@@ -118,7 +118,7 @@ extension GossipTUI {
         let hasValueInterval = session.scenario.workload.valueInterval != nil
         model.state.run.exploration.hasChosenPace = hasValueInterval
 
-        model.noteOpening()
-        model.hint(session.notes)
+        model.rememberSettingsForReset()
+        model.announceWarnings(session.notes)
     }
 }

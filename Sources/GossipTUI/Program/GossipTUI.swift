@@ -7,7 +7,7 @@ import Formats
 package func runGossipTUI(tester: (any NodeTester.Type)? = nil) {
     // A debug build can be slow to start, and then advises the user to run an optimized build.
     UnoptimizedBuild.adviseIfSlowToStart()
-    LeadingCommands.$tester.withValue(tester ?? MissingTester.self) { GossipTUI.main() }
+    FirstWordCommands.$tester.withValue(tester ?? MissingTester.self) { GossipTUI.main() }
 }
 
 /// The dashboard's command line, `gossip-tui` without a subcommand.
@@ -15,7 +15,7 @@ package func runGossipTUI(tester: (any NodeTester.Type)? = nil) {
 /// It opens one of three things: a *session*, which is a scenario with the commands that a user
 /// gave; a stored run of the user's own node programs, with `--replay`; or a new scenario. With
 /// `--print`, the screen is written to standard output instead. `main` hands `wave`, `test`, `race`
-/// and `lesson` to their own commands, which `LeadingCommands` lists.
+/// and `lesson` to their own commands, which `FirstWordCommands` lists.
 struct GossipTUI: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "gossip-tui",
@@ -26,7 +26,7 @@ struct GossipTUI: ParsableCommand {
             challenge replaces the defaults below with its own.
             """,
         version: Release.description,
-        subcommands: LeadingCommands.subcommands)
+        subcommands: FirstWordCommands.subcommands)
 
     /// The properties that are parsed from arguments, which are all but `session`.
     private enum CodingKeys: CodingKey {
@@ -73,13 +73,13 @@ struct GossipTUI: ParsableCommand {
         // `help race` means `race --help`.
         if words.first == "help", words.count > 1 { words = words.dropFirst() + ["--help"] }
 
-        let isTestWithoutOptions = words == [LeadingCommands.tester.command.word]
+        let isTestWithoutOptions = words == [FirstWordCommands.tester.command.word]
         if isTestWithoutOptions {
             StandardError.writeLine(testIntroduction)
             exit(withError: ExitCode.usageError)
         }
 
-        if let command = LeadingCommands.commands.first(where: { $0.word == words.first }) {
+        if let command = FirstWordCommands.commands.first(where: { $0.word == words.first }) {
             command.runAndExit(Array(words.dropFirst()))
         }
         runAndExit()
@@ -91,7 +91,7 @@ struct GossipTUI: ParsableCommand {
         // `words` are the arguments without an option's name, such as `heap`. A command such as
         // `race` gets here only if options came before it: otherwise `main` has run it.
         if let word = sessionOptions.words.first,
-            LeadingCommands.commands.contains(where: { $0.word == word })
+            FirstWordCommands.commands.contains(where: { $0.word == word })
         {
             throw ValidationError(
                 "'\(word)' comes before its options: gossip-tui \(sessionOptions.words.shellCommand) ..."
@@ -133,13 +133,13 @@ struct GossipTUI: ParsableCommand {
 
     /// Opens the stored run of real nodes at `path`. `--print` shows its end by default.
     private func openReplay(of path: String, _ configuration: Configuration) throws {
-        let run = ClusterRun(try LeadingCommands.tester.replay(path))
+        let run = ClusterRun(try FirstWordCommands.tester.replay(path))
         if try output.printIfRequested(
-            run, defaultMoment: .distantFuture, speed: .real, configuration)
+            run, defaultMoment: .distantFuture, speed: .realTime, configuration)
         {
             return
         }
-        try screen.openDashboard(on: run, speed: .real, configuration)
+        try screen.openDashboard(on: run, speed: .realTime, configuration)
     }
 
     /// Opens the default scenario, changed by the options.
@@ -148,7 +148,7 @@ struct GossipTUI: ParsableCommand {
         let opening = configuration.scenario ?? .standard
         let scenario = try opening.scenario(with: options)
         // For a large cluster, a debug build may replace itself here with an optimized build.
-        UnoptimizedBuild.handOver(ifLarge: [scenario])
+        UnoptimizedBuild.relaunchOptimized(ifLarge: [scenario])
 
         // Anti-entropy, the periodic repair of lost values, may be *deferred*: the run then starts
         // without it, and the dashboard switches it on at the first fault.
@@ -161,7 +161,7 @@ struct GossipTUI: ParsableCommand {
         }
 
         // A preset runs at normal speed, the opening scenario slowly.
-        let speed = options.presetWasGiven ? .real : opening.speed
+        let speed = options.presetWasGiven ? .realTime : opening.speed
         let hasIntro = beginsWithIntro(configuration)
 
         if hasIntro {
@@ -176,8 +176,8 @@ struct GossipTUI: ParsableCommand {
             // The dashboard may change how often clients broadcast, unless the user has chosen it.
             model.state.run.exploration.hasChosenPace = scenario.hasChosenPace(with: options)
             // Remember these settings for `:reset`.
-            model.noteOpening()
-            if hasIntro { model.begin(with: .run(.intro), speed: .real) }
+            model.rememberSettingsForReset()
+            if hasIntro { model.replaceInitialRun(with: .run(.intro), speed: .realTime) }
         }
     }
 
@@ -194,7 +194,8 @@ struct GossipTUI: ParsableCommand {
 
     /// Prints the opening animation. Returns false if `--print` was not given.
     private func printIntroIfRequested(_ configuration: Configuration) throws -> Bool {
-        try output.printIfRequested(ClusterRun(Intro.scene), speed: .real, configuration) { state in
+        try output.printIfRequested(ClusterRun(Intro.scene), speed: .realTime, configuration) {
+            state in
             state.run.mode = .intro(IntroMode())
         }
     }

@@ -28,7 +28,7 @@ extension PrintOptions {
 
         func makePlayer(from attempt: Attempt?, rate: Int64) -> LessonPlayer {
             var model = DashboardModel(run, state)
-            model.teach(lesson, chapter: index, attempt: attempt, speed: configuration.speed)
+            model.startLesson(lesson, chapter: index, attempt: attempt, speed: configuration.speed)
             return LessonPlayer(model: model, rate: rate, requestedEnd: requestedMoment)
         }
 
@@ -76,12 +76,12 @@ private struct LessonPlayer {
     mutating func play(_ receive: FrameReceiver) {
         guard case .lesson(var mode) = model.state.run.mode else { return }
         // `mode.shown` is the state of the chapter on the screen.
-        skipWaits(in: &mode.shown)
+        skipWaits(in: &mode.chapterState)
         model.state.run.mode = .lesson(mode)
 
-        let end = min(requestedEnd ?? .distantFuture, mode.shown.stop)
+        let end = min(requestedEnd ?? .distantFuture, mode.chapterState.nextStopTime)
         // The simulated time that passes in one frame.
-        let step = model.state.run.clock.speed.clusterTime(of: .microseconds(1_000_000 / rate))
+        let step = model.state.run.clock.speed.simulatedSpan(of: .microseconds(1_000_000 / rate))
         emit(receive)
         while model.clusters.now < end, !model.clusters.isOver {
             model.clusters.advance(to: min(end, model.clusters.now + step))
@@ -96,9 +96,9 @@ private struct LessonPlayer {
     /// Does what a user would do with keys: leaves the introduction, and skips a question that
     /// comes before `requestedEnd`.
     private func skipWaits(in shown: inout ChapterState) {
-        // `stop` is the time of the question while that is open, and afterwards the run's end.
+        // `nextStopTime` is the time of the question while that is open, and afterwards the run's end.
         let hasQuestion = shown.chapter.question != nil
-        if let requestedEnd, requestedEnd > shown.stop, hasQuestion { shown.answer(nil) }
+        if let requestedEnd, requestedEnd > shown.nextStopTime, hasQuestion { shown.answer(nil) }
         shown.hasReadIntroduction = true
     }
 
@@ -106,7 +106,7 @@ private struct LessonPlayer {
     mutating func type(_ move: String, _ receive: FrameReceiver) {
         wait(seconds: 1, receive)
         for count in 0...move.count {
-            model.perform(.input(.type(String(move.prefix(count)))))
+            model.perform(.input(.openCommandLine(String(move.prefix(count)))))
             emit(receive)
         }
         wait(seconds: 1, receive)

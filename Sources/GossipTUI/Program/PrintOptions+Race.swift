@@ -15,7 +15,7 @@ extension PrintOptions {
         let runs = scenarios.map { ClusterRun($0.forRace) }
         var state = configuration.state(
             showing: runs[0], size: (size.columns, size.rows),
-            glyphs: configuration.glyphs ?? .braille, speed: .real)
+            glyphs: configuration.glyphs ?? .braille, speed: .realTime)
         // This puts the state into race mode. Its result is a request to create the clusters, which
         // is not needed: they are the `runs`.
         _ = state.start(race: scenarios, names: names)
@@ -29,21 +29,21 @@ extension PrintOptions {
         return true
     }
 
-    /// Runs the race's load test, a `RaceTrial`, to its end, and stores the results. That is a
+    /// Runs the race's load test, a `RaceLoadTest`, to its end, and stores the results. That is a
     /// separate run of each scenario under load, from which the statistics view is drawn.
     private static func runLoadTest(for state: inout DashboardState, _ clusters: inout Clusters) {
         guard case .race(var racing) = state.run.mode else { return }
 
-        var trial = RaceTrial(racing.race.scenarios)
+        var trial = RaceLoadTest(racing.race.loadTestScenarios)
         trial.advance(while: { true })
         racing.race.loadTests = trial.snapshots
         state.run.mode = .race(racing)
-        clusters.trial = trial
+        clusters.loadTest = trial
     }
 
     /// Plays the race from its `initial` state, and writes it in the chosen format.
     private func printRace(of clusters: Clusters, from initial: DashboardState) throws {
-        let end = requestedMoment ?? Self.usualMoment
+        let end = requestedMoment ?? Self.defaultPrintTime
         let player = RunPlayer(initial: initial)
 
         // `encode` calls one of its two closures, which sets this.
@@ -53,7 +53,9 @@ extension PrintOptions {
             still: {
                 // The clusters of a race get their values only as it is played. So play it as for
                 // an animation, and draw only the last frame.
-                finalState = player.race(clusters, until: end, rate: Self.animationRate) { _, _ in }
+                finalState = player.race(clusters, until: end, rate: Self.animationFrameRate) {
+                    _, _ in
+                }
                 return render(finalState)
             },
             recording: { rate, receive in

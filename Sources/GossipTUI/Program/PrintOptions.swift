@@ -61,7 +61,7 @@ struct PrintOptions: ParsableArguments {
     // MARK: Printing a run
 
     /// The default of `--at`, unless a run has an end.
-    static let usualMoment = Instant.zero + .seconds(5)
+    static let defaultPrintTime = Instant.zero + .seconds(5)
 
     /// The time of `--at`; nil if it was not given.
     var requestedMoment: Instant? { at.map { .zero + $0 } }
@@ -71,7 +71,7 @@ struct PrintOptions: ParsableArguments {
     ///
     /// `prepare` may change the state with which playback begins.
     func printIfRequested(
-        _ run: ClusterRun, defaultMoment: Instant? = usualMoment, speed: Speed,
+        _ run: ClusterRun, defaultMoment: Instant? = defaultPrintTime, speed: Speed,
         _ configuration: Configuration, prepare: (inout DashboardState) -> Void = { _ in }
     ) throws -> Bool {
         guard let size = print else { return false }
@@ -100,7 +100,7 @@ struct PrintOptions: ParsableArguments {
             })
 
         for warning in run.history.run.warnings { StandardError.writeLine(warning) }
-        try write(text, thenReport: run.failure)
+        try write(text, thenReport: run.protocolFailure)
         return true
     }
 
@@ -115,7 +115,7 @@ struct PrintOptions: ParsableArguments {
 
     // The frames per second of the formats `cast` and `animation`.
     private static let castRate: Int64 = 15
-    static let animationRate: Int64 = 10
+    static let animationFrameRate: Int64 = 10
 
     /// The receiver of each screen of a recording, with its time in seconds.
     typealias ScreenReceiver = (_ screen: Canvas, _ time: Double) -> Void
@@ -135,7 +135,7 @@ struct PrintOptions: ParsableArguments {
         case .animation:
             // The first screen creates the picture, and later screens are added to it.
             var picture: ScreenSVG?
-            recording(Self.animationRate) { screen, time in
+            recording(Self.animationFrameRate) { screen, time in
                 if picture == nil {
                     picture = ScreenSVG(screen, in: theme, at: time)
                 } else {

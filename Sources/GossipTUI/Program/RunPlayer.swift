@@ -104,7 +104,7 @@ struct RunPlayer {
             let now = min(end, simulatedTime(ofFrame: step, rate: rate))
             advanceRace(&clusters, &state, to: now)
 
-            let hasStopped = !state.run.isMoving
+            let hasStopped = !state.run.isClockRunning
             let isLast = now == end || hasStopped
             let isFrameDue = elapsedFrames >= Double(shownFrameCount)
             if isFrameDue || isLast {
@@ -128,7 +128,7 @@ struct RunPlayer {
         clusters.advance(to: now)
         // A *heat* is the race of one value. At the end of a lap, no heat begins: the race pauses
         // instead, with a notice.
-        if let notice = clusters.beginHeat(in: &state) { state.notice.show(notice, at: .now) }
+        if let notice = clusters.beginHeatIfDue(in: &state) { state.notice.show(notice, at: .now) }
         state.updateState(from: clusters)
         if let automaticSpeed = state.run.mode.behavior.speed(in: state) {
             state.run.clock.speed = automaticSpeed
@@ -137,6 +137,6 @@ struct RunPlayer {
 
     /// Returns the simulated time that `frame` shows at the initial speed.
     private func simulatedTime(ofFrame frame: Int64, rate: Int64) -> Instant {
-        .zero + initialSpeed.clusterTime(of: .microseconds(frame * 1_000_000 / rate))
+        .zero + initialSpeed.simulatedSpan(of: .microseconds(frame * 1_000_000 / rate))
     }
 }

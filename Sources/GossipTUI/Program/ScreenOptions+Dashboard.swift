@@ -27,7 +27,7 @@ extension ScreenOptions {
             }
         }
         // From here on, a debug build must not print its advice about a slow start.
-        UnoptimizedBuild.noteStart()
+        UnoptimizedBuild.noteScreenOpened()
         let terminal = try openTerminal(with: configuration)
 
         // 2. Create the first screen, and the model that holds it with the run.
@@ -42,13 +42,14 @@ extension ScreenOptions {
             framesPerSecond: configuration.framesPerSecond ?? Self.defaultFramesPerSecond)
         // The user's progress in the lessons is kept between sessions.
         if let folder = UserFolder.state.path() {
-            model.keepProgress(at: "\(folder)/progress.ndjson")
+            model.useProgressFile(at: "\(folder)/progress.ndjson")
         }
         // If the user has to wait for the simulation, a debug build advises an optimized build.
-        model.speedAdvice = UnoptimizedBuild.advice
+        model.optimizedBuildAdvice = UnoptimizedBuild.advice
         prepare(&model)
         if projector, !LargeText.fits(state) {
-            let missing = state.glyphs == .ascii ? "block characters" : Self.projectorNeeds
+            let missing =
+                state.glyphs == .ascii ? "block characters" : Self.projectorWindowRequirement
             model.announce(Notice("the large letters of --projector need \(missing)"))
         }
 
@@ -92,7 +93,7 @@ extension ScreenOptions {
     {
         // Give the user the normal screen back first: the rest may be slow in a large cluster. Our
         // signal handlers stay in place until `terminal.close()`.
-        terminal.leave()
+        terminal.returnToShell()
 
         // After a signal there is little time left, so the recording is saved first.
         let recordingError = dashboard.recorder.take()?.finish()
@@ -123,7 +124,7 @@ extension ScreenOptions {
     ) -> [String] {
         // End the user's node programs, if any run. The lines are the results of their test, or an
         // error.
-        let results = dashboard.lastLines { model in try model.stop() }
+        let results = dashboard.finishModel { model in try model.stop() }
         // Once the terminal is closed, Ctrl-C ends the program.
         terminal.close()
 

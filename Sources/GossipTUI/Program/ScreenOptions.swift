@@ -29,10 +29,10 @@ struct ScreenOptions: ParsableArguments {
     var view: ViewKind?
 
     /// The condition under which `--projector` shows large letters.
-    static let projectorNeeds =
+    static let projectorWindowRequirement =
         "a window of at least \(LargeText.minWindow.columns)x\(LargeText.minWindow.rows)"
 
-    @Flag(help: "Show a challenge's verdict in large letters, in \(projectorNeeds).")
+    @Flag(help: "Show a challenge's verdict in large letters, in \(projectorWindowRequirement).")
     var projector = false
 
     @Option(

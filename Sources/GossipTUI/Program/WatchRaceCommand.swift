@@ -61,7 +61,7 @@ struct WatchRaceCommand: FirstWordCommand {
         let configuration = try screen.configuration(readsDefaultFile: !output.isRequested)
         let scenarios = contenders.scenarios
         // For large clusters, a debug build may replace itself here with an optimized build.
-        UnoptimizedBuild.handOver(ifLarge: scenarios)
+        UnoptimizedBuild.relaunchOptimized(ifLarge: scenarios)
         let names = Race.names(of: scenarios, given: contenders.names)
         let topologyRemark = unusedTopologyRemark(about: contenders)
 
@@ -70,10 +70,11 @@ struct WatchRaceCommand: FirstWordCommand {
             return
         }
 
-        // The dashboard needs a run to open on, which `begin` replaces with the race.
+        // The dashboard needs a run to open on, which `replaceInitialRun` replaces with the race.
         let initialRun = ClusterRun(scenarios[0].forRace)
-        try screen.openDashboard(on: initialRun, speed: .real, configuration) { model in
-            model.begin(with: .run(.race(scenarios, names: names)), speed: configuration.speed)
+        try screen.openDashboard(on: initialRun, speed: .realTime, configuration) { model in
+            model.replaceInitialRun(
+                with: .run(.race(scenarios, names: names)), speed: configuration.speed)
             model.state.run.views.open(configuration.view ?? .map)
 
             let remarks =

@@ -39,9 +39,9 @@ struct WatchTestCommand<Tester: NodeTester>: FirstWordCommand {
     func run() throws {
         let configuration = try screen.configuration(readsDefaultFile: true)
         let nodes = try options.start(storingIn: store, inRealTime: realTime)
-        try screen.openDashboard(on: ClusterRun(nodes), speed: .real, configuration) { model in
+        try screen.openDashboard(on: ClusterRun(nodes), speed: .realTime, configuration) { model in
             model.state.run.clock.stopsAtMistake = stopAtMistake
-            model.hint(options.notes)
+            model.announceWarnings(options.notes)
         }
     }
 }

@@ -20,11 +20,11 @@ struct WaveCommand: FirstWordCommand {
     func run() throws {
         let configuration = try screen.configuration(readsDefaultFile: !output.isRequested)
         let run = ClusterRun(Intro.wave)
-        if try output.printIfRequested(run, speed: .real, configuration) { return }
+        if try output.printIfRequested(run, speed: .realTime, configuration) { return }
 
-        try screen.openDashboard(on: run, speed: .real, configuration) { model in
+        try screen.openDashboard(on: run, speed: .realTime, configuration) { model in
             // The dashboard's action for the wave starts the same scene, and adds a notice.
-            model.begin(with: .run(.wave), speed: configuration.speed)
+            model.replaceInitialRun(with: .run(.wave), speed: configuration.speed)
         }
     }
 }

@@ -36,7 +36,7 @@ struct DashboardState: Hashable {
     var shownTheme: Theme { display.hasColor ? preferences.theme : .monochrome }
 
     /// The way in which the map shows the time at which each node got a value.
-    var arrivalScale: ArrivalScale {
+    var arrivalScale: ArrivalDisplay {
         if shownTheme == .monochrome { return .digits }
         return display.hasFewColors ? .digitsOnColors : .colors
     }
@@ -49,7 +49,8 @@ struct DashboardState: Hashable {
     /// The commands for the cluster that keys such as `t` stand for in this state.
     var clusterCommands: ClusterCommands {
         ClusterCommands(
-            context: context, hasOutcome: hasOutcome, hasChosenPace: run.exploration.hasChosenPace)
+            context: context, getsVerdict: getsVerdict, hasChosenPace: run.exploration.hasChosenPace
+        )
     }
 
     var menu: ParameterMenu { ParameterMenu(self) }
@@ -84,18 +85,18 @@ struct DashboardState: Hashable {
 
     /// True if the run is judged: the mode judges runs, and either the nodes are real programs or a
     /// challenge applies.
-    var hasOutcome: Bool { hasOutcome(in: run.cluster.snapshot.scenario) }
+    var getsVerdict: Bool { getsVerdict(in: run.cluster.snapshot.scenario) }
 
     /// Returns true if the run is judged once it has the settings of `scenario`.
-    func hasOutcome(in scenario: Scenario) -> Bool {
-        guard run.mode.traits.isJudged else { return false }
+    func getsVerdict(in scenario: Scenario) -> Bool {
+        guard run.mode.traits.allowsVerdict else { return false }
         let hasRealNodes = run.cluster.realNodes != nil
         return hasRealNodes || !challenges(for: scenario).isEmpty
     }
 
     /// The verdicts so far: those on the real programs, or else one for each of the `challenges`.
     var outcomes: [Outcome] {
-        guard hasOutcome else { return [] }
+        guard getsVerdict else { return [] }
         if let realNodes = run.cluster.realNodes { return realNodes.outcomes }
 
         // If a mistake in the user's own protocol file has stopped the run, show only that.

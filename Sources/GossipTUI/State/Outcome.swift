@@ -25,7 +25,7 @@ package struct Outcome: Hashable, Sendable {
 
     /// Creates the outcome of a challenge. Of several reasons for its verdict, it gives the first.
     package init(_ result: ChallengeResult) {
-        let verdict = result.verdict
+        let verdict = result.overallVerdict
         let reason: String
         if case .excess(let excess)? = verdict.failures.first {
             // An exceeded limit has a short form of its own.
@@ -53,7 +53,7 @@ package struct Outcome: Hashable, Sendable {
         let result = challenge.result(of: [ChallengeEvidence(snapshot)])
         // The *gaps* are the reasons why the run cannot be judged. A run that has already failed,
         // such as by exceeding a limit, has none, and so gets its verdict at once.
-        let gaps = result.verdict.gaps
+        let gaps = result.overallVerdict.gaps
         let awaitsEnd = gaps.contains(.unfinished) && snapshot.phase != .finished
         let hasLimits = challenge.limits != nil
         let hasWrongLoad = hasLimits && !ChallengeLimits.areMeant(for: snapshot.scenario)
@@ -76,8 +76,8 @@ extension ChallengeLimits.Excess {
     /// The measurement and its limit: `77.6 msgs/op, limit 30`, `median 441 ms, limit 400`.
     var text: String {
         // The challenges limit three metrics: the messages, and the maximum and the median of the
-        // stable latency. The argument of `.stable` is a quantile.
-        let maximumLatency = Metric.stable(1)
+        // stable latency. The argument of `.stableLatency` is a quantile.
+        let maximumLatency = Metric.stableLatency(1)
         let measurement =
             switch metric {
             case .messagesPerOperation: "\(value.withOneDecimal) msgs/op"

@@ -34,7 +34,7 @@ struct RunDetails: Hashable {
     /// Entry i is the load of node i; empty unless the load tab is open.
     var loads: [NodeLoad] = []
     /// The arrivals of the followed value; nil if there is none, or if it is too old.
-    var arrivals: ValueArrivals?
+    var shownValueArrivals: ValueArrivals?
     /// The arrivals of the followed value once it has reached every node. While it spreads, they
     /// are those of the latest complete value before it. Nil if there is no such value.
     var finishedArrivals: ValueArrivals?
@@ -58,14 +58,14 @@ struct RunDetails: Hashable {
     /// The arrivals of the followed value in each rival.
     var rivalArrivals: [ValueArrivals?] = []
     /// For each cluster, the arrival with which the followed value got across a healed cut.
-    var crossings: [ValueArrivals.Arrival?] = []
+    var arrivalsAcrossCut: [ValueArrivals.Arrival?] = []
     /// The membership lists of all nodes in each rival; nil where they run no failure detector.
     var rivalMemberships: [MembershipMatrix?] = []
 
     // MARK: The whole run
 
     /// The median time to the last node under the present settings, without faults.
-    var usualLatency = TimeSpan.zero
+    var medianFaultFreeLatency = TimeSpan.zero
     /// The progress of the first values under the present settings, for as long as none of them
     /// has reached every node; nil afterwards.
     @Indirect var firstValues: ComparedValues?
@@ -78,15 +78,15 @@ struct RunDetails: Hashable {
 
     func trails(inCluster side: Int) -> [MessageTrail] { side < trails.count ? trails[side] : [] }
 
-    func crossing(inCluster side: Int) -> ValueArrivals.Arrival? {
-        side < crossings.count ? crossings[side] : nil
+    func arrivalAcrossCut(inCluster side: Int) -> ValueArrivals.Arrival? {
+        side < arrivalsAcrossCut.count ? arrivalsAcrossCut[side] : nil
     }
 }
 
 /// The run as it was before the user rewound it and gave a command, which replaced its later part.
 struct EarlierRun: Hashable {
     /// The time of that command, at which the two runs part.
-    let fork: Instant
+    let forkTime: Instant
     /// The latest time that the earlier run had reached.
     let end: Instant
     /// The statistics at its end.

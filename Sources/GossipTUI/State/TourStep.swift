@@ -17,7 +17,7 @@ enum TourStep: CaseIterable, Hashable {
     var action: Action {
         switch self {
         case .heap: .cluster(.nextTopology)
-        case .cut, .healing: .cluster(.toggleCut)
+        case .cut, .healing: .cluster(.togglePartition)
         case .batches: .cluster(.cycleBatchInterval)
         case .race: .run(.toggleRace)
         }
@@ -80,7 +80,7 @@ enum TourStep: CaseIterable, Hashable {
 
         // The screen shows the effect of the user's latest change in a comparison.
         let change = run.cluster.comparison?.change
-        let comparesCut = change?.isAboutPartition ?? false
+        let comparesCut = change?.isCutOrHealing ?? false
         let comparesHealedCut = change?.healing != nil
 
         return allCases.filter { step in

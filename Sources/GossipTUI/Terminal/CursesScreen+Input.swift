@@ -27,7 +27,7 @@ extension CursesScreen.Input {
     var opensSequence: Bool { self == .character("[") || self == .character("O") }
 
     /// True for the digits and semicolons of a mouse report.
-    var isPartOfReport: Bool {
+    var isPartOfMouseReport: Bool {
         if case .character("0"..."9") = self { true } else { self == .character(";") }
     }
 

@@ -16,8 +16,8 @@ extension Key {
         // A mouse report. Its start, `Esc [ <`, arrives as the single input `.mouse` if curses has
         // recognized it, and otherwise as three characters.
         if inputs.first == .mouse { return Mouse(report: rest).map(Key.mouse) }
-        if rest.starts(with: Mouse.start) {
-            return Mouse(report: rest.dropFirst(Mouse.start.count)).map(Key.mouse)
+        if rest.starts(with: Mouse.reportPrefix) {
+            return Mouse(report: rest.dropFirst(Mouse.reportPrefix.count)).map(Key.mouse)
         }
 
         // Anything else begins with Esc, and is an Alt key or an escape sequence.

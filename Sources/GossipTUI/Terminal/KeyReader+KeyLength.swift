@@ -41,7 +41,7 @@ extension KeyReader {
         // The body has numbers and a final letter, as in `0;12;3M`. In the older X10 format, it is
         // one character each for the button, the column and the row.
         let olderBodyLength = 3
-        let numbers = body.prefix(while: \.isPartOfReport)
+        let numbers = body.prefix(while: \.isPartOfMouseReport)
         let bodyLength = numbers.isEmpty ? olderBodyLength : numbers.count + 1
         return body.count < bodyLength ? nil : 1 + bodyLength
     }

@@ -167,9 +167,9 @@ struct KeyReader {
             let first = inputs.prefix(length)
             inputs = inputs.dropFirst(length)
 
-            if first.elementsEqual(Paste.start) {
+            if first.elementsEqual(Paste.startMarker) {
                 if !isPasting { pasted = String.UnicodeScalarView() }
-            } else if first.elementsEqual(Paste.end) {
+            } else if first.elementsEqual(Paste.endMarker) {
                 keys += endPaste()
             } else if isPasting {
                 pasted?.append(contentsOf: first.compactMap(\.scalar))
@@ -192,7 +192,7 @@ struct KeyReader {
     private func isPasteAbandoned(before inputs: Inputs, after pause: Duration) -> Bool {
         guard isPasting else { return false }
         if pause > Paste.maxGap { return true }
-        guard pause > Paste.typingGap, !inputs.elementsEqual(Paste.end) else { return false }
+        guard pause > Paste.typingGap, !inputs.elementsEqual(Paste.endMarker) else { return false }
 
         // A lone Esc has no length yet, but counts as a key here.
         let isSingleKey = inputs.count == 1 || Self.lengthOfFirstKey(in: inputs) == inputs.count

@@ -10,7 +10,7 @@ extension Mouse {
     static let disableSequence = "\u{1b}[?1006l\u{1b}[?1002l\u{1b}[?1000l"
 
     /// The input after Esc at the start of a report.
-    static let start: [CursesScreen.Input] = [.character("["), .character("<")]
+    static let reportPrefix: [CursesScreen.Input] = [.character("["), .character("<")]
 
     /// The valid column and row numbers.
     private static let coordinateRange = 1...65_535

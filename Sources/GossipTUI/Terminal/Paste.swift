@@ -8,8 +8,8 @@ enum Paste {
     static let disableSequence = "\u{1b}[?2004l"
 
     /// The marks before and after the text.
-    static let start = inputs("\u{1b}[200~")
-    static let end = inputs("\u{1b}[201~")
+    static let startMarker = inputs("\u{1b}[200~")
+    static let endMarker = inputs("\u{1b}[201~")
 
     /// The pause after which a paste counts as over, even if its end mark has not arrived.
     static let maxGap = Duration.seconds(2)

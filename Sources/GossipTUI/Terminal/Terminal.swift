@@ -114,9 +114,9 @@ final class Terminal {
     func invalidate() { shown = nil }
 
     /// Puts `text` on the clipboard, if the terminal supports it.
-    func copy(_ text: String) {
+    func copyToClipboard(_ text: String) {
         // The Linux console does not know the escape sequence for that, and would print it as text.
-        if isOpen && Environment.value(of: "TERM") != "linux" { screen.copy(text) }
+        if isOpen && Environment.value(of: "TERM") != "linux" { screen.copyToClipboard(text) }
     }
 
     /// The size of the window; nil if it is unknown, as on a serial line.
@@ -139,8 +139,8 @@ final class Terminal {
     }
 
     /// Releases the terminal; the next `present` takes it again.
-    func leave() {
-        screen.leave()
+    func returnToShell() {
+        screen.releaseTerminal()
         terminal_guard_leave()
         shown = nil
     }
@@ -149,12 +149,12 @@ final class Terminal {
     func close() {
         guard isOpen else { return }
         isOpen = false
-        leave()
+        returnToShell()
         terminal_signals_close()
     }
 
     /// Sets the text that is printed after a crash, below the line that names the signal.
-    static func printAfterCrash(_ text: String) {
+    static func setCrashMessage(_ text: String) {
         unsafe terminal_guard_set_crash_note(text, text.utf8.count)
     }
 
@@ -206,7 +206,7 @@ final class Terminal {
             case SIGINT: events.append(.key(.control("c")))
             case SIGTSTP where awaitsSIGCONT: break
             case SIGTSTP:
-                leave()
+                returnToShell()
                 terminal_signals_stop_self()  // Returns once the program is continued.
                 awaitsSIGCONT = true
                 hasResumed = true
@@ -214,7 +214,7 @@ final class Terminal {
                 awaitsSIGCONT = false
                 // Another program may have used the terminal in the meantime. Leaving it makes the
                 // next frame set it up and paint it afresh.
-                leave()
+                returnToShell()
                 hasResumed = true
             case SIGWINCH:
                 // Repaint even if the window is back at its old size by now, because the terminal

@@ -49,7 +49,7 @@ extension Chapter {
         conditions.filter { !$0.holds(in: readings) }.map { condition in
             let missing = condition.quantities.first { readings[$0] == nil }
             return LessonError(
-                line: condition.line,
+                line: condition.lineNumber,
                 missing.map { absence(of: $0, in: readings) }
                     ?? "\(start)the run has \(condition.finding(in: readings)), not "
                     + condition.requirement(in: readings))
@@ -107,7 +107,7 @@ extension Chapter {
         if let start = result.start, start.isSolved, !best.beats(start, in: puzzle) {
             mistakes.append(
                 LessonError(
-                    line: puzzle.goal[0].line,
+                    line: puzzle.goal[0].lineNumber,
                     "the goal is met without a move, and the solution is no better: raise the goal")
             )
         }

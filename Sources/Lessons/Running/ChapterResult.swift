@@ -39,7 +39,7 @@ package struct ChapterResult: Hashable, Sendable {
         let runs = try LessonError.at(chapter.line) {
             try budget.withChapterBudget { budget in
                 try SceneRunner.run(chapter.scenes, until: chapter.end, within: budget) { index in
-                    quantities.flatMap(\.operands).filter { $0.scene == index }
+                    quantities.flatMap(\.operands).filter { $0.sceneIndex == index }
                 }
             }
         }

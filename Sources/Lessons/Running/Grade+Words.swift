@@ -38,7 +38,7 @@ extension Grade.Finding {
     /// True if the quantity is the time until nodes have a value, and they never do.
     private var isNeverReached: Bool {
         let metric = condition.quantity.metric
-        return metric.isTime && metric.path.first == "propagation"
+        return metric.isTime && metric.jsonPath.first == "propagation"
             && readings[condition.quantity] == .infinity
     }
 }

@@ -94,7 +94,7 @@ package struct Grade: Hashable, Sendable {
         chapterBudget budget: WorkBudget
     ) throws {
         // The latency decides which run is shown if none fails.
-        let latency = Quantity(.untilAll(1))
+        let latency = Quantity(.timeToAllNodes(1))
         let quantities =
             puzzle.goal.flatMap(\.quantities) + others + [latency]
             + [puzzle.score?.quantity].compactMap(\.self)

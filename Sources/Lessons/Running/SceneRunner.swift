@@ -49,7 +49,7 @@ struct SceneRunner {
         run = MeteredRun(
             scene.scenario, measuring: quantities.map(\.metric),
             firstCommand: scene.cues.first?.instant ?? .zero, recordsMessages: namesMessages)
-        run.allowance = budget.allowance
+        run.stepCostDivisor = budget.allowance
         (self.budget, cues) = (budget, scene.cues[...])
     }
 
@@ -58,7 +58,7 @@ struct SceneRunner {
         moves: MoveCounts
     ) throws -> Outcome {
         try budget.spend(quantities.count)
-        let step = run.samplesMembers ? Self.samplingInterval(of: scene) : nil
+        let step = run.needsMemberSampling ? Self.samplingInterval(of: scene) : nil
         let stops = Dictionary(grouping: quantities) { $0.instant ?? end }
         var readings = Readings()
         for stop in Set(Array(stops.keys) + [end]).sorted() where stop <= end {
@@ -78,7 +78,7 @@ struct SceneRunner {
                 "the run is over at \(run.now.sinceStart.inSeconds.plain) s, before the command at "
                     + "\(cue.time.inSeconds.plain) s: give it an earlier time")
         }
-        try run.watched?.checkHasSent(messagesOf: scene.cues.map(\.command))
+        try run.watchedRun?.checkHasSent(messagesOf: scene.cues.map(\.command))
         return (readings, run.now)
     }
 
@@ -88,7 +88,7 @@ struct SceneRunner {
 
     private mutating func applyCues() throws {
         while let cue = cues.first, cue.instant <= run.now {
-            try run.watched?.check(cue.command)
+            try run.watchedRun?.check(cue.command)
             run.apply(cue.command)
             try advance(to: run.now)
             cues.removeFirst()

@@ -101,7 +101,8 @@ package struct SeedSensitivity: Sendable {
         let isQualified = qualifies(chapter.texts)
         var probes: [Probe] = chapter.checks.map { check in
             let claim = Claim(
-                kind: .check, line: check.line, text: check.statement, quantity: check.quantity,
+                kind: .check, line: check.lineNumber, text: check.statement,
+                quantity: check.quantity,
                 isQualified: isQualified)
             return (claim, { (check.holds(in: $0.readings), $0.readings) })
         }

@@ -13,8 +13,8 @@ extension BroadcastService {
     mutating func initialize(
         _ name: String, among names: [String], at now: Instant
     ) throws(RequestError) {
-        // `host.member`, the node's name and cluster, is set by the first `init`.
-        if let member = host.member {
+        // `host.identity`, the node's name and cluster, is set by the first `init`.
+        if let member = host.identity {
             throw .malformed(
                 "init: the node is already \(member.name); init must be sent only once")
         }
@@ -35,12 +35,14 @@ extension BroadcastService {
         node = HostedNode(
             id: id, nodeCount: nodeNames.count, protocol: settings.broadcastProtocol.withoutProbes,
             random: RandomStream(seed: settings.seed, purpose: .node, index: id.index))
-        host.member = ClusterMember(name: name, names: nodeNames)
+        host.identity = NodeIdentity(name: name, names: nodeNames)
 
         if !host.storedValues.isEmpty { startDeadline = now + Self.dormancy }
         // The node cannot tell yet whether this is a restart. At the start of a test, a `topology`
         // request follows, and cancels the announcement.
-        if settings.broadcastProtocol.announcesRestarts { restartDeadline = now + Self.dormancy }
+        if settings.broadcastProtocol.announcesRestarts {
+            restartAnnouncementTime = now + Self.dormancy
+        }
     }
 
     /// Returns the neighbours of node `id` before any `topology` message.

@@ -6,21 +6,21 @@ public import Engine
 ///
 /// takes one of two paths, which have the same result:
 ///
-/// - The fast path reads the usual broadcasts, reads and gossip into a `PlainRequest`.
+/// - The fast path reads the usual broadcasts, reads and gossip into a `FastPathRequest`.
 /// - The general path parses any line into a `Packet` (sender, receiver and JSON body), and the
 ///   body into a `Request`. It also handles `init`, `topology`, fragments and all errors.
 ///
-/// Both use `host.member`, the node's name and cluster, which is nil before `init`, and
+/// Both use `host.identity`, the node's name and cluster, which is nil before `init`, and
 /// `host.interner`, which gives each JSON value the number by which the node knows it.
 extension BroadcastService {
     /// Handles one line, given without its line break. `now` must not decrease from call to call.
     public mutating func receive(_ line: ArraySlice<UInt8>, at now: Instant) {
-        if let request = PlainRequest(parsing: line),
+        if let request = FastPathRequest(parsing: line),
             serveIfPossible(request, lineLength: line.count, at: now)
         {
             return
         }
-        receiveAny(line, at: now)
+        receiveOnGeneralPath(line, at: now)
     }
 
     // MARK: The fast path
@@ -28,11 +28,13 @@ extension BroadcastService {
     /// Carries out a request that was read without building JSON values.
     ///
     /// Returns false, and changes nothing, if the request needs the general path.
-    private mutating func serveIfPossible(_ request: PlainRequest, lineLength: Int, at now: Instant)
+    private mutating func serveIfPossible(
+        _ request: FastPathRequest, lineLength: Int, at now: Instant
+    )
         -> Bool
     {
         // The general path reports a missing `init`, and checks the values of a very long line.
-        guard let member = host.member, lineLength <= member.messageSizeLimit else { return false }
+        guard let member = host.identity, lineLength <= member.valueSizeLimit else { return false }
 
         switch request.content {
         case .broadcast(let integer):
@@ -55,7 +57,7 @@ extension BroadcastService {
     // MARK: The general path
 
     /// The general, slower path of `receive(_:at:)`, which handles any line.
-    mutating func receiveAny(_ line: ArraySlice<UInt8>, at now: Instant) {
+    mutating func receiveOnGeneralPath(_ line: ArraySlice<UInt8>, at now: Instant) {
         let packet: Packet
         do throws(PacketError) {
             packet = try Packet(parsing: line)
@@ -69,7 +71,7 @@ extension BroadcastService {
             // A fragment is a piece of a line that was too long to be sent whole. Only nodes of the
             // cluster may send fragments. For any other sender, `serve` reports an unknown request.
             if packet.body["type"] == Fragment.type,
-                let source = host.member?.names.number(of: packet.source)
+                let source = host.identity?.names.number(of: packet.source)
             {
                 return try reassemble(Fragment(body: packet.body), from: source, at: now)
             }
@@ -112,7 +114,7 @@ extension BroadcastService {
             let hasOwnTopology = settings.overlay != nil
             if !hasOwnTopology { host.neighbors = neighbors[...] }
             // This request comes only at the start of a test, so there is no restart to announce.
-            restartDeadline = nil
+            restartAnnouncementTime = nil
             advanceAndStartIfNeeded(to: now)
             return .topologyOK
         case .broadcast(let message):
@@ -135,17 +137,17 @@ extension BroadcastService {
     /// passed on in a line of gossip. Returns the node's name and cluster.
     @discardableResult
     private mutating func admit(_ request: Request, lineLength: Int) throws(RequestError)
-        -> ClusterMember
+        -> NodeIdentity
     {
-        guard let member = host.member else {
+        guard let member = host.identity else {
             throw RequestError(
                 code: .temporarilyUnavailable,
                 text: "the node is not initialized yet: send init first, then try again")
         }
 
         // No value is longer than the line that it came in, so only long lines need the check.
-        if lineLength > member.messageSizeLimit {
-            try request.checkValues(sizeLimit: member.messageSizeLimit)
+        if lineLength > member.valueSizeLimit {
+            try request.checkValues(sizeLimit: member.valueSizeLimit)
         }
         return member
     }
@@ -176,7 +178,7 @@ extension BroadcastService {
     /// so that none is lost. Such a sender gets no values in return, even if it asks for them.
     private mutating func deliverGossip(_ gossip: Gossip, from source: String, at now: Instant) {
         let message = gossip.message(&host.interner)
-        guard let sourceID = host.member?.names.number(of: source) else {
+        guard let sourceID = host.identity?.names.number(of: source) else {
             let name = JSONValue.string(source).summary
             host.output.report(
                 "gossip from \(name), which is not one of node_ids, "

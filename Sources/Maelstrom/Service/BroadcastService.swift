@@ -24,7 +24,7 @@ public struct BroadcastService: Sendable {
     /// The time at which the node tells the others that it has restarted; nil if no announcement is
     /// pending. Maelstrom sends a `topology` request only at the start of a test, so a node that
     /// gets none by this time concludes that it was restarted. That request clears the deadline.
-    var restartDeadline: Instant?
+    var restartAnnouncementTime: Instant?
     /// For each other node, the pieces received so far of the lines that were too long to be sent
     /// whole.
     var fragments: [NodeID: ReassemblyBuffer] = [:]
@@ -76,9 +76,9 @@ public struct BroadcastService: Sendable {
     public var nextDeadline: Instant? {
         // `startDeadline` is set only before the start, when the node has no timers yet.
         let startOrTimer = startDeadline ?? host.deadlines.earliest
-        guard let restartDeadline else { return startOrTimer }
-        guard let startOrTimer else { return restartDeadline }
-        return min(restartDeadline, startOrTimer)
+        guard let restartAnnouncementTime else { return startOrTimer }
+        guard let startOrTimer else { return restartAnnouncementTime }
+        return min(restartAnnouncementTime, startOrTimer)
     }
 
     /// Fires the timers that are due at `now`, the earliest deadline first. `now` must not decrease
@@ -86,8 +86,8 @@ public struct BroadcastService: Sendable {
     public mutating func fireTimers(at now: Instant) {
         if let startDeadline, startDeadline <= now { advanceAndStartIfNeeded(to: now) }
 
-        if let deadline = restartDeadline, deadline <= now {
-            restartDeadline = nil
+        if let deadline = restartAnnouncementTime, deadline <= now {
+            restartAnnouncementTime = nil
             advanceAndStartIfNeeded(to: now)
             node?.announceRestart(on: &host)
         }

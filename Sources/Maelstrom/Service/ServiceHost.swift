@@ -16,7 +16,7 @@ struct ServiceHost: Sendable {
     // MARK: The node's state
 
     /// The node's name and cluster; nil before `init`.
-    var member: ClusterMember?
+    var identity: NodeIdentity?
     /// The JSON text of each value. The node knows a value only by its number.
     var interner = MessageInterner()
     /// The current time, which the service sets before it calls the node.
@@ -72,14 +72,14 @@ struct ServiceHost: Sendable {
     /// Replies to `packet` if it asks for a reply.
     mutating func reply(_ reply: Reply, to packet: Packet) {
         // Before `init`, the node has no name, and uses the name to which the packet was sent.
-        let lineStart = member?.lineStart ?? Packet.lineStart(from: packet.destination)
+        let lineStart = identity?.lineStart ?? Packet.lineStart(from: packet.destination)
         self.reply(reply, to: packet.sender, after: lineStart)
     }
 
     /// Replies to the client of `request`, which must be the latest registered request.
     private mutating func replyToClient(of request: RequestID, with reply: Reply) {
         precondition(request.rawValue == requestCount, "a reply to an earlier request")
-        if let member { self.reply(reply, to: client, after: member.lineStart) }
+        if let identity { self.reply(reply, to: client, after: identity.lineStart) }
     }
 
     /// Appends the line of a reply to `sender`; does nothing if `sender` is nil.
@@ -111,11 +111,11 @@ struct ServiceHost: Sendable {
     /// message (a protocol's own message, such as Plumtree's `graft`) cannot be halved, because
     /// only its protocol knows what its fields mean. Its line is cut into `Fragment`s instead.
     mutating func send(_ message: Message.Content, to destination: NodeID) {
-        guard failure == nil, let member else { return }
+        guard failure == nil, let identity else { return }
 
         let start = lines.count
-        lines += member.lineStart
-        lines += member.gossipStarts[destination.index]
+        lines += identity.lineStart
+        lines += identity.gossipStarts[destination.index]
         Gossip.writeRest(of: message, interner, into: &lines)
 
         // If the line has turned out too long, replace it with shorter lines.
@@ -125,7 +125,7 @@ struct ServiceHost: Sendable {
                 send(first, to: destination)
                 send(second, to: destination)
             } else {
-                fragmentLine(at: start, from: member.name, to: member.names.name(destination))
+                fragmentLine(at: start, from: identity.name, to: identity.names.name(destination))
             }
         }
         writeLinesIfFull()

@@ -14,7 +14,7 @@ struct Fragment: Hashable, Sendable {
 
     /// The number that the sender has given the line. All fragments of the line share it, and the
     /// sender uses it for no other line.
-    let line: Int
+    let lineNumber: Int
     /// The position among the `count` fragments of the line, from 0.
     let index: Int
     /// The number of fragments of the line.
@@ -40,14 +40,14 @@ struct Fragment: Hashable, Sendable {
         }
 
         return texts.enumerated().map { index, text in
-            Fragment(line: line, index: index, count: texts.count, text: text)
+            Fragment(lineNumber: line, index: index, count: texts.count, text: text)
         }
     }
 
     /// The body of the packet that carries the fragment.
     var body: JSONValue {
         [
-            "type": Self.type, "line": JSONValue(line), "index": JSONValue(index),
+            "type": Self.type, "line": JSONValue(lineNumber), "index": JSONValue(index),
             "count": JSONValue(count), "text": .string(text),
         ]
     }
@@ -64,7 +64,7 @@ extension Fragment {
                 "fragment: text must be a string, and line, index and count whole numbers, "
                     + "with index from 0 to count - 1")
         }
-        self.init(line: line, index: index, count: count, text: text)
+        self.init(lineNumber: line, index: index, count: count, text: text)
     }
 }
 
@@ -81,14 +81,14 @@ struct ReassemblyBuffer: Sendable {
     /// Adds a fragment. Returns the text of its line if that is now complete.
     mutating func add(_ fragment: Fragment) -> [UInt8]? {
         var texts: [Int: String] = [:]
-        if let position = unfinished.firstIndex(where: { $0.line == fragment.line }) {
+        if let position = unfinished.firstIndex(where: { $0.line == fragment.lineNumber }) {
             texts = unfinished.remove(at: position).texts
         }
         texts[fragment.index] = fragment.text
 
         guard texts.count == fragment.count else {
             // The line goes to the end of the list, since it has now waited least.
-            unfinished.append((fragment.line, texts))
+            unfinished.append((fragment.lineNumber, texts))
             if unfinished.count > Self.capacity { unfinished.removeFirst() }
             return nil
         }

@@ -48,7 +48,7 @@ public struct Gossip: Hashable, Sendable {
         /// The kind of control message, from the key `says`.
         let verb: String
         /// The values that the message refers to without delivering them, from the key `about`.
-        let named: [JSONValue]
+        let namedValues: [JSONValue]
         /// Numbers whose meaning is up to the protocol.
         let numbers: [Int]
         /// The extra data of a protocol file (a protocol written in Python), such as `{'ttl': 3}`;
@@ -65,7 +65,7 @@ public struct Gossip: Hashable, Sendable {
     /// The values in `messages` and in all other lists.
     var allValues: [JSONValue] {
         switch purpose {
-        case .dissemination, .repair, .pull: messages + (controlMessage?.named ?? [])
+        case .dissemination, .repair, .pull: messages + (controlMessage?.namedValues ?? [])
         case .digest(let listed), .wanted(let listed): messages + listed
         }
     }
@@ -86,7 +86,7 @@ extension Gossip {
             }
 
         if let controlMessage {
-            let named = controlMessage.named.map { interner.number(of: $0) }
+            let named = controlMessage.namedValues.map { interner.number(of: $0) }
             return Message.Content(
                 kind, carrying: values,
                 Engine.ControlMessage(

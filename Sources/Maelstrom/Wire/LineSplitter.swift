@@ -5,7 +5,7 @@
 /// only their number.
 ///
 /// After each `append`, call `next` until it returns nil. At the end of the stream, call
-/// `takeRest`.
+/// `takeUnterminatedLine`.
 ///
 /// Here `next` has returned two lines, and has then searched the rest in vain:
 ///
@@ -59,7 +59,7 @@ package struct LineSplitter: Sendable {
     }
 
     /// Returns the text after the last line break, once the stream has ended; nil if there is none.
-    package mutating func takeRest() -> Line? {
+    package mutating func takeUnterminatedLine() -> Line? {
         guard unfinishedLength > 0 else { return nil }
         return takeLine(upTo: bytes.count, nextLineStart: bytes.count)
     }

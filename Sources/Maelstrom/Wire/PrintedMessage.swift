@@ -13,7 +13,7 @@ package struct PrintedMessage: Sendable {
     /// The content of the message; empty if the line has `"body":null`.
     package let body: JSONObject
     /// True if the line continues after the message. Maelstrom ignores that rest.
-    package let hasRest: Bool
+    package let hasTrailingText: Bool
 
     /// The keys of an envelope.
     private static let envelopeKeys = ["src", "dest", "body", "id"]
@@ -42,7 +42,7 @@ package struct PrintedMessage: Sendable {
             throw .malformed("\(key) stands beside 'body', and belongs inside it")
         }
 
-        hasRest = !rest.isEmpty
+        hasTrailingText = !rest.isEmpty
     }
 
     /// Returns the first JSON value of the line, and the text after it.

@@ -29,9 +29,9 @@ public enum Request: Hashable, Sendable {
 
         /// Creates a kind from the `type` of a request; nil if it is unknown.
         init?(_ type: JSONValue) {
-            // `isName` is a fast test for equality with a short ASCII string.
+            // `equalsASCII` is a fast test for equality with a short ASCII string.
             guard case .string(let name) = type,
-                let kind = Self.allCases.first(where: { name.isName($0.rawValue) })
+                let kind = Self.allCases.first(where: { name.equalsASCII($0.rawValue) })
             else { return nil }
             self = kind
         }

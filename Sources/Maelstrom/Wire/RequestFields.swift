@@ -157,7 +157,7 @@ struct RequestFields {
             }
 
             return Gossip.ControlMessage(
-                verb: try string("says"), named: try optionalArray("about") ?? [],
+                verb: try string("says"), namedValues: try optionalArray("about") ?? [],
                 numbers: numbers, data: body["data"] == nil ? "" : try string("data"))
         }
     }

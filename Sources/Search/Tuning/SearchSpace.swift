@@ -93,7 +93,7 @@ package struct SearchSpace: Hashable, Sendable {
 
     /// Returns the name of a setting in the simulated library's own terms.
     package static func name(of setting: String, for scenario: Scenario) -> String {
-        let names = scenario.broadcastProtocol.traits.wording.settingNames
+        let names = scenario.broadcastProtocol.traits.wording.librarySettingNames
         return names.isEmpty ? setting : names[setting] ?? setting.replacing("-", with: "_")
     }
 
@@ -111,11 +111,11 @@ package struct SearchSpace: Hashable, Sendable {
         var others = traits.tuning.settings.map {
             axis($0.name, hasFaults ? $0.valuesUnderFaults ?? $0.values : $0.values)
         }
-        if spreading.routing == .given {
+        if spreading.routing == .scenarioTopology {
             let overlays = Overlay.all.filter { $0.nodeCounts.contains(scenario.nodeCount) }
             others.append(Axis(name: "topology", values: overlays.map(\.name)))
         }
-        if traits.sending.missesNodes, let exchange = spreading.antiEntropy {
+        if traits.sending.mayMissNodesWithoutFaults, let exchange = spreading.antiEntropy {
             // After a cut, only anti-entropy delivers the values that gossip missed.
             let intervals = hasFaults ? exchangeIntervals : ["\(exchange.interval)"]
             others.append(Axis(name: "gossip-interval", values: intervals))

@@ -42,7 +42,7 @@ private enum ShrinkStrategy: CaseIterable, Sendable {
                 mean in
                 scenario.changed {
                     $0.network.latency = LatencyModel(meanMilliseconds: mean)
-                    $0.network.makeLinksEqual()
+                    $0.network.removePerLinkLatencies()
                 }
             }
         case .faultLength:
@@ -145,7 +145,7 @@ extension Scenario {
         }
         return changed {
             $0.nodeCount = count
-            $0.network.makeLinksEqual()
+            $0.network.removePerLinkLatencies()
             $0.broadcastProtocol.rule.fanout = $0.broadcastProtocol.rule.fanout.map {
                 min($0, max(1, count - 1))
             }

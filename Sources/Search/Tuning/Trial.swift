@@ -58,7 +58,7 @@ package struct Trial: Sendable {
                 let single = Trial(
                     settings: settings, scenarios: scenarios, runs: [[run]],
                     packetsPerSecond: packetsPerSecond,
-                    goals: goals.filter { $0.metric != .detection }, costQuantity: costQuantity)
+                    goals: goals.filter { $0.metric != .detectionTime }, costQuantity: costQuantity)
                 return single.meetsGoals
             }
             return (metCount: metCount, runCount: runs.count)
@@ -101,10 +101,10 @@ package struct Trial: Sendable {
         case .falseDeaths:
             return MeanEstimate(
                 of: reports.map { Double(Set($0.falsePositives.map(\.node)).count) })
-        case .detection:
+        case .detectionTime:
             return MeanEstimate(
                 detectionTimes: reports.flatMap(\.crashes).map {
-                    $0.all?.inMilliseconds ?? .infinity
+                    $0.timeUntilAllKnow?.inMilliseconds ?? .infinity
                 })
         default: return MeanEstimate(of: [packetsPerSecond])
         }
@@ -120,8 +120,8 @@ package struct Trial: Sendable {
         runs.indices.flatMap { condition in
             packetsPerSecond == nil
                 ? outcomes(under: condition).compactMap {
-                    Metric.untilAll(1).value(in: $0)
-                } : [estimate(of: Quantity(.detection), under: condition).mean ?? .infinity]
+                    Metric.timeToAllNodes(1).value(in: $0)
+                } : [estimate(of: Quantity(.detectionTime), under: condition).mean ?? .infinity]
         }
     }
 
@@ -169,7 +169,7 @@ package final class RunCache {
                 guard shouldContinue(startedCount.add(1, ordering: .relaxed).newValue) else {
                     return nil
                 }
-                return .deaths(Experiment(scenario).membership())
+                return .deaths(Experiment(scenario).runFailureDetector())
             }.compactMap(\.self)
         } else {
             let outcomes = RunPool(scenarios: new).outcomes { progress in

@@ -17,7 +17,9 @@ extension Judgement {
         return decisiveResults.map { result in
             let outcome = Outcome(result)
             // A run can pass by Maelstrom's rules without solving the task; show that caveat.
-            guard let remark, defect != nil || result.verdict == .passed else { return outcome }
+            guard let remark, defect != nil || result.overallVerdict == .passed else {
+                return outcome
+            }
             return defect == nil
                 ? Outcome(outcome.word, "but \(remark).", .unmeasured)
                 : Outcome(outcome.word, "\(remark).", .broken)

@@ -70,11 +70,11 @@ struct EpidemicAcceptanceTests {
     func pushSumNeedsTheRoundsOfTheModel(row: Row) throws {
         guard let expected = row.pushSum, LongTests.areWanted || expected < 200 else { return }
         var scenario = try scenario(row.topology, nodeCount: row.nodeCount)
-        scenario.broadcastProtocol.adopt(.pushSum())
+        scenario.broadcastProtocol.switchRule(.pushSum())
         let isSlow = expected > 1_000
         let runs = reports(of: scenario, count: isSlow ? 3 : LongTests.areWanted ? 20 : 6)
         let conserved = ["lost-sum", "lost-weight"].map { ProtocolField($0, .number(0)) }
-        #expect(runs.allSatisfy { $0.isValid && $0.protocolReport.members.contains(conserved) })
+        #expect(runs.allSatisfy { $0.isValid && $0.protocolReport.jsonFields.contains(conserved) })
         // The model gives two digits for the line and the ring.
         let rounding = expected > 10_000 ? 500 : isSlow ? 50 : 0.5
         expect(
@@ -89,7 +89,7 @@ struct EpidemicAcceptanceTests {
         counter: Int, residue: Double, traffic: Double
     ) throws {
         var scenario = try scenario("complete", nodeCount: 1_000)
-        scenario.broadcastProtocol.adopt(.rumor(counter: counter))
+        scenario.broadcastProtocol.switchRule(.rumor(counter: counter))
         let runs = reports(of: scenario, count: LongTests.areWanted ? 200 : 8)
         let residues = runs.compactMap(\.epidemic.reachedShare).map { 1 - $0 }
         expect(residues, at: residue, modelRuns: 200, rounding: residue > 0.01 ? 0.0005 : 0.00005)

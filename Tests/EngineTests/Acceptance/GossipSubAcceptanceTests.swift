@@ -49,7 +49,7 @@ struct GossipSubAcceptanceTests {
         let report = Experiment(scenario).run()
         #expect(report.isValid && report.traffic.broadcastCount == 5)
         let references: [(Metric, Double)] = [
-            (.deliveryMean, run.mean), (.delivery(0.95), run.p95),
+            (.meanDeliveryLatency, run.mean), (.deliveryLatency(0.95), run.p95),
             (.duplicatesPerNode, run.duplicates),
             (.of(GossipSubMonitor.meshDegree), run.meshDegree),
         ]
@@ -84,7 +84,9 @@ struct GossipSubAcceptanceTests {
         let report = Experiment(scenario).run()
         // Shadow's times include the origin's proof and the last validation.
         let overhead = 162.0
-        for (metric, reference) in [(Metric.deliveryMean, run.mean), (.delivery(0.95), run.p95)] {
+        for (metric, reference) in [
+            (Metric.meanDeliveryLatency, run.mean), (.deliveryLatency(0.95), run.p95),
+        ] {
             let value = metric.value(in: report)
             #expect(
                 Self.isClose(value, to: reference - overhead, within: 0.1),

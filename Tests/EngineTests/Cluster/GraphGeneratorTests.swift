@@ -106,7 +106,7 @@ struct GraphGeneratorTests {
         scenario.overlay = try Overlay.generated("scale-free").editing(.link(23, 24), nodeCount: 25)
         var cluster = SimulatedCluster(scenario, isMeasured: true)
         cluster.apply(.broadcast(at: NodeID(3)))
-        #expect(cluster.simulation.isPlainFlood)
+        #expect(cluster.simulation.canDeliverBatchInBulk)
         cluster.run(until: .distantFuture)
         let arcCount = scenario.overlay.neighbors(nodeCount: 25).joined().count
         #expect(cluster.simulation.measurements.traffic.serverReceiveCount == arcCount - 24)

@@ -7,7 +7,7 @@ import Testing
 struct DeliveryMetricsTests {
     private static func scenario(_ rule: DisseminationRule, crashes: Bool) -> Scenario {
         var scenario = Scenario()
-        scenario.broadcastProtocol.adopt(rule)
+        scenario.broadcastProtocol.switchRule(rule)
         (scenario.nodeCount, scenario.network.delivery) = (12, .ideal)
         (scenario.workload.rate, scenario.workload.valueSize) = (10, 500)
         (scenario.workload.timeLimit, scenario.recovery) = (.seconds(3), .seconds(2))
@@ -46,12 +46,12 @@ struct DeliveryMetricsTests {
         #expect(kinds.map(\.messageCount).reduce(0, +) == report.traffic.serverSendCount)
         let pairCount = Double(12 * report.traffic.broadcastCount)
         #expect(Metric.duplicatesPerNode.value(in: report) == Double(copyCount) / pairCount)
-        #expect(report.deliveries.count == latencies.count)
+        #expect(report.deliveryLatencies.count == latencies.count)
         guard !latencies.isEmpty else { return }
         let mean = latencies.reduce(0, +) / Double(latencies.count)
-        #expect(abs((Metric.deliveryMean.value(in: report) ?? 0) - mean) < 1e-6)
+        #expect(abs((Metric.meanDeliveryLatency.value(in: report) ?? 0) - mean) < 1e-6)
         for entry in Quantiles(sorted: latencies.sorted()).entries {
-            let value = Metric.delivery(entry.share).value(in: report) ?? 0
+            let value = Metric.deliveryLatency(entry.share).value(in: report) ?? 0
             #expect(abs(value - entry.value) <= 0.008 * entry.value)
         }
     }
@@ -72,8 +72,8 @@ struct DeliveryMetricsTests {
         run.apply(LiveCommand.broadcast(at: NodeID(0)))
         run.run(until: .zero + .seconds(5))
         let arrivals = run.arrivals(of: ValueID(0))?.arrivals ?? []
-        #expect(arrivals.count == (counts ? 2 : 3) && run.report.deliveries.count == 1)
-        let latency = Metric.deliveryMean.value(in: run.report) ?? 0
+        #expect(arrivals.count == (counts ? 2 : 3) && run.report.deliveryLatencies.count == 1)
+        let latency = Metric.meanDeliveryLatency.value(in: run.report) ?? 0
         #expect(counts ? latency > 500 : latency == 100)
     }
 
@@ -87,9 +87,9 @@ struct DeliveryMetricsTests {
         run.apply(LiveCommand.broadcast(at: NodeID(0)))
         run.run(until: .zero + .seconds(1))
         let duplicates: Double = 11 * 10 / 12
-        #expect(run.report.deliveries.count == 22)
+        #expect(run.report.deliveryLatencies.count == 22)
         // The late deliveries of the first value count in the period of its broadcast.
-        #expect(run.stretches.map(\.statistics.deliveries.count) == [11, 11])
+        #expect(run.stretches.map(\.statistics.deliveryLatencies.count) == [11, 11])
         #expect(run.snapshot(newest: 0)[.duplicatesPerNode] == duplicates)
     }
 

@@ -23,7 +23,7 @@ import Testing
     }
 
     private static func simulator(_ scenario: Scenario) -> Simulator<GroupMeasurements> {
-        Simulator(scenario, sink: GroupMeasurements(scenario, in: map.division))
+        Simulator(scenario, sink: GroupMeasurements(scenario, in: map.namedGroups))
     }
 
     @Test func aFloodAlongALineReachesOneGroupAfterTheOther() {
@@ -62,14 +62,14 @@ import Testing
         let healed = Instant.zero + .seconds(7)
         simulator.run(until: healed)
         simulator.apply(.heal)
-        while simulator.sink.report.groups[1].longestWait == nil {
+        while simulator.sink.report.groups[1].longestCatchUpTime == nil {
             let hasStepped = simulator.step()
             try #require(hasStepped && simulator.now < healed + .seconds(60), "no repair")
         }
         let groups = simulator.sink.report.groups
         #expect(groups.map(\.missedCount) == [0, 4])
-        #expect(groups[0].longestWait == nil)
-        #expect(groups[1].longestWait == simulator.now - healed)
+        #expect(groups[0].longestCatchUpTime == nil)
+        #expect(groups[1].longestCatchUpTime == simulator.now - healed)
         #expect(groups.map(\.incompleteCount) == [0, 0])
     }
 

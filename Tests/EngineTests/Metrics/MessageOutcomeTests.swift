@@ -43,7 +43,7 @@ struct MessageOutcomeTests {
     ) {
         for seed: UInt64 in 1...4 {
             var scenario = Scenario().seeded(seed)
-            scenario.broadcastProtocol.adopt(rule)
+            scenario.broadcastProtocol.switchRule(rule)
             scenario.nodeCount = 9
             scenario.workload.rate = 20
             scenario.workload.timeLimit = .seconds(4)

@@ -52,9 +52,9 @@ struct SetFullCheckerTests {
                 recorded.isRead ? .read : .broadcast(ValueID(recorded.values[0]))
             let operation = ClientOperation(number: position, node: node, action: action)
             if recorded.isInvocation {
-                checker.invoke(operation, at: instant)
+                checker.recordRequest(operation, at: instant)
             } else {
-                checker.complete(operation, at: instant)
+                checker.recordReply(operation, at: instant)
             }
         }
 
@@ -103,9 +103,9 @@ struct SetFullCheckerTests {
             count += 1
             let instant = Instant(microseconds: Int64(count) * 1_000)
             let operation = ClientOperation(number: count, node: NodeID(node), action: action)
-            checker.invoke(operation, at: instant)
+            checker.recordRequest(operation, at: instant)
             effect(&self)
-            checker.complete(operation, at: instant)
+            checker.recordReply(operation, at: instant)
         }
     }
 

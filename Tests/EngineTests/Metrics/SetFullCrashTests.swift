@@ -72,7 +72,7 @@ private struct RandomHistory {
         guard !isDown[node] else { return }
         if case .broadcast(let value) = operation.action { learn(value.index, at: node) }
         open[node] = nil
-        checker.complete(operation, at: now)
+        checker.recordReply(operation, at: now)
         plain.complete(operation, showing: held[node], at: now)
     }
 
@@ -84,7 +84,7 @@ private struct RandomHistory {
         }
         let operation = ClientOperation(number: step, node: NodeID(node), action: action)
         open[node] = operation
-        checker.invoke(operation, at: now)
+        checker.recordRequest(operation, at: now)
         plain.invoke(operation, at: now)
         // Sometimes the node accepts the value long before its client gets the reply.
         if case .broadcast(let value) = action, !isDown[node], random.coin() {
@@ -95,7 +95,7 @@ private struct RandomHistory {
     private mutating func giveUp(at node: Int) {
         guard open[node] != nil else { return }
         open[node] = nil
-        checker.skip()
+        checker.skipHistoryEvent()
         plain.timeOut(at: now)
     }
 

@@ -7,11 +7,13 @@ struct EpidemicTests {
     private func scenario(_ rule: DisseminationRule, on overlay: Overlay = .grid) -> Scenario {
         var scenario = NamedScenario.epidemic.scenario
         scenario.overlay = overlay
-        scenario.broadcastProtocol.adopt(rule)
+        scenario.broadcastProtocol.switchRule(rule)
         return scenario
     }
 
-    @Test(arguments: [DisseminationRule.gossipOnly, .infectAndDie(fanout: 2), .rumor(), .pushSum()])
+    @Test(arguments: [
+        DisseminationRule.antiEntropyOnly, .infectAndDie(fanout: 2), .rumor(), .pushSum(),
+    ])
     func gossipAmongNeighborsUsesOnlyLinks(rule: DisseminationRule) {
         var scenario = scenario(rule, on: .ring)
         scenario.workload.timeLimit = .seconds(5)
@@ -36,7 +38,7 @@ struct EpidemicTests {
     }
 
     @Test func aRunEndsInTheRoundInWhichAllHaveTheValue() throws {
-        let report = Experiment(scenario(.gossipOnly)).run()
+        let report = Experiment(scenario(.antiEntropyOnly)).run()
         let rounds = try #require(report.epidemic.rounds)
         #expect(report.epidemic.ending == .converged && report.isValid)
         #expect(report.duration.microseconds / 250_000 == Int64(rounds))
@@ -56,7 +58,7 @@ struct EpidemicTests {
     }
 
     @Test func theWatchedAndTheTracedRunAreTheSameRun() {
-        for rule in [DisseminationRule.gossipOnly, .rumor(), .pushSum()] {
+        for rule in [DisseminationRule.antiEntropyOnly, .rumor(), .pushSum()] {
             let experiment = Experiment(scenario(rule))
             var watched = WatchedRun(scenario(rule))
             watched.run(until: .distantFuture)
@@ -69,10 +71,10 @@ struct EpidemicTests {
         var scenario = scenario(.pushSum())
         scenario.network.loss = 0.01
         let cluster = Experiment(scenario).run(while: { _ in true }, tracing: nil)
-        let monitored = cluster.simulation.monitored(cluster.nodes)
-        let averaging = Averaging(monitored, messages: monitored.messagesInFlight())
-        #expect(cluster.report.epidemic.ending == .shifted && averaging.lost.weight > 0)
-        let limit: Double = (325 - averaging.lost.sum) / (25 - averaging.lost.weight)
+        let monitored = cluster.simulation.monitoredCluster(cluster.nodes)
+        let averaging = PushSumSnapshot(monitored, messages: monitored.messagesInFlight())
+        #expect(cluster.report.epidemic.ending == .shifted && averaging.lostMass.weight > 0)
+        let limit: Double = (325 - averaging.lostMass.sum) / (25 - averaging.lostMass.weight)
         let errors: [Double] = averaging.estimates.map { abs(($0 ?? 0) - limit) }
         #expect(errors.allSatisfy { $0 < 0.01 })
         #expect(abs(try #require(cluster.report.protocolMetrics["estimate"]) - limit) < 1e-6)
@@ -92,7 +94,7 @@ struct EpidemicTests {
         run.run(until: .zero + .seconds(15))
         let report = run.report
         #expect(report.protocolMetrics["mean"] == 14 && report.epidemic.rounds != nil)
-        #expect(report.protocolReport.members.contains(ProtocolField("lost-sum", .number(0))))
+        #expect(report.protocolReport.jsonFields.contains(ProtocolField("lost-sum", .number(0))))
     }
 
     @Test(arguments: [

@@ -39,7 +39,7 @@ struct HeadlineTests {
 
     @Test func theTimeToDetectionStaysAfterAllNodesAgree() throws {
         var spreading = BroadcastProtocol(.flood)
-        spreading.adopt(.memberlist())
+        spreading.switchRule(.memberlist())
         var run = quietRun(spreading, nodeCount: 9)
         run.run(until: .zero + .seconds(1))
         run.apply(LiveCommand.strike(.kill(.nodes(.nodes(NodeSet([NodeID(7)]))))))
@@ -65,11 +65,11 @@ struct HeadlineTests {
 
     @Test func onlyJitterIsLeftOutOfATime() {
         var scenario = Scenario()
-        #expect(scenario.nominalTime(.milliseconds(599)) == .milliseconds(600))
-        #expect(scenario.nominalTime(.milliseconds(630)) == .milliseconds(630))
-        #expect(scenario.nominalTime(.milliseconds(599), hops: 3) == .milliseconds(599))
+        #expect(scenario.timeWithoutJitter(.milliseconds(599)) == .milliseconds(600))
+        #expect(scenario.timeWithoutJitter(.milliseconds(630)) == .milliseconds(630))
+        #expect(scenario.timeWithoutJitter(.milliseconds(599), hops: 3) == .milliseconds(599))
         scenario.broadcastProtocol.batching = .every(.milliseconds(5), sendsEmpty: false)
-        #expect(scenario.nominalTime(.milliseconds(605)) == .milliseconds(605))
+        #expect(scenario.timeWithoutJitter(.milliseconds(605)) == .milliseconds(605))
     }
 
     @Test(.needsOptimizedEngine)
@@ -78,7 +78,7 @@ struct HeadlineTests {
         scenario.workload.timeLimit = .seconds(4)
         var run = WatchedRun(scenario)
         run.run(until: .distantFuture)
-        let final = try #require(run.snapshot(newest: 0).settled(.messagesPerValue))
+        let final = try #require(run.snapshot(newest: 0).valueOnceSpread(.messagesPerValue))
         #expect(abs(try #require(run.report.traffic.messagesPerBroadcast) - final) < 0.01)
     }
 

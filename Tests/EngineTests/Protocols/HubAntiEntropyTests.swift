@@ -98,7 +98,7 @@ struct HubAntiEntropyTests {
 
     @Test(arguments: [0, 3])
     func `The restarts of a durable node leave two entries for each value`(node: Int) throws {
-        var scenario = cluster().simulation.scenario
+        var scenario = cluster().simulation.initialScenario
         scenario.hasDurableNodes = true
         var cluster = SimulatedCluster(scenario, isMeasured: true)
 
@@ -115,7 +115,7 @@ struct HubAntiEntropyTests {
 
     @Test(.needsOptimizedEngine)
     func `A large value is not pushed to a dead node again and again`() {
-        var scenario = cluster().simulation.scenario
+        var scenario = cluster().simulation.initialScenario
         scenario.workload.valueSize = 1_000_000
         var cluster = SimulatedCluster(scenario, isMeasured: true)
         cluster.apply(.strike(.kill(.nodes(.some(4)))))
@@ -126,7 +126,7 @@ struct HubAntiEntropyTests {
 
     @Test(.needsOptimizedEngine, arguments: [10, 1_000_000])
     func `A node that could only send catches up once it can receive`(valueSize: Int) {
-        var scenario = cluster().simulation.scenario
+        var scenario = cluster().simulation.initialScenario
         scenario.workload.valueSize = valueSize
         scenario.faults = [
             ScheduledFault(.cut(.mutual(.some(0), .some(3))), from: .zero, to: nil),
@@ -172,7 +172,7 @@ struct HubAntiEntropyTests {
         let challenge = try #require(BroadcastChallenge.named("3d"))
         for seed in 0..<(LongTests.areWanted ? 20 : 2) {
             let report = Experiment(NamedScenario.defaultNode.scenario.seeded(UInt64(seed))).run()
-            #expect(challenge.result(of: [ChallengeEvidence(report)]).verdict == .passed)
+            #expect(challenge.result(of: [ChallengeEvidence(report)]).overallVerdict == .passed)
             #expect(try #require(report.traffic.messagesPerOperation) < 4.5, "seed \(seed)")
         }
     }

@@ -93,7 +93,7 @@ struct LivenessRun {
     }
 
     /// The scenario's size and faults, for the message of a failed test.
-    var summary: String { "\(nodes.count) nodes, \(cluster.simulation.scenario.faults)" }
+    var summary: String { "\(nodes.count) nodes, \(cluster.simulation.initialScenario.faults)" }
 
     /// True if no running node lacks a value of a running node that can send to it. By induction,
     /// that holds for all paths.

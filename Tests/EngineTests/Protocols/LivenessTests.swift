@@ -59,9 +59,11 @@ struct LivenessTests {
             Claim("push-sum", .pushSum()),
         ]
         // All other protocols take anti-entropy as an option.
-        let rules = DisseminationRule.all.filter { $0.probes == nil && $0.traits.goal == nil }
+        let rules = DisseminationRule.all.filter {
+            $0.runsFailureDetector == nil && $0.traits.goal == nil
+        }
         claims += rules.map { claim($0, .push) }
-        for rule in [DisseminationRule.flood, .hub, .gossipOnly] {
+        for rule in [DisseminationRule.flood, .hub, .antiEntropyOnly] {
             claims.append(claim(rule, .pushPull))
             claims.append(claim(rule, .pull).over(.twoWay))
             claims.append(claim(rule, .pushPullDigest).over(.twoWay))

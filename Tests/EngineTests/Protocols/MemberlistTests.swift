@@ -29,7 +29,7 @@ struct MemberlistTests {
             GossipSettings(BroadcastProtocol(.memberlist())).retransmitLimit(nodeCount: nodeCount)
                 == 4
                 * digits)
-        #expect(MemberlistNode.exchangeScale(nodeCount: nodeCount) == scale)
+        #expect(MemberlistNode.exchangeIntervalFactor(nodeCount: nodeCount) == scale)
     }
 
     @Test(arguments: [2, 25, 120])

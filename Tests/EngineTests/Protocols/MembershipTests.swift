@@ -37,18 +37,19 @@ struct MembershipTests {
             scenario.faults = [
                 ScheduledFault(.kill(.nodes(.nodes(NodeSet([node])))), from: start)
             ]
-            return Experiment(scenario.seeded(UInt64(seed))).membership().crashes
+            return Experiment(scenario.seeded(UInt64(seed))).runFailureDetector().crashes
         }
         #expect(crashes.count == 40)
         // The first suspicion varies most: its median over 40 crashes is within 0.45 s.
-        #expect(abs(try median(crashes.map(\.suspected)) - suspected) < 0.45)
-        #expect(abs(try median(crashes.map(\.declared)) - declared) < 0.45)
-        #expect(abs(try median(crashes.map(\.half)) - half) < 0.45)
-        #expect(abs(try median(crashes.map(\.all)) - all) < 0.45)
+        #expect(abs(try median(crashes.map(\.timeToSuspicion)) - suspected) < 0.45)
+        #expect(abs(try median(crashes.map(\.timeToDeclaration)) - declared) < 0.45)
+        #expect(abs(try median(crashes.map(\.timeUntilHalfKnow)) - half) < 0.45)
+        #expect(abs(try median(crashes.map(\.timeUntilAllKnow)) - all) < 0.45)
         // The shortest suspicion is enough, since others confirm it in time.
         let shortest = scenario.membership.minSuspicionTimeout(count: nodeCount)
         let exact = crashes.count { crash in
-            guard let declared = crash.declared, let suspected = crash.suspected else {
+            guard let declared = crash.timeToDeclaration, let suspected = crash.timeToSuspicion
+            else {
                 return false
             }
             return declared - suspected == shortest
@@ -62,7 +63,7 @@ struct MembershipTests {
         var scenario = try Self.scenario()
         scenario.faults = [Self.pause(1, from: .seconds(10), for: .seconds(Int64(length)))]
         let alarms = (0..<10).flatMap {
-            Experiment(scenario.seeded(UInt64($0))).membership().falsePositives
+            Experiment(scenario.seeded(UInt64($0))).runFailureDetector().falsePositives
         }
         #expect(count.contains(alarms.count), "\(alarms.count)")
         #expect(alarms.allSatisfy { $0.wasPaused && $0.node == NodeID(0) && $0.duration != nil })
@@ -92,7 +93,7 @@ struct MembershipTests {
                 ) = (6, 8)
             }
             return (0..<3).reduce(0) { sum, seed in
-                let report = Experiment(scenario.seeded(UInt64(seed))).membership()
+                let report = Experiment(scenario.seeded(UInt64(seed))).runFailureDetector()
                 return sum
                     + report.falsePositives.filter { $0.node.index >= 4 }
                     .reduce(0) { $0 + $1.believerCount }
@@ -109,7 +110,7 @@ struct MembershipTests {
         let links = LinkGroup(
             from: .nodes(half), to: .nodes(half.complement(nodeCount: 32)), isMutual: true)
         scenario.faults = [ScheduledFault(.cut(links), from: .seconds(10), to: .seconds(40))]
-        let report = Experiment(scenario).membership()
+        let report = Experiment(scenario).runFailureDetector()
         #expect(report.falsePositives.count == 32)
         #expect(report.falsePositives.allSatisfy { $0.duration == nil })
     }
@@ -128,7 +129,8 @@ struct MembershipTests {
                     .cut(links), from: .seconds(10), to: .seconds(10 + Int64(seconds)))
             ]
             for seed in 0..<4 {
-                let alarms = Experiment(scenario.seeded(UInt64(seed))).membership().falsePositives
+                let alarms = Experiment(scenario.seeded(UInt64(seed))).runFailureDetector()
+                    .falsePositives
                 #expect(alarms.allSatisfy { $0.duration != nil } == comesBack, "\(seconds) s")
             }
         }

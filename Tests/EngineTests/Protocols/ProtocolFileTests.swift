@@ -39,7 +39,7 @@ import Testing
         var scenario = Scenario()
         scenario.workload.timeLimit = .seconds(2)
         let file = ProtocolFile(path: "relay.py", hash: "1", declarations: .init(), runner: runner)
-        scenario.broadcastProtocol.adopt(DisseminationRule(file))
+        scenario.broadcastProtocol.switchRule(DisseminationRule(file))
         return scenario
     }
 
@@ -67,7 +67,7 @@ import Testing
     @Test func aFailureEndsTheRunAtItsEvent() throws {
         var run = WatchedRun(Self.scenario(Relay(limit: 3)))
         run.run(until: .zero + .seconds(1))
-        let occasion = try #require(run.failure?.occasion)
+        let occasion = try #require(run.protocolFailure?.occasion)
         #expect(run.phase == .finished && run.now == occasion.instant)
         #expect(occasion.event.phrase(naming: \.description) == "the timer 'send'")
     }

@@ -7,7 +7,7 @@ struct ProtocolStateTests {
     private func run(_ rule: DisseminationRule, on overlay: Overlay = .grid) -> WatchedRun {
         var scenario = Scenario()
         scenario.overlay = overlay
-        scenario.broadcastProtocol.adopt(rule)
+        scenario.broadcastProtocol.switchRule(rule)
         (scenario.workload.rate, scenario.workload.timeLimit) = (4, nil)
         var run = WatchedRun(scenario)
         run.apply(LiveCommand.broadcast(at: NodeID(0)))
@@ -87,7 +87,7 @@ struct ProtocolStateTests {
 
     @Test func aRuleIgnoresTheSettingsOfOtherRules() {
         var rule = DisseminationRule.rumor()
-        (rule.graftTimeout, rule.probes, rule.rumorCounter) = (.seconds(1), true, nil)
+        (rule.graftTimeout, rule.runsFailureDetector, rule.rumorCounter) = (.seconds(1), true, nil)
         #expect(rule == .rumor())
         rule.rumorCounter = 5
         #expect(rule == .rumor(counter: 5))

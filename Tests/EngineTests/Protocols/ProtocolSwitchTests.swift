@@ -10,7 +10,7 @@ struct ProtocolSwitchTests {
             var spreading = BroadcastProtocol(
                 .flood,
                 antiEntropy: AntiEntropy(.pushPullDigest, every: .milliseconds(200), fanout: 1))
-            spreading.adopt(rule)
+            spreading.switchRule(rule)
             return spreading
         }
         var vectors = BroadcastProtocol(.direct, antiEntropy: all[0].antiEntropy)
@@ -65,7 +65,7 @@ struct ProtocolSwitchTests {
                 numbers: (0..<random.integer(below: 7)).map { _ in
                     numbers[random.integer(below: numbers.count)]
                 })
-            simulation.prepare(NodeID(1), of: &nodes)
+            simulation.makeActingNode(NodeID(1), of: &nodes)
             nodes.receive(
                 Message.Content(.repair, carrying: [], message), number: 0, from: NodeID(0),
                 by: NodeID(1), on: &simulation)

@@ -18,7 +18,7 @@ struct PushPullTests {
     }
 
     private static func staysSplit(_ scenario: Scenario) -> Bool {
-        Experiment(scenario).membership().falsePositives.contains { $0.duration == nil }
+        Experiment(scenario).runFailureDetector().falsePositives.contains { $0.duration == nil }
     }
 
     @Test(.needsOptimizedEngine, arguments: AntiEntropy.Mode.allCases)

@@ -37,7 +37,7 @@ struct SWIMNodeTests {
         scenario.broadcastProtocol.batching = .every(.seconds(10), sendsEmpty: false)
         scenario.broadcastProtocol.rule.fanout = 1
         let time = Self.median(of: scenario)
-        scenario.broadcastProtocol.rule.probes = false
+        scenario.broadcastProtocol.rule.runsFailureDetector = false
         let slowTime = Self.median(of: scenario)
         #expect(abs(time - 3.3) < 0.5 && slowTime > 40, "\(time) \(slowTime)")
     }

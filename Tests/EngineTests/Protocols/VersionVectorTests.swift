@@ -68,7 +68,7 @@ struct VersionVectorTests {
             case 0: (logs[node], held[node]) = (OriginLog(), [])
             case 1..<10:
                 let now = Instant(microseconds: Int64(step * 1_000))
-                entries.append(logs[node].write(ValueID(step), at: NodeID(node), now: now))
+                entries.append(logs[node].addOwnValue(ValueID(step), at: NodeID(node), now: now))
                 held[node].insert(ValueID(step))
             default:
                 guard !entries.isEmpty else { continue }

@@ -25,6 +25,6 @@ import Testing
                 log.add(StatusChange(at: instant, by: NodeID(0), status: status, node: NodeID(1)))
             }
         }
-        #expect(log.alarms.count == 8 && log.alarms.last?.alarm == .zero + .seconds(495))
+        #expect(log.alarms.count == 8 && log.alarms.last?.firstSuspectedAt == .zero + .seconds(495))
     }
 }

@@ -9,7 +9,7 @@ struct ControlledExperimentTests {
     private func scenario(_ rule: DisseminationRule = .flood, rate: Double = 10) -> Scenario {
         var scenario = Scenario()
         scenario.nodeCount = 9
-        scenario.broadcastProtocol.adopt(rule)
+        scenario.broadcastProtocol.switchRule(rule)
         scenario.workload.rate = rate
         scenario.workload.timeLimit = nil
         return scenario
@@ -102,7 +102,7 @@ struct ControlledExperimentTests {
                 stepCount += 1
                 return stepCount <= 3
             }
-        } while result.isBehind
+        } while result.isStillSimulating
         #expect(frameCount > 10 && result == whole)
     }
 
@@ -110,7 +110,7 @@ struct ControlledExperimentTests {
     func `A full comparison does no further work`() {
         var (history, experiment) = rewire(scenario(rate: 100), for: 60)
         let full = experiment.result(for: history, countsMessages: true) { true }
-        #expect(full.isFull && (2_000..<2_020).contains(full.values.count))
+        #expect(full.takesNoMoreValues && (2_000..<2_020).contains(full.values.count))
 
         history.apply(LiveCommand.broadcast(at: NodeID(0)))
         history.advance(to: history.run.now + .seconds(5))

@@ -15,7 +15,7 @@ struct GoalTests {
 
     @Test func `the ratio of a goal is that of the metric to its limit`() {
         let outcomes = Self.outcomes { $0.network.delivery = .ideal }
-        let flood = Goal(.untilAll(1), atMost: 1_600)
+        let flood = Goal(.timeToAllNodes(1), atMost: 1_600)
         // Eight hops of 100 ms across the grid.
         #expect(flood.quantity.estimate(in: outcomes).mean == 800)
         #expect(flood.limitRatio(in: outcomes) == 0.5)
@@ -27,9 +27,9 @@ struct GoalTests {
                 from: .nodes(NodeSet([NodeID(24)])), to: .everyone, isMutual: true)
             scenario.faults = [ScheduledFault(.cut(links), from: .zero)]
         }
-        #expect(Goal(.untilAll(0.5), atMost: 1e9).limitRatio(in: cut) == .infinity)
+        #expect(Goal(.timeToAllNodes(0.5), atMost: 1e9).limitRatio(in: cut) == .infinity)
         // One node of 25 is more than 1 %.
-        #expect(Goal(.untilNearlyAll(0.5), atMost: 1e9).limitRatio(in: cut) == .infinity)
+        #expect(Goal(.timeToNearlyAllNodes(0.5), atMost: 1e9).limitRatio(in: cut) == .infinity)
     }
 
     @Test(.needsOptimizedEngine)
@@ -42,8 +42,8 @@ struct GoalTests {
                 from: .nodes(NodeSet([NodeID(199)])), to: .everyone, isMutual: true)
             scenario.faults = [ScheduledFault(.cut(links), from: .zero)]
         }
-        #expect(Goal(.untilAll(1), atMost: 1e9).limitRatio(in: cut) == .infinity)
-        #expect(Goal(.untilNearlyAll(0.5), atMost: 200).limitRatio(in: cut) < 1)
+        #expect(Goal(.timeToAllNodes(1), atMost: 1e9).limitRatio(in: cut) == .infinity)
+        #expect(Goal(.timeToNearlyAllNodes(0.5), atMost: 200).limitRatio(in: cut) < 1)
     }
 
     @Test(
@@ -57,7 +57,7 @@ struct GoalTests {
     func `a goal is met if its condition holds`(
         relation: Condition.Relation, limit: Double, isMet: Bool
     ) {
-        let goal = Goal(Quantity(.untilAll(1)), relation, .number(limit))
+        let goal = Goal(Quantity(.timeToAllNodes(1)), relation, .number(limit))
         let outcomes = Self.outcomes { $0.network.delivery = .ideal }
         #expect((goal.limitRatio(in: outcomes) <= 1) == isMet)
     }

@@ -37,7 +37,7 @@ struct RecordedClusterTests {
         let event = RecordedEvent(.entered(.operating), at: .zero)
         recording.add(Array(repeating: event, count: 10_000), until: .zero)
         recording.forget(before: 9_000)
-        #expect(recording.words(atEvent: 0) == nil)
+        #expect(recording.shortDescription(atEvent: 0) == nil)
         #expect(recording.keyedAnswer(atEvent: 0) == nil)
         #expect(recording.body(atEvent: 0) == nil)
     }
@@ -70,8 +70,10 @@ struct RecordedClusterTests {
                 expected.valueCost = played.statistics.valueCost
             }
             // Nor does it show the routes of nodes that send beyond their topology.
-            #expect((played.statistics.lateCount > 0) == (expected.lateCount > 0), "at \(instant)")
-            expected.lateCount = played.statistics.lateCount
+            #expect(
+                (played.statistics.lateDeliveryCount > 0) == (expected.lateDeliveryCount > 0),
+                "at \(instant)")
+            expected.lateDeliveryCount = played.statistics.lateDeliveryCount
             #expect(played.statistics == expected, "at \(instant)")
             #expect(played.nodeStates == simulated.nodeStates, "at \(instant)")
             #expect(played.blockedLinks == simulated.blockedLinks, "at \(instant)")
@@ -129,7 +131,7 @@ struct RecordedClusterTests {
             run.run(until: instant)
             let (played, simulated) = (history.run.snapshot(newest: 50), run.snapshot(newest: 50))
             var expected = simulated.statistics
-            expected.lateCount = played.statistics.lateCount
+            expected.lateDeliveryCount = played.statistics.lateDeliveryCount
             #expect(played.statistics == expected || part == 0, "at \(instant)")
         }
         history.seek(to: .zero)
@@ -196,24 +198,24 @@ struct UsedLinksTests {
             let message = Message(
                 number: 0, source: NodeID(source), destination: NodeID(destination),
                 content: .disseminating(ValueID(0)), sentAt: .zero)
-            links.use(message, at: .zero)
+            links.recordUse(message, at: .zero)
         }
         return links
     }
 
     @Test func nodesThatObeyHaveTheLinksThatTheyWereTold() {
         // The second message is a reply.
-        let shown = links([(0, 1), (1, 0), (4, 7)], told: .grid).shown(at: .zero)
+        let shown = links([(0, 1), (1, 0), (4, 7)], told: .grid).linksToDraw(at: .zero)
         #expect(shown.neighbors == Overlay.grid.neighbors(nodeCount: 9))
         #expect(shown.observedOverlay == nil)
     }
 
     @Test func aTopologyOfTheirOwnIsRecognizedOnceNoLinkIsNew() {
         let star = links((1...8).map { ($0, 0) }, told: .grid)
-        #expect(star.shown(at: .zero).observedOverlay == nil)
-        #expect(star.shown(at: .zero).neighbors[3] == [NodeID(0)])
-        #expect(star.shown(at: .zero + .seconds(1)).observedOverlay == .star)
-        let unknown = links([(0, 8), (1, 7)], told: nil).shown(at: .zero + .seconds(1))
+        #expect(star.linksToDraw(at: .zero).observedOverlay == nil)
+        #expect(star.linksToDraw(at: .zero).neighbors[3] == [NodeID(0)])
+        #expect(star.linksToDraw(at: .zero + .seconds(1)).observedOverlay == .star)
+        let unknown = links([(0, 8), (1, 7)], told: nil).linksToDraw(at: .zero + .seconds(1))
         #expect(unknown.observedOverlay == nil && unknown.neighbors[8] == [NodeID(0)])
     }
 }

@@ -316,17 +316,17 @@ struct NewsStepTests {
     @Test(.needsOptimizedEngine)
     func stepsBackLeadToTheSameMoments() {
         var scenario = Scenario()
-        scenario.workload.rest = .milliseconds(250)
+        scenario.workload.pauseAfterSpread = .milliseconds(250)
         var history = RunHistory(scenario)
         var moments: [WatchedRun.Moment] = []
         for _ in 0..<60 {
             let previous = history.run.learnedCount
-            let isReached = history.stepToNews(until: history.run.now + .seconds(5))
+            let isReached = history.stepToLearnedValue(until: history.run.now + .seconds(5))
             #expect(isReached && history.run.learnedCount > previous)
             moments.append(history.run.moment)
         }
         for moment in moments.dropLast().reversed() {
-            let isReached = history.stepBackToNews(since: .zero)
+            let isReached = history.stepBackToLearnedValue(since: .zero)
             #expect(isReached && history.run.moment == moment)
         }
     }

@@ -47,7 +47,7 @@ struct ClientTurnTests {
     @Test func operationsThatComeLateStayLate() throws {
         var clients = clients(nodeCount: 2)
         var instants: [Instant] = []
-        while let instant = clients.nextOperation(before: .seconds(200)) {
+        while let instant = clients.drawNextOperationTime(before: .seconds(200)) {
             instants.append(instant)
         }
         #expect(instants.first == .zero)

@@ -21,14 +21,14 @@ struct EventQueueTests {
             // Most delays are short, so that events often have the same time.
             let limit = random.integer(below: 4) == 0 ? reach : max(1, reach / 100)
             let instant = now + Int64(random.integer(below: limit))
-            queue.insert(.waking(NodeID(number)), at: Instant(microseconds: instant))
+            queue.insert(.inboxDelivery(NodeID(number)), at: Instant(microseconds: instant))
             model.append((instant, number))
             if random.integer(below: 3) == 0 {
                 now += Int64(random.integer(below: max(1, reach / 40)))
                 let next = model.map(\.instant).min()
                 #expect(queue.nextInstant?.microseconds == next)
                 while let (_, event) = queue.popNext(until: Instant(microseconds: now)) {
-                    if case .waking(let node) = event { popped.append(node.index) }
+                    if case .inboxDelivery(let node) = event { popped.append(node.index) }
                 }
                 let due = model.filter { $0.instant <= now }
                 expected += due.sorted { ($0.instant, $0.number) < ($1.instant, $1.number) }
@@ -47,10 +47,10 @@ struct EventQueueTests {
         var queue = EventQueue()
         let times = (0..<count).map { _ in Int64(10_240 + random.integer(below: 1_024)) }
         for (number, time) in times.enumerated() {
-            queue.insert(.waking(NodeID(number)), at: Instant(microseconds: time))
+            queue.insert(.inboxDelivery(NodeID(number)), at: Instant(microseconds: time))
         }
         var popped: [Int] = []
-        while case (_, .waking(let node))? = queue.popNext(until: .distantFuture) {
+        while case (_, .inboxDelivery(let node))? = queue.popNext(until: .distantFuture) {
             popped.append(node.index)
         }
         #expect(popped == times.indices.sorted { (times[$0], $0) < (times[$1], $1) })
@@ -59,20 +59,21 @@ struct EventQueueTests {
     @Test func anEventAddedWhileItsTimeIsEmptiedComesAfterThoseOfThatTime() {
         var queue = EventQueue()
         for number in 0..<3 {
-            queue.insert(.waking(NodeID(number)), at: Instant(microseconds: 5_000))
+            queue.insert(.inboxDelivery(NodeID(number)), at: Instant(microseconds: 5_000))
         }
         var order: [PendingEvent] = []
         while let (_, event) = queue.popNext(until: Instant(microseconds: 9_000)) {
             if order.isEmpty {
                 queue.insert(.operation, at: Instant(microseconds: 5_000))
-                queue.insert(.fault(.turn(0)), at: Instant(microseconds: 5_001))
+                queue.insert(.fault(.nemesisTurn(0)), at: Instant(microseconds: 5_001))
             }
             order.append(event)
         }
         #expect(
             order == [
-                .waking(NodeID(0)), .waking(NodeID(1)), .waking(NodeID(2)), .operation,
-                .fault(.turn(0)),
+                .inboxDelivery(NodeID(0)), .inboxDelivery(NodeID(1)), .inboxDelivery(NodeID(2)),
+                .operation,
+                .fault(.nemesisTurn(0)),
             ])
     }
 

@@ -100,7 +100,7 @@ struct MessageCommandTests {
             // The log and the queues agree on what is in flight.
             let logged = watched.messages(.max / 4, from: 0, .inFlight)
             let copies = logged.flatMap { repeatElement($0.number, count: Int($0.copiesInFlight)) }
-            #expect(copies == fast.simulation.queuedMessages.map(\.message.number).sorted())
+            #expect(copies == fast.simulation.undeliveredMessages.map(\.message.number).sorted())
         }
         #expect(watched.digest == fast.simulation.digest.value)
     }
@@ -128,7 +128,8 @@ struct MessageCommandTests {
             log.recordSending(of: message, event: number)
         }
         #expect(log.isTruncated && log[number: 0] == nil && log[number: count] == nil)
-        #expect(log[number: count - MessageLog.capacity]?.event == count - MessageLog.capacity)
+        #expect(
+            log[number: count - MessageLog.capacity]?.eventNumber == count - MessageLog.capacity)
         #expect(log.bytes(notSharedWith: MessageLog()) < 4_000_000)
         #expect(log.bytes(notSharedWith: log) == 0)
     }

@@ -20,8 +20,8 @@ struct PauseTests {
         run.run(untilMilliseconds: 1_999)
         #expect(run.states(atMilliseconds: 1_999) == [.running, .paused, .running])
         #expect(run.learnings(of: 1).isEmpty)
-        let waiting = run.simulator.inFlight.filter { $0.due < run.simulator.now }
-        #expect(waiting.map { ($0.due.microseconds + 1_000) / 10_000 } == [105, 120, 140])
+        let waiting = run.simulator.inFlight.filter { $0.arrivesAt < run.simulator.now }
+        #expect(waiting.map { ($0.arrivesAt.microseconds + 1_000) / 10_000 } == [105, 120, 140])
         #expect(run.states(atMilliseconds: 2_000) == [.running, .running, .running])
         #expect(run.learnings(of: 1) == ["2000 0", "2000 1", "2000 2", "2000 3"])
         run.run(untilMilliseconds: 5_000)

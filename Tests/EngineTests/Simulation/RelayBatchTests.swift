@@ -66,7 +66,7 @@ struct RelayBatchTests {
             let numbers = Set(inFlight.map(\.message.number))
             #expect(numbers.count == inFlight.count)
             #expect(traffic.serverSendCount == traffic.serverReceiveCount + inFlight.count)
-            #expect(simulator.nextInstant == inFlight.map(\.due).min())
+            #expect(simulator.nextInstant == inFlight.map(\.arrivesAt).min())
             stepCount += 1
         } while simulator.step()
         // A flood of the grid takes 2 x 40 links less 24 nodes that learn the value.

@@ -8,7 +8,7 @@ struct ReplyTests {
     private var simulation = Simulation(Scenario.idle, isMeasured: false)
 
     private func completions() -> [Int] {
-        simulation.events.compactMap { entry in
+        simulation.bufferedTrace.compactMap { entry in
             if case .completed(let operation) = entry.event { operation.number } else { nil }
         }
     }
@@ -35,7 +35,7 @@ struct ReplyTests {
     @Test mutating func aReplyToAClientThatGaveUpIsIgnored() throws {
         let begun = simulation.clients.beginOperation()
         let operation = try #require(begun)
-        simulation.giveUp(operation)
+        simulation.timeOut(operation)
         simulation.complete(operation.request, at: operation.node)
         #expect(completions().isEmpty)
     }

@@ -7,7 +7,7 @@ import Testing
 struct ValuePacerTests {
     private static func scenario(_ change: (inout Scenario) -> Void = { _ in }) -> Scenario {
         var scenario = Scenario()
-        scenario.workload.rest = .milliseconds(250)
+        scenario.workload.pauseAfterSpread = .milliseconds(250)
         scenario.workload.timeLimit = nil
         change(&scenario)
         return scenario
@@ -42,7 +42,7 @@ struct ValuePacerTests {
 
     @Test func valuesAtAnIntervalFollowTheWarmUp() {
         let scenario = Self.scenario {
-            ($0.workload.rest, $0.workload.valueInterval) = (nil, .milliseconds(300))
+            ($0.workload.pauseAfterSpread, $0.workload.valueInterval) = (nil, .milliseconds(300))
             ($0.workload.warmUp, $0.network.delivery) = (.seconds(2), .ideal)
             $0.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: false)
         }
@@ -53,7 +53,7 @@ struct ValuePacerTests {
     @Test(arguments: [nil, TimeSpan.milliseconds(250)])
     func nothingIsSentDuringTheWarmUp(rest: TimeSpan?) {
         let scenario = Self.scenario {
-            ($0.workload.rest, $0.workload.warmUp) = (rest, .seconds(2))
+            ($0.workload.pauseAfterSpread, $0.workload.warmUp) = (rest, .seconds(2))
         }
         #expect(arrivals(scenario, in: .milliseconds(1_999)).isEmpty)
         #expect(!arrivals(scenario, in: .milliseconds(2_200)).isEmpty)
@@ -98,7 +98,7 @@ struct ValuePacerTests {
         var mostWaiting = 0
         for step in 1...300 {
             run.run(until: .zero + .milliseconds(Int64(step) * 10))
-            mostWaiting = max(mostWaiting, run.snapshot(newest: 0).waitingCounts.max() ?? 0)
+            mostWaiting = max(mostWaiting, run.snapshot(newest: 0).queuedValueCounts.max() ?? 0)
         }
         #expect(mostWaiting >= 4)
         let values = arrivals(scenario, in: .seconds(20))
@@ -109,7 +109,7 @@ struct ValuePacerTests {
         var run = WatchedRun(Self.scenario())
         run.apply(.change(.rate(50)))
         run.run(until: .zero + .seconds(10))
-        #expect(run.currentScenario.workload.rest == nil)
+        #expect(run.currentScenario.workload.pauseAfterSpread == nil)
         #expect(run.snapshot(newest: 0).statistics.traffic.readCount > 100)
     }
 
@@ -128,7 +128,7 @@ struct ValuePacerTests {
             #expect(value.arrivals.count == 25 && next.acceptedAt > value.arrivals[24].at)
         }
         run.apply(.change(.rate(50)))
-        #expect(run.currentScenario.workload.rest == nil)
+        #expect(run.currentScenario.workload.pauseAfterSpread == nil)
     }
 
     @Test func itIsTheSameRunWhoeverLooksOn() {
@@ -158,7 +158,9 @@ struct ValueCostTests {
 
     @Test func antiEntropyIsPartOfTheCost() throws {
         var scenario = Scenario()
-        (scenario.workload.rest, scenario.workload.timeLimit) = (.milliseconds(250), .seconds(10))
+        (scenario.workload.pauseAfterSpread, scenario.workload.timeLimit) = (
+            .milliseconds(250), .seconds(10)
+        )
         scenario.broadcastProtocol.antiEntropy = .push(every: .seconds(1), fanout: 5, relays: true)
         var run = WatchedRun(scenario)
         run.run(until: .zero + .seconds(10))

@@ -112,11 +112,13 @@ import Text
         let metrics = seeds.map { seed -> Double in
             var run = scenario.seeded(seed)
             switch goal.metric {
-            case .falseDeaths: return Double(Experiment(run).membership().falsePositives.count)
-            case .detection:
+            case .falseDeaths:
+                return Double(Experiment(run).runFailureDetector().falsePositives.count)
+            case .detectionTime:
                 let victim = NodeSet([NodeID(1)])
                 run.faults = [ScheduledFault(.kill(.nodes(.nodes(victim))), from: .seconds(10))]
-                return Experiment(run).membership().crashes.first?.all?.inMilliseconds ?? .infinity
+                return Experiment(run).runFailureDetector().crashes.first?.timeUntilAllKnow?
+                    .inMilliseconds ?? .infinity
             default: return goal.metric.value(in: RunOutcome(Experiment(run).run())) ?? .infinity
             }
         }

@@ -24,7 +24,7 @@ struct SweepAxesTests {
                 let outcome = RunOutcome(
                     seed: 42, digest: 1, isValid: true,
                     measuring: { metric in
-                        if metric == .deliveryMean { return hasDeliveries ? latency : nil }
+                        if metric == .meanDeliveryLatency { return hasDeliveries ? latency : nil }
                         if metric == .duplicatesPerNode {
                             return hasDeliveries ? degree - saving : nil
                         }
@@ -84,12 +84,12 @@ struct SweepAxesTests {
         let report = try Self.report("--preset ethereum --d 4,8 --validation 1ms,5ms,9ms")
             .choosingAxes(x: Quantity(parsing: "d"), y: Quantity(parsing: "bytes / 1000"))
         let points = TradeOffChart(report).panels[0].chart.points
-        #expect(points.map(\.place) == [TradeOff(x: 4, y: 3_000), TradeOff(x: 8, y: 7_000)])
+        #expect(points.map(\.tradeOff) == [TradeOff(x: 4, y: 3_000), TradeOff(x: 8, y: 7_000)])
         #expect(points.allSatisfy { $0.rank == .dominated })
     }
 
     @Test func `a default that is chosen for the other axis changes places`() throws {
-        let report = try Self.report(Self.question).choosingAxes(x: Quantity(.deliveryMean))
+        let report = try Self.report(Self.question).choosingAxes(x: Quantity(.meanDeliveryLatency))
         #expect(report.axes.y == Quantity(.duplicatesPerNode))
     }
 

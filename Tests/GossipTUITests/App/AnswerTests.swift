@@ -81,7 +81,7 @@ struct AnswerTests {
     @Test func `The title does not explain gossip that only one side has`() throws {
         var player = try player(after: ["gossip-mode none"], options: "--gossip-interval 200ms")
         player.play(for: 1_000)
-        #expect(player.comparison?.controlResult?.sides.baseline.hasShortcut == true)
+        #expect(player.comparison?.controlResult?.sides.baseline.hasGossipShortcut == true)
         #expect(try player.lines(of: .latency)[0] == "latency time to each node")
     }
 

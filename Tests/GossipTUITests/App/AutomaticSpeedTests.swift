@@ -22,7 +22,7 @@ import Testing
     private func play(_ player: inout Player, to seconds: Int64) -> [DashboardState] {
         var states: [DashboardState] = []
         while player.now < .zero + .seconds(seconds), states.count < 1_000 {
-            player.model.advance(by: .milliseconds(100), since: player.now)
+            player.model.advancePlayback(by: .milliseconds(100), since: player.now)
             player.model.updateState()
             states.append(player.state)
         }
@@ -43,7 +43,7 @@ import Testing
                     $0.run.clock.speed.label == "x0.1" && $0.run.selection.focus == value
                 })
         }
-        #expect(states.count < 220 && player.state.run.clock.speed == .real)
+        #expect(states.count < 220 && player.state.run.clock.speed == .realTime)
     }
 
     @Test func `A speed that the user chooses stays`() {

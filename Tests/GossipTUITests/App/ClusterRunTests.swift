@@ -134,7 +134,7 @@ extension ClusterRun {
     @Test func aNewRunForgetsWhatOnlyTheOneBeforeHad() {
         for line in [nil, "node-count 5"] {
             var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
-            _ = state.perform(.selection(.toggleValue))
+            _ = state.perform(.selection(.toggleFollowing))
             state.run.selection.drag.node = NodeID(20)
             state.run.selection.node = NodeID(20)
             state.run.views.values.end = 40

@@ -53,7 +53,7 @@ struct ComparisonSourceTests {
             options: "--rate 0 --node-count 2 --topology line --gossip-mode push "
                 + "--gossip-interval 300s --gossip-clock synchronous",
             doing: "unlink n0 n1@1 broadcast n0@1 end@200")
-        #expect(player.comparison?.sides?.changed.backlog.heldUp.deliveries == 1)
+        #expect(player.comparison?.sides?.changed.backlog.blocked.deliveries == 1)
 
         player.play(for: 101_000)
         #expect(player.state.run.cluster.snapshot.valueStates.incomplete.isEmpty)
@@ -85,7 +85,7 @@ struct ComparisonSourceTests {
     ) throws {
         var player = try Player(options: options)
         player.type(line)
-        #expect(player.comparison?.change.difference.names.map(\.short).both == labels)
+        #expect(player.comparison?.change.difference.sideLabels.map(\.short).both == labels)
     }
 
     @Test(arguments: [
@@ -113,7 +113,7 @@ struct ComparisonSourceTests {
         var player = try Player(options: "")
         player.type("topology heap latency-map \(map.path)")
 
-        let names = try #require(player.comparison?.change.difference.names)
+        let names = try #require(player.comparison?.change.difference.sideLabels)
         #expect(names.baseline.long == "grid, 100 ms per link")
         #expect(
             names.changed.long.hasPrefix("heap, latency-map ")

@@ -91,7 +91,8 @@ struct ControlRunTests {
         player.type("rate 0")
         #expect(player.comparison != nil)
         player.type("rate 100")
-        #expect(player.comparison == nil && player.clusters.first.comparisons.experiment == nil)
+        #expect(
+            player.comparison == nil && player.clusters.first.comparisonRunner.experiment == nil)
     }
 
     @Test func `A value that spans a change counts for neither setting`() throws {
@@ -166,7 +167,7 @@ struct ControlRunTests {
         player.play(for: 60_000)
         // The origins are those of the heap's run, so the grid's own 442 and 802 ms are only near.
         #expect(try player.histogramHeadings()[0].contains(/median 4[3-5]\d max (79|80)\d ms/))
-        let live = try #require(player.comparison?.sides?.changed.timely(.stable))
+        let live = try #require(player.comparison?.sides?.changed.timelyLatencies(.stable))
         let verdict = player.state.run.cluster.snapshot.statistics.stable
         #expect([0.5, 1].map(live.quantile) == [0.5, 1].map(verdict.quantile))
 
@@ -186,7 +187,8 @@ struct ControlRunTests {
         #expect(try player.text(of: .changeSummary).contains("unbatched pending 50 ms pending"))
         let start = player.model.clock.now
         #expect(
-            player.model.deadline(since: start) ?? start + .seconds(1) <= start + player.model.frame
+            player.model.nextTurnTime(since: start) ?? start + .seconds(1) <= start
+                + player.model.frameDuration
         )
 
         player.takeTurn()

@@ -16,7 +16,7 @@ import Testing
 
     private func mouse(_ action: Mouse.Gesture, _ index: Int, right: Int = 0) -> Action {
         let position = position(of: index)
-        return .point(Mouse(action: action, column: position.column + right, row: position.row))
+        return .mouse(Mouse(action: action, column: position.column + right, row: position.row))
     }
 
     @Test func aClickOnANodeOrItsNameSelectsItAndStartsAValue() {
@@ -66,7 +66,7 @@ import Testing
             state.run.selection.node = NodeID(0)
             func act(_ action: Mouse.Gesture) -> Effect? {
                 state.perform(
-                    .point(Mouse(action: action, column: position.column, row: position.row)))
+                    .mouse(Mouse(action: action, column: position.column, row: position.row)))
             }
             #expect(act(.press) == nil)
             #expect(act(.release) == .commands([.broadcast(at: NodeID(23))]))
@@ -74,12 +74,12 @@ import Testing
             _ = act(.press)
             let other = Mouse(
                 action: .release, column: positions[0].column - 12, row: positions[0].row)
-            #expect(state.perform(.point(other)) == nil)
+            #expect(state.perform(.mouse(other)) == nil)
         }
         // The timeline is still there.
         let click = Mouse(action: .press, column: columns / 2, row: rows - 2)
         state.run.cluster.timeline.end = state.run.cluster.now
-        guard case .seek? = state.perform(.point(click)) else {
+        guard case .seek? = state.perform(.mouse(click)) else {
             Issue.record("a click on the time line goes there")
             return
         }
@@ -114,7 +114,7 @@ import Testing
         var state = state
         let before = state.run.selection.node
         for (column, row) in [(100, 5), (0, 0), (119, 39), (5, 38)] {
-            _ = state.perform(.point(Mouse(action: .press, column: column, row: row)))
+            _ = state.perform(.mouse(Mouse(action: .press, column: column, row: row)))
             #expect(state.run.selection.node == before)
         }
     }
@@ -147,8 +147,8 @@ import Testing
 
     private func drag(from start: Point, to end: Point) -> Effect? {
         var state = state
-        _ = state.perform(.point(Mouse(action: .press, column: start.column, row: start.row)))
-        return state.perform(.point(Mouse(action: .release, column: end.column, row: end.row)))
+        _ = state.perform(.mouse(Mouse(action: .press, column: start.column, row: start.row)))
+        return state.perform(.mouse(Mouse(action: .release, column: end.column, row: end.row)))
     }
 
     @Test func draggingAcrossLinksCutsThem() {
@@ -183,13 +183,13 @@ import Testing
         var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
         let layout = ScreenLayout(state)
         let frame = try #require(layout.slots.first { $0.pane == .values }?.frame)
-        let area = PaneFrame.inside(of: frame)
+        let area = PaneFrame.contentArea(of: frame)
         let cells = (area.row..<area.endRow).flatMap { row in
             (area.column..<area.endColumn).map { Point(column: $0, row: row) }
         }
-        let pane = NodesView.valueSets(of: state, in: ScreenLayout(state))
+        let pane = NodesView.valueSetsPane(of: state, in: ScreenLayout(state))
         let point = try #require(cells.first { pane.value(at: $0, in: area) == ValueID(1_239) })
-        _ = state.perform(.point(Mouse(action: .press, column: point.column, row: point.row)))
+        _ = state.perform(.mouse(Mouse(action: .press, column: point.column, row: point.row)))
         #expect(state.run.selection.followedValue == ValueID(1_239))
     }
 
@@ -200,7 +200,7 @@ import Testing
         let details = try #require(layout.frame(of: .latency))
         func wheel(_ action: Mouse.Gesture, _ frame: Rect) {
             _ = state.perform(
-                .point(Mouse(action: action, column: frame.column + 3, row: frame.row + 2)))
+                .mouse(Mouse(action: action, column: frame.column + 3, row: frame.row + 2)))
         }
         wheel(.wheelUp, values)
         #expect(state.run.views.values.end == state.run.cluster.snapshot.valueCount - 3)

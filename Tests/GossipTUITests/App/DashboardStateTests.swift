@@ -199,13 +199,13 @@ struct DashboardStateTests {
         #expect(speed.label == "x1000")
         for _ in 0..<20 { speed.goSlower() }
         #expect(speed.label == "x0.01")
-        #expect(Speed.real.label == "x1")
+        #expect(Speed.realTime.label == "x1")
     }
 
     /// Types `:`, `line` and Enter, and returns the effect.
     private func type(_ line: String, in state: inout DashboardState) throws -> Effect? {
-        #expect(state.action(for: ":") == .input(.type("")))
-        _ = state.perform(.input(.type("")))
+        #expect(state.action(for: ":") == .input(.openCommandLine("")))
+        _ = state.perform(.input(.openCommandLine("")))
         for character in line {
             let action = try #require(state.action(for: .character(character)))
             #expect(state.perform(action) == nil)
@@ -255,7 +255,7 @@ struct DashboardStateTests {
 
     @Test func whileALineIsTypedKeysAreLettersAndTheLineCanBeLeft() {
         var state = state()
-        _ = state.perform(.input(.type("")))
+        _ = state.perform(.input(.openCommandLine("")))
         #expect(state.action(for: "q") == .input(.edit("q")))
         #expect(state.action(for: .control("c")) == .quit)
         #expect(state.action(for: .backspace) == .close)

@@ -14,7 +14,7 @@ struct DemonstrationTests {
         var scenario = Scenario.playground
         (scenario.overlay, scenario.nodeCount) = (topology, nodeCount)
         var player = Player(scenario)
-        player.clusters.startValue(at: NodeID(0))
+        player.clusters.startRaceValue(at: NodeID(0))
         _ = player.clusters.advance(to: Waypoint(limit: .zero + .seconds(6))) { true }
         player.state.updateState(from: player.clusters)
         let ages = (0..<nodeCount).compactMap {
@@ -157,7 +157,7 @@ struct DemonstrationTests {
 
     @Test func judgedRunsGetNoMoreRequestsThanTheyHave() {
         var player = Player(Preset.maelstromGrid.scenario)
-        player.state.run.clock.speed = .real
+        player.state.run.clock.speed = .realTime
         player.wait(10)
         player.press("t")
         #expect(player.clusters.first.history.entries.isEmpty)
@@ -173,10 +173,10 @@ struct DemonstrationTests {
     @Test func whileAFinishedValueRestsItsLinksShine() {
         var player = Player()
         player.wait(10)
-        #expect(player.state.run.shownValue.drawnPath == nil)
+        #expect(player.state.run.shownValue.drawnTree == nil)
         // From the corner, the first value takes 3.2 s at this speed.
         player.wait(24)
-        #expect(player.state.run.shownValue.drawnPath?.value == player.value?.value)
+        #expect(player.state.run.shownValue.drawnTree?.value == player.value?.value)
     }
 
     @Test func anotherSpeedDoesNotChangeAPictureThatIsPaused() {

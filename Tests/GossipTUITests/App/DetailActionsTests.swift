@@ -21,16 +21,16 @@ import Testing
     @Test func aValueIsFollowedAndLetGo() {
         var state = state()
         let newest = state.run.cluster.snapshot.recentValues.last?.value
-        _ = state.perform(.selection(.toggleValue))
+        _ = state.perform(.selection(.toggleFollowing))
         #expect(state.run.selection.followedValue == newest && state.run.views.current == .map)
         _ = state.perform(.selection(.olderValue))
         #expect(state.run.selection.followedValue?.index == newest.map { $0.index - 1 })
         for _ in 0..<3 { _ = state.perform(.selection(.newerValue)) }
         #expect(state.run.selection.followedValue == newest)
-        _ = state.perform(.selection(.toggleValue))
+        _ = state.perform(.selection(.toggleFollowing))
         #expect(state.run.selection.followedValue == nil)
         state.run.cluster.snapshot.recentValues = []
-        _ = state.perform(.selection(.toggleValue))
+        _ = state.perform(.selection(.toggleFollowing))
         #expect(state.run.selection.followedValue == nil && state.notice.text == "no value yet")
     }
 
@@ -87,7 +87,7 @@ import Testing
         var state = state()
         state.run.views.log.filter.node = NodeID(3)
         var words: [String] = []
-        for _ in LogFilter.ladder {
+        for _ in LogFilter.cycleOrder {
             _ = state.perform(.view(.filterLog(nil)))
             words.append(state.run.views.log.filter.words)
         }
@@ -141,7 +141,7 @@ import Testing
         ("step batch", Action.time(.step(.batch))),
         ("step 50ms", .time(.step(.time(.milliseconds(50))))),
         ("value 12", .selection(.follow(ValueID(12)))),
-        ("value", .selection(.toggleValue)), ("tab load", .view(.show(.load))),
+        ("value", .selection(.toggleFollowing)), ("tab load", .view(.show(.load))),
         ("view details", .view(.zoom(true))), ("view nodes", .view(.open(.nodes))),
         ("view projector", .view(.open(.map))), ("view everything", .view(.open(.statistics))),
         ("tab flight", .view(.show(.messages))), ("log", .view(.filterLog(LogFilter()))),

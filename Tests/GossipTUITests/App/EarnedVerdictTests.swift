@@ -28,7 +28,8 @@ import Testing
                 && !player.state.outcomes.contains { $0.status == .kept })
         for challenge in BroadcastChallenge.withLimits {
             #expect(
-                challenge.result(of: [ChallengeEvidence(player.clusters.first.report)]).verdict
+                challenge.result(of: [ChallengeEvidence(player.clusters.first.report)])
+                    .overallVerdict
                     != .passed)
         }
     }

@@ -196,7 +196,7 @@ struct ExploringTests {
     @Test(arguments: ["", "--topology ring --node-count 9"])
     func `Reset returns to the opening cluster, and can be undone`(options: String) throws {
         var player = try Player(options: options)
-        player.model.noteOpening()
+        player.model.rememberSettingsForReset()
         let opening = player.clusters.first.session
         for line in ["node-count 16", "heap", "latency 20", "gossip-mode pull", "kill n1"] {
             player.type(line)
@@ -262,6 +262,6 @@ struct ExploringTests {
             player.play(for: 200)
             #expect(try player.text(of: .cluster).ranges(of: /◆ [a-z]{4}/).count == 1)
         }
-        #expect(ScreenLayout(player.state).outcome.rows == 1)
+        #expect(ScreenLayout(player.state).outcomeArea.rows == 1)
     }
 }

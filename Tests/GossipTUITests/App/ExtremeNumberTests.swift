@@ -22,7 +22,7 @@ import Text
         var scenario = Scenario.opening
         scenario.nodeCount = 4
         scenario.workload.rate = 0
-        scenario.broadcastProtocol.adopt(.pushSum())
+        scenario.broadcastProtocol.switchRule(.pushSum())
         var player = Player(scenario)
         player.type("cut n2|*")
         player.play(to: .zero + .seconds(seconds))

@@ -30,7 +30,7 @@ struct LateDeliveryTests {
         player.press("p")
         for _ in 0..<100 where player.value?.holderCount != 25 { player.play(for: 50) }
         #expect(try player.histogramHeadings()[1].contains(" 10 late"))
-        #expect(player.state.run.cluster.details.arrivals?.lateNodes.count == 10)
+        #expect(player.state.run.cluster.details.shownValueArrivals?.lateNodes.count == 10)
     }
 
     @Test(.needsOptimizedEngine)
@@ -64,7 +64,7 @@ struct LateDeliveryTests {
         let player = try Player(
             options: "--preset memberlist-lan --time-limit 90",
             doing: "cut n0-n14|n15-n24@28 heal@40 batch-interval 500ms@53 end@54")
-        let maximum = player.comparison?.sides?.baseline.timely(.delivery).maximum
+        let maximum = player.comparison?.sides?.baseline.timelyLatencies(.delivery).maximum
         // Without the cut, the maximum of this run is 937 ms.
         #expect(try #require(maximum) < .seconds(1))
     }

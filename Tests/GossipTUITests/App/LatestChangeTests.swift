@@ -103,9 +103,9 @@ struct LatestChangeTests {
 
     @Test func `The intro ends in the running grid`() {
         var player = Self.player()
-        player.model.begin(with: .run(.intro), speed: .real)
+        player.model.replaceInitialRun(with: .run(.intro), speed: .realTime)
         player.play(to: Intro.end)
         let state = player.model.update(DashboardInput()).state
-        #expect(state.run.cluster.snapshot.scenario.nodeCount == 25 && state.run.isMoving)
+        #expect(state.run.cluster.snapshot.scenario.nodeCount == 25 && state.run.isClockRunning)
     }
 }

@@ -48,7 +48,7 @@ struct MessageViewTests {
 
     @Test func `Keys, the wheel and clicks move the selection`() throws {
         var player = try player()
-        let rows = player.state.run.cluster.details.messageWindow.rows.map(\.event)
+        let rows = player.state.run.cluster.details.messageWindow.rows.map(\.eventNumber)
         player.press(.up)
         #expect(player.state.run.views.messages.selection == rows.last)
         player.press(.up)
@@ -57,7 +57,7 @@ struct MessageViewTests {
         #expect(player.state.run.views.messages.selection == rows[0])
         let area = MessagesPane.parts(
             of: try #require(MessagesView.area(in: player.state)), in: player.state.run.mode
-        ).rows
+        ).arrows
         player.press(.mouse(Mouse(action: .wheelDown, column: area.column, row: area.row)))
         #expect(player.state.run.views.messages.selection == rows[3])
         player.press(.mouse(Mouse(action: .press, column: area.column, row: area.row + 1)))

@@ -54,7 +54,7 @@ struct MetricAgreementTests {
         let goals = try #require(Experiment(scenario).readings(of: Metric.all.map { Quantity($0) }))
         var player = Player(scenario)
         player.play(to: .zero + .seconds(30))
-        var race = RaceTrial([scenario, scenario])
+        var race = RaceLoadTest([scenario, scenario])
         race.advance { true }
         let (screen, contender) = (player.state.run.cluster.snapshot, race.snapshots[1])
         for metric in Metric.all {
@@ -63,7 +63,7 @@ struct MetricAgreementTests {
             #expect(goals[Quantity(metric)] == expected, comment)
             let others = [metric.value(in: report), screen[metric], contender[metric]]
             #expect(others.allSatisfy { $0 == nil || $0 == expected }, "\(others): \(comment)")
-            guard !metric.path.isEmpty else { continue }
+            guard !metric.jsonPath.isEmpty else { continue }
             #expect(metric.value(inReport: json) == expected, comment)
             #expect(metric.value(in: RunOutcome(report)) == expected, comment)
         }
@@ -73,7 +73,7 @@ struct MetricAgreementTests {
     /// The metrics that the dashboard always has.
     private static let shown: [Metric] = [
         .latency(0.5), .latency(1), .messagesPerOperation, .messagesPerValue, .missing, .incomplete,
-        .redundantShare, .deliveryMean, .delivery(0.95), .duplicatesPerNode,
+        .redundantShare, .meanDeliveryLatency, .deliveryLatency(0.95), .duplicatesPerNode,
     ]
 
     @Test(.needsOptimizedEngine, arguments: seeds)
@@ -86,7 +86,8 @@ struct MetricAgreementTests {
         for metric in Self.shown {
             #expect(snapshot[metric] == lesson[metric], "\(metric.name) with \(options)")
         }
-        guard snapshot.settled(.messagesPerValue) != nil, let cost = lesson[.messagesPerValue]
+        guard snapshot.valueOnceSpread(.messagesPerValue) != nil,
+            let cost = lesson[.messagesPerValue]
         else {
             return
         }

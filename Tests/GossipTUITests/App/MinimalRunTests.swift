@@ -188,7 +188,7 @@ import Testing
         scenario.faults = [
             ScheduledFault(.cut(links), from: .milliseconds(100), to: .milliseconds(400))
         ]
-        let words = try BackgroundShrinker.simulated(scenario).command.shellWords().dropFirst()
+        let words = try BackgroundShrinker.makeMinimalRun(scenario).command.shellWords().dropFirst()
         let options = try ScenarioOptions.parse(reading: Array(words))
         #expect(try DefaultScenario.standard.scenario(with: options) == scenario)
     }

@@ -9,7 +9,7 @@ import Testing
 @Suite struct ModeTests {
     private static let ways: [[Action]] = [
         [], [.run(.intro)], [.run(.race([Scenario(), Scenario()], names: ["one", "other"]))],
-        [.lesson(.chapter(0))],
+        [.lesson(.openChapter(0))],
     ]
 
     @Test(arguments: ways) func `The footer offers no key that the mode refuses`(way: [Action]) {
@@ -58,6 +58,6 @@ import Testing
     @Test func `A new run starts at the end of the log`() {
         var views = ViewState()
         views.log.offset = 3
-        #expect(views != ViewState() && views.next(nodeCount: 5) == ViewState())
+        #expect(views != ViewState() && views.forNewRun(nodeCount: 5) == ViewState())
     }
 }

@@ -222,7 +222,7 @@ import Text
         _ = state.perform(.cluster(.openPartitionMenu))
         let menu = PartitionMenu(
             bindings: state.keys.partitionMenu, in: ScreenLayout(state).popupArea)
-        let first = menu.area.inner
+        let first = menu.area.insideBorder
         let effect = press(
             [.mouse(Mouse(action: .press, column: first.column + 3, row: first.row + 4))],
             in: &state)

@@ -74,7 +74,7 @@ import Testing
     @Test func `Enter turns the running cluster into the chosen combination`() throws {
         var state = choosing()
         state.run.cluster.snapshot.scenario.workload.rate = 2
-        let choice = try #require(state.paretoSearch.choice)
+        let choice = try #require(state.paretoSearch.selectedCombination)
         let effect = press(.enter, in: &state)
         #expect(
             effect
@@ -84,11 +84,11 @@ import Testing
                     .change(.rate(100)),
                 ]))
         let notice = "the cluster is now tree4, 100 ms, at 100 requests/s; u brings yours back"
-        #expect(state.notice.text == notice && !state.runsSearchResult)
+        #expect(state.notice.text == notice && !state.isRunningParetoChoice)
         state.run.cluster.snapshot.scenario.topology = .tree4
         state.run.cluster.snapshot.scenario.workload.rate = 100
         state.run.cluster.snapshot.scenario.broadcastProtocol = choice.scenario.broadcastProtocol
-        #expect(state.runsSearchResult)
+        #expect(state.isRunningParetoChoice)
         #expect(press("u", in: &state) == .popRun())
         #expect(press(.enter, in: &state) == nil)
         #expect(state.notice.text == "the cluster is tree4, 100 ms already")
@@ -119,15 +119,15 @@ import Testing
         var state = state()
         state.run.cluster.snapshot.scenario = try #require(NamedScenario.named("memberlist-lan"))
         _ = press("F", in: &state)
-        #expect(state.paretoSearch.plan.isAbout(state.run.cluster.snapshot.scenario))
+        #expect(state.paretoSearch.plan.appliesTo(state.run.cluster.snapshot.scenario))
         state.paretoSearch = try ParetoSearchTests.finished()
-        let choice = try #require(state.paretoSearch.choice)
+        let choice = try #require(state.paretoSearch.selectedCombination)
         let spreading = choice.scenario.broadcastProtocol
         #expect(press(.enter, in: &state) == .commands([.change(.broadcastProtocol(spreading))]))
         #expect(state.notice.text == "the cluster is now \(choice.name); u brings yours back")
-        #expect(!state.runsSearchResult)
+        #expect(!state.isRunningParetoChoice)
         state.run.cluster.snapshot.scenario.broadcastProtocol = spreading
-        #expect(state.runsSearchResult)
+        #expect(state.isRunningParetoChoice)
     }
 
     @Test func `A huge cluster has no search, and the reason is on the screen`() {

@@ -35,9 +35,9 @@ extension Player {
 
     /// Returns the headings of the upper and the lower histogram, without separators in numbers.
     func histogramHeadings() throws -> [String] {
-        let pane = PaneFrame.inside(of: try #require(ScreenLayout(state).frame(of: .latency)))
+        let pane = PaneFrame.contentArea(of: try #require(ScreenLayout(state).frame(of: .latency)))
         let canvas = render(state)
-        return [pane.row, pane.lowest((pane.rows - 1) / 2 + 1).row].map { row in
+        return [pane.row, pane.bottomRows((pane.rows - 1) / 2 + 1).row].map { row in
             let line = pane.columnRange.map { String(canvas[$0, row].glyph) }.joined()
             return line.replacing(/(\d),(\d)/) { "\($0.1)\($0.2)" }.split(separator: " ")
                 .joined(separator: " ")
@@ -47,7 +47,7 @@ extension Player {
     /// The nodes that the map draws in the colours of late arrivals.
     var orangeNodes: NodeSet {
         guard let frame = ScreenLayout(state).frame(of: .cluster) else { return NodeSet() }
-        let area = ClusterPane.pictureArea(in: frame.inner)
+        let area = ClusterPane.pictureArea(in: frame.insideBorder)
         let layout = ClusterLayout(
             state.run.cluster.snapshot, columns: area.columns, rows: area.rows)
         let canvas = render(state)

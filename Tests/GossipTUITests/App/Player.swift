@@ -61,7 +61,7 @@ struct Player {
     }
 
     mutating func type(_ line: String) {
-        model.perform(.input(.type(line)))
+        model.perform(.input(.openCommandLine(line)))
         press(.enter)
     }
 
@@ -83,7 +83,7 @@ struct Player {
     mutating func wait(_ tenths: Int) {
         for start in stride(from: 0, to: tenths, by: 2) {
             let frame = TimeSpan.milliseconds(Int64(min(2, tenths - start)) * 100)
-            play(to: now + state.run.clock.speed.clusterTime(of: frame))
+            play(to: now + state.run.clock.speed.simulatedSpan(of: frame))
         }
     }
 }

@@ -36,7 +36,7 @@ struct PreferencesTests {
     @Test func `A configuration may give Ctrl-L to another action`() {
         var player = Player()
         player.state.preferences.keys.bind("lesson", to: [.control("l")])
-        #expect(player.state.action(for: .control("l")) == .lesson(.chapter(nil)))
+        #expect(player.state.action(for: .control("l")) == .lesson(.openChapter(nil)))
     }
 
     @Test(arguments: [nil, "L", Key.enter], ["й", "ت", "あ", "ｑ"] as [Key])

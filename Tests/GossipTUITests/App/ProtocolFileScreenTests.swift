@@ -109,7 +109,7 @@ import Testing
             #expect(player.state.run.cluster.fileStatus.failure == nil)
             #expect(
                 player.value?.holderCount == 25
-                    && player.state.run.cluster.details.arrivals?.lastHopCount == 4)
+                    && player.state.run.cluster.details.shownValueArrivals?.lastHopCount == 4)
         }
     }
 
@@ -117,7 +117,7 @@ import Testing
     func `An error after a recorded change of topology names that change`() throws {
         try open(Self.queues) { player in
             let session = try Session(doing: "heap@1 end@9", in: player.clusters.first.scenario)
-            let problem = try #require(ClusterRun(session).failure?.problem)
+            let problem = try #require(ClusterRun(session).protocolFailure?.problem)
             #expect(problem.hasPrefix("KeyError") && problem.contains("neighbors has changed"))
         }
     }

@@ -16,7 +16,7 @@ struct RaceCourseTests {
             rows: Int = 40
         ) {
             player = Player(ClusterRun(first), columns: columns, rows: rows)
-            player.model.begin(with: .run(.race([first, second], names: names)))
+            player.model.replaceInitialRun(with: .run(.race([first, second], names: names)))
             player.state.notice.clear()
         }
 
@@ -30,7 +30,7 @@ struct RaceCourseTests {
                     player.now + .milliseconds(10),
                     state.run.mode.behavior.nextStop(in: state)?.instant ?? .distantFuture)
                 _ = player.model.clusters.advance(to: Waypoint(limit: end)) { true }
-                let notice = player.model.clusters.beginHeat(in: &player.model.state)
+                let notice = player.model.clusters.beginHeatIfDue(in: &player.model.state)
                 player.model.announce(notice)
                 player.model.updateState()
             }
@@ -43,7 +43,8 @@ struct RaceCourseTests {
         }
         /// The longest commentary on the current value.
         var sentence: String {
-            state.race.flatMap { RaceCommentary(race: $0, in: state.run.cluster).texts.first } ?? ""
+            state.race.flatMap { RaceCommentary(race: $0, in: state.run.cluster).wordings.first }
+                ?? ""
         }
 
         var text: String { render(state).text }
@@ -144,7 +145,7 @@ struct RaceCourseTests {
             ] {
                 #expect(picture.text.contains(words), "\(picture.text)")
             }
-            try stage.play { $0.race?.course.heats.first?.isOver == true }
+            try stage.play { $0.race?.course.heats.first?.isFinishedInAllClusters == true }
             #expect(
                 render(stage.state).text.contains(
                     columns > 80 ? "grid ── 400 ms later" : "grid ── +400 ms"))
@@ -200,7 +201,7 @@ struct RaceCourseTests {
         var stage = gridAgainstHeap(columns: 80, rows: 24)
         stage.player.state.preferences.hasAutomaticSpeed = true
         var turnCount = 0
-        while stage.state.run.isMoving, turnCount < 2_000 {
+        while stage.state.run.isClockRunning, turnCount < 2_000 {
             stage.player.takeTurn()
             turnCount += 1
             if stage.heats.count <= 2 { #expect(stage.state.run.clock.speed.thousandths == 100) }
@@ -266,7 +267,7 @@ struct RaceCourseTests {
     func `If the middle of the grid wins, the sentence says so`() throws {
         var stage = gridAgainstHeap()
         try stage.play { $0.race?.course.heats.last?.origin == NodeID(12) }
-        try stage.play { $0.race?.course.heats.last?.isOver == true }
+        try stage.play { $0.race?.course.heats.last?.isFinishedInAllClusters == true }
         #expect(
             stage.sentence
                 == "grid is first. From n12, in the middle of the grid, it took 4 hops in grid, 5 hops in heap."
@@ -277,7 +278,7 @@ struct RaceCourseTests {
         var slow = Self.scenario(.grid)
         slow.network.latency.meanMilliseconds = 150
         var stage = Stage(Self.scenario(.grid), slow, names: ["near", "far"])
-        try stage.play { $0.race?.course.heats.first?.isOver == true }
+        try stage.play { $0.race?.course.heats.first?.isFinishedInAllClusters == true }
         #expect(
             stage.sentence
                 == "near is first. From n0, the worst origin for far, it took 100 ms per hop in near, 150 ms in far."
@@ -326,11 +327,11 @@ struct RaceCourseTests {
         var stage = gridAgainstHeap()
         try stage.play { $0.race?.course.heats.count == 3 }
         #expect(!stage.player.clusters.first.hasUserCommands)
-        #expect(stage.state.race?.scenarios.map(\.workload.rate) == [100, 100])
+        #expect(stage.state.race?.loadTestScenarios.map(\.workload.rate) == [100, 100])
         stage.player.model.perform(.run(.newSeed))
-        let scenarios = try #require(stage.state.race?.scenarios)
+        let scenarios = try #require(stage.state.race?.loadTestScenarios)
         #expect(scenarios.allSatisfy { $0.workload == Workload() })
-        var trial = RaceTrial(scenarios)
+        var trial = RaceLoadTest(scenarios)
         trial.advance { true }
         #expect(trial.snapshots.allSatisfy { $0.phase == .finished && $0.valueCount > 900 })
     }
@@ -338,7 +339,7 @@ struct RaceCourseTests {
     @Test func `A small screen has the times in words`() throws {
         for (columns, rows) in [(59, 30), (80, 12), (30, 10), (10, 3), (1, 1)] {
             var stage = gridAgainstHeap(columns: columns, rows: rows)
-            try stage.play { $0.race?.course.heats.first?.isOver == true }
+            try stage.play { $0.race?.course.heats.first?.isFinishedInAllClusters == true }
             let text = render(stage.state).text
             if columns >= 30 { #expect(text.contains("heap  400 ms  first!"), "\(text)") }
         }

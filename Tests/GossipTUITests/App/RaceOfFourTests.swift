@@ -13,9 +13,10 @@ struct RaceOfFourTests {
         let contenders = try Contenders(words + ["--network", "ideal"], of: "race")
         var player = Player(ClusterRun(contenders.scenarios[0]), columns: 80, rows: 24)
         let names = Race.names(of: contenders.scenarios, given: contenders.names)
-        player.model.begin(with: .run(.race(contenders.scenarios, names: names)))
-        player.model.clusters.startValue(at: NodeID(0))
-        for _ in 0..<100 where player.state.race?.course.heats.first?.isOver != true {
+        player.model.replaceInitialRun(with: .run(.race(contenders.scenarios, names: names)))
+        player.model.clusters.startRaceValue(at: NodeID(0))
+        for _ in 0..<100
+        where player.state.race?.course.heats.first?.isFinishedInAllClusters != true {
             player.play(to: player.now + .milliseconds(100))
         }
         return player
@@ -76,7 +77,7 @@ struct RaceOfFourTests {
         let heat = try #require(state.race?.course.heats.first)
         let curves = RaceCurves(
             names: ["", ""], clusters: state.run.cluster.snapshots,
-            paths: state.run.shownValue.arrivals)
+            paths: state.run.shownValue.arrivalsByCluster)
         for (run, curve) in zip(heat.runs, curves.curves) {
             let last = try #require(curve.points.last)
             #expect(

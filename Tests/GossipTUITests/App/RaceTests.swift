@@ -37,19 +37,19 @@ import Testing
         heap.topology = .heap
         var state = state()
         #expect(state.type("race heap") != nil)
-        #expect(state.race?.scenarios == [present, heap])
+        #expect(state.race?.loadTestScenarios == [present, heap])
         #expect(state.race?.names == ["grid", "heap"])
         heap.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: false)
         state = self.state()
         #expect(state.type("race topology heap batch-interval 50ms") != nil)
-        #expect(state.race?.scenarios == [present, heap])
+        #expect(state.race?.loadTestScenarios == [present, heap])
         #expect(state.race?.names == ["grid flood", "heap batches every 50 ms"])
         state = self.state()
         #expect(state.type("race") != nil)
         #expect(state.race?.names == ["grid", "heap"])
         state = self.state()
         #expect(state.type("race blog-heap") != nil)
-        let preset = state.race?.scenarios.last
+        let preset = state.race?.loadTestScenarios.last
         #expect(preset?.topology == .heap && preset?.seed == present.seed)
     }
 
@@ -91,7 +91,7 @@ import Testing
         #expect(state.type("kill n3")?.isCommands == true)
         #expect(state.perform(.run(.newSeed)) != nil)
         let seed = Scene.busy().scenario.seed + 1
-        #expect(state.race?.scenarios.map(\.seed) == [seed, seed])
+        #expect(state.race?.loadTestScenarios.map(\.seed) == [seed, seed])
         #expect(state.race?.names == ["grid", "heap"])
     }
 
@@ -192,8 +192,8 @@ import Testing
     @Test func whatStartsARunAnewStartsBothAnew() throws {
         var state = try racing()
         #expect(state.type("seed 7") != nil)
-        #expect(state.race?.scenarios.map(\.seed) == [7, 7])
-        #expect(state.race?.scenarios.map(\.topology) == [.grid, .heap])
+        #expect(state.race?.loadTestScenarios.map(\.seed) == [7, 7])
+        #expect(state.race?.loadTestScenarios.map(\.topology) == [.grid, .heap])
         #expect(state.race?.names == ["grid", "heap"])
     }
 

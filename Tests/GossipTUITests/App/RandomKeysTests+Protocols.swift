@@ -45,7 +45,7 @@ extension RandomKeysTests {
             expected.insert(.finishedFigure)
             if !scenario.endsAtConvergence { expected.formUnion([.blocked, .unfinishedPeriod]) }
             let repairs =
-                scenario.broadcastProtocol.repairsLosses || options.contains(/retry|tree|heap/)
+                scenario.broadcastProtocol.hasFullLossRepair || options.contains(/retry|tree|heap/)
             if repairs, !scenario.endsAtConvergence { expected.insert(.heldUpByCut) }
             // The tiles of a rumour show the states of its nodes.
             if repairs, !options.contains("rumor") { expected.insert(.orangeNodes) }
@@ -118,16 +118,16 @@ private struct LatenessAudit {
         checkMap(of: player, note)
 
         guard let comparison = player.comparison, let sides = comparison.sides else { return }
-        if comparison.controlResult?.hasOmissions == true { cases.insert(.lateValueOmitted) }
+        if comparison.controlResult?.hasOmittedValues == true { cases.insert(.lateValueOmitted) }
         let headings = try player.histogramHeadings()
         for (index, side) in sides.both.enumerated()
-        where index == 1 || comparison.change.isAboutPartition {
+        where index == 1 || comparison.change.isCutOrHealing {
             var values = side.period.values.clamped(
                 to: 0..<player.state.run.cluster.snapshot.valueCount)
             if comparison.controlResult != nil { values = values.prefix(side.valueCount) }
 
             // A cut also answers for the earlier values that were still spreading.
-            let isSinceCut = comparison.change.isAboutPartition && index == 1
+            let isSinceCut = comparison.change.isCutOrHealing && index == 1
             let caught = paths.filter {
                 isSinceCut && $0.value.index < side.period.values.lowerBound
             }
@@ -181,14 +181,14 @@ private struct LatenessAudit {
         let hasOwnColors =
             state.run.suspicionView != nil
             || state.run.cluster.snapshot.protocolState.markings.contains(where: \.hasColors)
-        guard let path = state.run.shownValue.arrivals[0], !hasOwnColors,
+        guard let path = state.run.shownValue.arrivalsByCluster[0], !hasOwnColors,
             state.run.cluster.awaitedValue == nil
         else { return }
 
         // The ends of the message that crossed the cut have a colour of their own.
         let crossing =
             state.run.cluster.snapshot.blockedLinks.isEmpty
-            ? state.run.cluster.details.crossing(inCluster: 0) : nil
+            ? state.run.cluster.details.arrivalAcrossCut(inCluster: 0) : nil
         let ends = NodeSet([crossing?.node, crossing?.source].compactMap(\.self))
         let orange = player.orangeNodes
         #expect(orange.union(ends) == path.lateNodes.union(ends), note)
@@ -229,7 +229,7 @@ private struct LatenessAudit {
         // Of a caught value, only the nodes that the cut affects are counted.
         let least = lateCount + absentCount - side.backlog.pending.deliveries
         let most = values.caught.reduce(least) { $0 + 25 - $1.arrivals.count }
-        let heldUpCount = side.heldUpCount(.delivery)
+        let heldUpCount = side.lateBlockedOrMissingCount(.delivery)
         #expect((least...most).contains(heldUpCount), note)
         #expect(count("late") == lateCount || count("held up") > 0, note)
         if heldUpCount > 0 {

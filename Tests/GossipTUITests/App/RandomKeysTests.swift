@@ -93,7 +93,7 @@ private struct Audit {
     mutating func check(after key: Key, earlier: Session) throws {
         // A setting that was changed during a cut is compared after the repair.
         let comparison = player.comparison
-        if key == "p", comparison?.change.isAboutPartition == false {
+        if key == "p", comparison?.change.isCutOrHealing == false {
             let cut = try #require(replay.cut)
             #expect(replay.settings.last?.instant ?? .zero >= cut.mark.instant, note)
             #expect(player.state.run.cluster.snapshot.blockedLinks.isEmpty, note)
@@ -114,7 +114,7 @@ private struct Audit {
         guard let sides = comparison?.sides else {
             let isCut = !player.state.run.cluster.snapshot.blockedLinks.isEmpty
             #expect(answer.contains("Heal the cut with p") == isCut, note)
-            #expect(isCut || comparison?.controlResult?.hasOmissions == true, note)
+            #expect(isCut || comparison?.controlResult?.hasOmittedValues == true, note)
             return outcomes.append("waits for a value")
         }
 
@@ -168,10 +168,10 @@ private struct Audit {
         #expect(late.count == shown.lateCount(.delivery), note)
         if !late.isEmpty { outcomes.append("late") }
 
-        let pane = PaneFrame.inside(
+        let pane = PaneFrame.contentArea(
             of: try #require(ScreenLayout(player.state).frame(of: .latency)))
         let height = (pane.rows - 1) / 2
-        let area = (index == 0 ? pane : pane.lowest(height + 1)).highest(height)
+        let area = (index == 0 ? pane : pane.bottomRows(height + 1)).topRows(height)
         let heading = text(in: area)
         let maximum = number(/max (\d+)/, in: heading)
         let longest = includesLate ? part.latencies.max() : timely.last
@@ -191,7 +191,7 @@ private struct Audit {
         let isEager = [part.scenario, replay.run.currentScenario].allSatisfy {
             $0.broadcastProtocol.batching == .eager
         }
-        if isEager, !player.state.hasOutcome, let maximum, maximum < 1_000 {
+        if isEager, !player.state.getsVerdict, let maximum, maximum < 1_000 {
             #expect(!(1...5).contains(abs(maximum.remainder(dividingBy: 100))), note)
         }
 
@@ -211,7 +211,8 @@ private struct Audit {
         }
         if heldUpCount > late.count { outcomes.append("held up") }
 
-        try checkBars(in: area, above: pane.lowest(1), timely: timely, isHeldUp: heldUpCount > 0)
+        try checkBars(
+            in: area, above: pane.bottomRows(1), timely: timely, isHeldUp: heldUpCount > 0)
         checkCaption(of: part, maximum: late.isEmpty || includesLate ? maximum : nil)
     }
 
@@ -253,7 +254,7 @@ private struct Audit {
     private mutating func checkCaption(of part: ReplayedRun.Part, maximum: Double?) {
         guard let maximum,
             part.paths.contains(where: {
-                $0.arrivals == player.state.run.cluster.details.arrivals?.arrivals
+                $0.arrivals == player.state.run.cluster.details.shownValueArrivals?.arrivals
             })
         else { return }
         let text = canvas.text.replacing(",", with: "")
@@ -297,7 +298,8 @@ private struct Audit {
     private mutating func checkBatches(_ parts: [ReplayedRun.Part]) throws {
         outcomes.append("batches")
         let scenario = replay.run.currentScenario
-        if scenario.workload.rest != nil, scenario.broadcastProtocol.batching == .eager {
+        if scenario.workload.pauseAfterSpread != nil, scenario.broadcastProtocol.batching == .eager
+        {
             return #expect(answer.hasPrefix("no batches") && !answer.contains("per value"), note)
         }
 
@@ -309,7 +311,7 @@ private struct Audit {
 
             // Without batches, the cost of a flood follows from the graph. A value that has come by
             // gossip is sent to one neighbour more.
-            guard interval == nil, !player.state.hasOutcome,
+            guard interval == nil, !player.state.getsVerdict,
                 let cost = number(/([\d.]+)$/, in: bar),
                 let counts = FloodProfile(part.scenario).hops?.floodMessageCounts
             else { continue }

@@ -134,11 +134,11 @@ struct RandomSettingsTests {
         of player: Player, after typed: [[String]], over before: Scenario, _ note: Comment
     ) throws {
         let comparison = try #require(player.comparison)
-        let labels = comparison.change.difference.names.map(\.long)
+        let labels = comparison.change.difference.sideLabels.map(\.long)
         #expect(labels.baseline != labels.changed, note)
 
         // These are the scenarios that were really simulated.
-        let runs = try #require(player.clusters.first.comparisons.experiment).runs
+        let runs = try #require(player.clusters.first.comparisonRunner.experiment).runs
         let baseline = runs.baseline.cluster.current
         let changed = runs.changed.cluster.current
         #expect(changed == player.clusters.first.scenario, note)

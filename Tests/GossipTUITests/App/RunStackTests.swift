@@ -20,7 +20,7 @@ struct RunStackTests {
         player.state.run.cluster.snapshot.overlay == .ring
             && player.state.run.cluster.snapshot.scenario.nodeCount == 25
             && player.state.run.mode.chapter == nil && player.state.race == nil
-            && !player.state.run.cluster.isPast
+            && !player.state.run.cluster.isRewound
     }
 
     @Test(arguments: ["wave", "lesson", "race", "again", "node-count 9", "past"])
@@ -36,7 +36,7 @@ struct RunStackTests {
         }
         #expect(player.state.run.cluster.hasPreviousRun && (line == "again" || player.now < now))
         player.press("u")
-        #expect(isHome(player) || line == "past" && player.state.run.cluster.isPast)
+        #expect(isHome(player) || line == "past" && player.state.run.cluster.isRewound)
         #expect(
             player.state.notice.text == "back to your cluster"
                 && !player.state.run.cluster.hasPreviousRun)
@@ -71,7 +71,7 @@ struct RunStackTests {
 
     @Test func `A lesson without a run before it leads to free play`() {
         var player = player()
-        player.model.teach(.first, chapter: 3)
+        player.model.startLesson(.first, chapter: 3)
         player.press("u")
         #expect(
             player.state.run.mode.chapter == nil

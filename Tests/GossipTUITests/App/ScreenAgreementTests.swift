@@ -62,7 +62,8 @@ struct ScreenAgreementTests {
 
     @Test func `The messages of a partition are counted while it lasts`() throws {
         var player = try Self.player("\(Self.cutGrid) end@30")
-        let cost = try #require(player.state.run.cluster.snapshot.settled(.messagesPerValue))
+        let cost = try #require(
+            player.state.run.cluster.snapshot.valueOnceSpread(.messagesPerValue))
         #expect(cost == player.clusters.first.report.traffic.messagesPerBroadcast)
         player.state.run.views.current = .statistics
         #expect(try player.text(of: .traffic).contains("78.5 messages per value"))
@@ -74,7 +75,9 @@ struct ScreenAgreementTests {
         let run = try Self.player(line, in: Preset.maelstromGrid.scenario).clusters.first
         let periods = run.stretches.map(\.statistics)
         #expect(periods.map(\.traffic.serverSendCount).reduce(0, +) == 56_504)
-        #expect(periods.map(\.deliveries.count).reduce(0, +) == run.report.deliveries.count)
+        #expect(
+            periods.map(\.deliveryLatencies.count).reduce(0, +)
+                == run.report.deliveryLatencies.count)
     }
 
     @Test func `Under load, the values of each side have a row`() throws {
@@ -122,7 +125,7 @@ struct ScreenAgreementTests {
     @Test(.needsOptimizedEngine)
     func `The parts of a cost add up`() throws {
         let player = try Self.player("end@40", in: NamedScenario.blogHeapBatched.scenario)
-        let cost = try #require(Cost(player.state.run.cluster.snapshot))
+        let cost = try #require(OperationCost(player.state.run.cluster.snapshot))
         #expect(cost.text == "15.9")
         let text = drawn(
             TrafficPane(snapshot: player.state.run.cluster.snapshot), columns: 80, rows: 5
@@ -151,7 +154,7 @@ struct ScreenAgreementTests {
     @Test func `A round that a cut interrupts is not scored`() throws {
         var player = Player(Scenario.playground.withoutAntiEntropy)
         player.type("race heap")
-        player.clusters.startValue(at: NodeID(11))
+        player.clusters.startRaceValue(at: NodeID(11))
         player.play(to: player.now + .milliseconds(20))
         player.press("p")
         player.play(to: player.now + .seconds(1))

@@ -21,12 +21,12 @@ import Testing
 
         var small = Scenario()
         small.nodeCount = 5
-        let next = run.next(small)
+        let next = run.forNewRun(small)
         #expect(next.selection == Selection(node: NodeID(4), isMarked: true))
         #expect(next.views.log.filter.node == nil && next.clock.playback == .playing)
         #expect(next.cluster.comparison == nil && next.cluster.demonstration == nil)
         #expect(next.exploration != run.exploration)
-        #expect(run.next(small, isVariation: true).exploration == run.exploration)
+        #expect(run.forNewRun(small, isVariation: true).exploration == run.exploration)
     }
 
     @Test func `Undo restores the whole run`() {

@@ -130,7 +130,7 @@ struct SteadyLoadTests {
     func `One value at a time returns where the load has no place`(line: String) throws {
         var player = try player()
         player.model.press("i")
-        player.model.perform(.input(.type(line)))
+        player.model.perform(.input(.openCommandLine(line)))
         player.model.press(.enter)
         #expect(player.clusters.first.scenario.workload == Scenario.playground.workload)
     }

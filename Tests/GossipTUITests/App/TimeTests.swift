@@ -79,7 +79,7 @@ import Text
         let start = try #require(line.firstIndex(of: "◀"))
         let end = try #require(line.lastIndex(of: "▶"))
         func click(_ column: Int) -> Effect? {
-            state.perform(.point(Mouse(action: .press, column: column, row: row)))
+            state.perform(.mouse(Mouse(action: .press, column: column, row: row)))
         }
         #expect(click(start + 1) == .seek(.zero))
         #expect(click(end - 1) == .seek(seconds(20)))
@@ -134,7 +134,7 @@ import Text
         let isFork = run.apply(.change(.topology(.heap)))
         #expect(isFork && run.timeline.isLive)
         let earlier = try #require(run.details(for: state).earlierRun)
-        #expect((earlier.fork, earlier.end) == (seconds(3), seconds(8)))
+        #expect((earlier.forkTime, earlier.end) == (seconds(3), seconds(8)))
         #expect(earlier.statistics == statistics)
         run.advance(to: seconds(6))
         let isAnother = run.apply(.heal)
@@ -201,7 +201,7 @@ struct SlowFrameTests {
     func `Slow frames lower the actual speed, and the user is told`(frame: Int, isSlow: Bool) {
         var model = Player().model
         let instant = ContinuousClock.now
-        (model.clock, model.speedAdvice) = (WallClock { instant }, "optimize it")
+        (model.clock, model.optimizedBuildAdvice) = (WallClock { instant }, "optimize it")
         for _ in 0..<3_200 / frame {
             _ = model.update(DashboardInput(elapsed: .milliseconds(frame)))
         }

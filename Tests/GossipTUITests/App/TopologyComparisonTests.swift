@@ -24,7 +24,7 @@ struct TopologyComparisonTests {
         where player.value?.holderCount != player.state.run.cluster.snapshot.liveCount {
             player.play(to: player.now + .milliseconds(50))
         }
-        return player.state.run.cluster.details.arrivals?.duration
+        return player.state.run.cluster.details.shownValueArrivals?.duration
     }
 
     @Test(arguments: LongTests.sample(0..<12, oneIn: 3))

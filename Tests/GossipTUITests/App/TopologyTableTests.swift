@@ -86,10 +86,12 @@ struct TopologyTableTests {
         #expect(times(player) == [180, 120])
         player.press("u")
         #expect(
-            times(player) == [240, 150] && player.state.run.exploration.topologies.current == 1)
+            times(player) == [240, 150]
+                && player.state.run.exploration.topologies.currentRowIndex == 1)
         player.type("seek 0")
         #expect(
-            times(player) == [800, 500] && player.state.run.exploration.topologies.current == 0)
+            times(player) == [800, 500]
+                && player.state.run.exploration.topologies.currentRowIndex == 0)
     }
 
     @Test func `A replayed session has the same rows`() {
@@ -98,7 +100,7 @@ struct TopologyTableTests {
         #expect(
             replay.state.run.exploration.topologies.rows
                 == player.state.run.exploration.topologies.rows)
-        #expect(replay.state.run.exploration.topologies.current == 1)
+        #expect(replay.state.run.exploration.topologies.currentRowIndex == 1)
         #expect(
             replay.state.run.cluster.comparison?.change.topologies?.ranking.map(\.overlay) == [
                 .heap, .ring,

@@ -76,7 +76,8 @@ struct TourTests {
         try finish("p", &player)
 
         #expect(player.state.run.cluster.snapshot.valueStates.incomplete.isEmpty)
-        let crossing = try #require(player.state.run.cluster.comparison?.change.healing?.crossing)
+        let crossing = try #require(
+            player.state.run.cluster.comparison?.change.healing?.arrivalAcrossCut)
         let layout = ScreenGeometry(state: player.state).clusterLayout
         let map = try map(of: player)
         #expect(map.cells(styled: .cut, .tree).isEmpty && !map.text.contains("╳"))
@@ -86,7 +87,8 @@ struct TourTests {
                 map.cells(styled: .crossing, .crossingEnd).contains(where: surroundings.contains),
                 "\(map.text)")
         }
-        #expect(player.state.run.shownValue.arrivalMaps[0]?.mark(at: crossing.node.index) == "++")
+        #expect(
+            player.state.run.shownValue.arrivalMaps[0]?.timeNote(at: crossing.node.index) == "++")
     }
 
     @Test(.needsOptimizedEngine)
@@ -150,13 +152,13 @@ struct TourTests {
     @Test func `A preset from the menu runs in real time`() {
         var player = newcomer()
         for key in [.enter, .up, .right, .escape, "t"] as [Key] { player.press(key) }
-        #expect(player.state.hasOutcome && player.state.run.clock.speed == .real)
+        #expect(player.state.getsVerdict && player.state.run.clock.speed == .realTime)
     }
 
     @Test(arguments: ["t", "p", "i", "?", .control("i")] as [Key])
     func `The README's keys also act during the intro`(key: Key) {
         var watching = newcomer()
-        watching.model.begin(with: .run(.intro), speed: .real)
+        watching.model.replaceInitialRun(with: .run(.intro), speed: .realTime)
         var playing = watching
         playing.press("x")
         let untouched = render(playing.state)

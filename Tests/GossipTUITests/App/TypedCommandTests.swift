@@ -41,7 +41,7 @@ extension Scenario {
         ("broadcast", .cluster(.broadcast(at: nil))),
         ("broadcast n3", .cluster(.broadcast(at: NodeID(3)))),
         ("select n24", .selection(.node(NodeID(24)))), ("speed x0.25", .time(.speed(.opening))),
-        ("speed 1", .time(.speed(.real))),
+        ("speed 1", .time(.speed(.realTime))),
         ("kill n3", .cluster(.commands([.strike(.kill(.nodes(nodes(3))))]))),
         ("kill one", .cluster(.commands([.strike(.kill(.one))]))),
         ("pause n1,n2", .cluster(.commands([.strike(.pause(.nodes(nodes(1, 2))))]))),

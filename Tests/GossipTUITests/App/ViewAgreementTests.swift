@@ -18,7 +18,7 @@ struct ViewAgreementTests {
             var random = RandomStream(seed: UInt64(seed), purpose: .faults)
             let options = "--protocol \(name) --node-count 9 --seed \(seed) \(Self.loads[seed % 4])"
             var player = try Player(options: options, columns: 200, rows: 60)
-            player.state.run.selection.mark(NodeID(4))
+            player.state.run.selection.highlight(NodeID(4))
             var steps: [String] = []
 
             for _ in 0..<8 {

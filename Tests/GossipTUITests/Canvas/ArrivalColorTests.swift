@@ -58,7 +58,7 @@ struct ArrivalColorTests {
 
     @Test func `Late colours differ from each other and from early ones for everybody`() throws {
         for (place, late) in ArrivalColor.late.enumerated() {
-            for other in ArrivalColor.usual + ArrivalColor.late[..<place] {
+            for other in ArrivalColor.onTime + ArrivalColor.late[..<place] {
                 #expect(try distance(late.hexadecimal, other.hexadecimal) > 15, "\(late) \(other)")
             }
         }
@@ -72,7 +72,7 @@ struct ArrivalColorTests {
     }
 
     @Test func `Colours go from bright to dark in both parts`() throws {
-        for part in [ArrivalColor.usual, ArrivalColor.late] {
+        for part in [ArrivalColor.onTime, ArrivalColor.late] {
             let brightness = try part.map { try place(of: $0.hexadecimal, seenBy: Self.eyes[0])[0] }
             #expect(zip(brightness, brightness.dropFirst()).allSatisfy { $0 > $1 + 5 })
         }
@@ -91,11 +91,12 @@ struct ArrivalColorTests {
     }
 
     @Test func `Terminals with few colours show three backgrounds for either part, in order`() {
-        for part in [ArrivalColor.usual, ArrivalColor.late] {
-            #expect(Set(part.map(\.basic)).count == 1 && Set(part.map(\.dots)) == [0, 1, 2])
-            #expect(part.map(\.dots) == part.map(\.dots).sorted())
+        for part in [ArrivalColor.onTime, ArrivalColor.late] {
+            #expect(
+                Set(part.map(\.ansiNumber)).count == 1 && Set(part.map(\.dotDensity)) == [0, 1, 2])
+            #expect(part.map(\.dotDensity) == part.map(\.dotDensity).sorted())
         }
         // Red stands for faults, green for success, and black and white are grounds.
-        #expect(Set(ArrivalColor.all.map(\.basic)).isDisjoint(with: [0, 1, 2, 7]))
+        #expect(Set(ArrivalColor.all.map(\.ansiNumber)).isDisjoint(with: [0, 1, 2, 7]))
     }
 }

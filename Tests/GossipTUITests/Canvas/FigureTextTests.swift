@@ -22,9 +22,9 @@ import Text
     }
 
     @Test func `The clock shows minutes, seconds and hundredths`() {
-        #expect(Instant(microseconds: 12_345_678).fineClock == "0:12.34")
-        #expect(Instant(microseconds: 3_661_050_000).fineClock == "61:01.05")
-        #expect(Instant(microseconds: 59_999_999).clock == "0:59")
+        #expect(Instant(microseconds: 12_345_678).preciseClockText == "0:12.34")
+        #expect(Instant(microseconds: 3_661_050_000).preciseClockText == "61:01.05")
+        #expect(Instant(microseconds: 59_999_999).clockText == "0:59")
     }
 
     @Test func `Text is cut with an ellipsis and wrapped between words`() {
@@ -81,8 +81,9 @@ import Text
     @Test func `The parts of an area stay inside it`() {
         let area = Rect(column: 2, row: 1, columns: 5, rows: 3)
         #expect(area.halves.map(\.column) == [2, 4] && area.halves.map(\.columns) == [2, 3])
-        #expect([area.highest(9), area.lowest(9), area.leftmost(9)].allSatisfy { $0 == area })
-        #expect(area.droppingRows(9).rows == 0 && area.highest(-1).rows == 0)
+        #expect(
+            [area.topRows(9), area.bottomRows(9), area.leftColumns(9)].allSatisfy { $0 == area })
+        #expect(area.droppingRows(9).rows == 0 && area.topRows(-1).rows == 0)
         #expect(area.droppingColumns(9).columns == 0 && area.inset(columns: 3).columns == 0)
     }
 

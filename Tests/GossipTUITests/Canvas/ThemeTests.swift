@@ -16,17 +16,17 @@ struct ThemeTests {
         ])
     func standsApart(styles: [Style]) {
         for theme in Theme.allCases {
-            let looks = Set(styles.map(theme.look))
+            let looks = Set(styles.map(theme.appearance))
             #expect(looks.count == styles.count, "\(styles) in \(theme)")
         }
     }
 
     @Test func `Yellow and orange mean only that something is delayed or in doubt`() {
-        let yellow = Style.allCases.filter { Theme.terminal.look(of: $0).color == .yellow }
+        let yellow = Style.allCases.filter { Theme.terminal.appearance(of: $0).color == .yellow }
         #expect(Set(yellow) == [.lagging, .paused, .suspect, .warning])
 
         let orange = Style.allCases.filter {
-            Theme.terminal.look(of: $0).background.map(ArrivalColor.late.contains) == true
+            Theme.terminal.appearance(of: $0).background.map(ArrivalColor.late.contains) == true
         }
         #expect(orange == Style.heard.suffix(ArrivalColor.late.count))
     }
@@ -34,15 +34,15 @@ struct ThemeTests {
     @Test("Without colour, no style has one")
     func monochrome() {
         for style in Style.allCases {
-            #expect(Theme.monochrome.look(of: style).color == nil, "\(style)")
+            #expect(Theme.monochrome.appearance(of: style).color == nil, "\(style)")
         }
     }
 
     @Test("High contrast has nothing faint, colour-blind neither red nor green")
     func promises() {
         for style in Style.allCases {
-            #expect(!Theme.highContrast.look(of: style).attributes.contains(.dim), "\(style)")
-            let color = Theme.colorBlind.look(of: style).color
+            #expect(!Theme.highContrast.appearance(of: style).attributes.contains(.dim), "\(style)")
+            let color = Theme.colorBlind.appearance(of: style).color
             #expect(color != .red && color != .green, "\(style)")
         }
     }

@@ -81,8 +81,8 @@ struct ArrivalMapTests {
     @Test func `Values that wait for a batch at every node are not late`() throws {
         var state = Scene.watched(columns: 120, rows: 40)
         let node = NodeID(12)
-        let start = try #require(state.run.cluster.details.arrivals).acceptedAt
-        state.run.cluster.details.arrivals = ValueArrivals(
+        let start = try #require(state.run.cluster.details.shownValueArrivals).acceptedAt
+        state.run.cluster.details.shownValueArrivals = ValueArrivals(
             of: ValueID(1_235),
             [
                 ValueArrivals.Arrival(node: NodeID(0), at: start),
@@ -107,7 +107,7 @@ struct ArrivalMapTests {
         var state = Scene.watched(columns: 80, rows: rows)
         _ = state.start(race: [Scenario(), Scenario()], names: ["grid", "heap"])
         state.run.selection.focus = ValueID(1_235)
-        state.run.cluster.details.rivalArrivals = [state.run.cluster.details.arrivals]
+        state.run.cluster.details.rivalArrivals = [state.run.cluster.details.shownValueArrivals]
         let canvas = render(state)
         let scale = canvas.cells(styled: .heard5)
         #expect(!scale.isEmpty && scale.allSatisfy { $0.column < 40 })

@@ -29,7 +29,7 @@ struct BatchPictureTests {
                 rows: area.rows)
             let drawn = Set(
                 (0..<area.rows).flatMap { row in
-                    (0..<area.columns).map { picture.messageAt[$0, row] }
+                    (0..<area.columns).map { picture.messageIndexAt[$0, row] }
                 })
             let arcs = { (messages: [InFlightMessage]) in
                 messages.filter { $0.content.kind == .dissemination && $0.content.valueCount > 0 }

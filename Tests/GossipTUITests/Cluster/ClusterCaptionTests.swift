@@ -75,8 +75,8 @@ struct ClusterCaptionTests {
     // MARK: Focus
 
     private func next(_ value: Int?, _ snapshot: ClusterSnapshot) -> Int? {
-        Focus(snapshot: snapshot, lastArrival: nil, rest: .zero)
-            .following(value.map(ValueID.init))?.index
+        FocusRule(snapshot: snapshot, lastArrival: nil, rest: .zero)
+            .valueToShow(value.map(ValueID.init))?.index
     }
 
     @Test("The focus stays on a value until every live node has it")

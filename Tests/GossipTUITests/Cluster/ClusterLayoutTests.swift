@@ -69,12 +69,12 @@ struct ClusterLayoutTests {
                         let gap = gap(between: areas[index], other)
                         // A link needs two rows between high nodes to be seen. The smallest nodes
                         // with value sets make do with one.
-                        let isSmallest = layout.size.rows == 2 && layout.size.columns <= 9
-                        return gap.columns < (layout.size == .dot ? 0 : 1)
-                            && gap.rows < (isSmallest ? 1 : layout.size.rows > 1 ? 2 : 0)
+                        let isSmallest = layout.nodeSize.rows == 2 && layout.nodeSize.columns <= 9
+                        return gap.columns < (layout.nodeSize == .dot ? 0 : 1)
+                            && gap.rows < (isSmallest ? 1 : layout.nodeSize.rows > 1 ? 2 : 0)
                     }
                 }
-                #expect(!isClose, "\(nodeCount) in \(columns)x\(rows): \(layout.size)")
+                #expect(!isClose, "\(nodeCount) in \(columns)x\(rows): \(layout.nodeSize)")
             }
         }
     }
@@ -83,7 +83,7 @@ struct ClusterLayoutTests {
     func nodesAreAsLargeAsPossible() {
         for topology in Overlay.all {
             for (columns, rows) in [(78, 14), (68, 28), (118, 32), (150, 40), (198, 56)] {
-                let size = layout(topology, 25, columns, rows).size
+                let size = layout(topology, 25, columns, rows).nodeSize
                 #expect(size.columns >= 3, "\(topology) in \(columns)x\(rows)")
                 let isRound = [.circle, .star].contains(topology.outline) || topology == .heap
                 if columns >= (isRound ? 198 : 118) {
@@ -95,10 +95,10 @@ struct ClusterLayoutTests {
 
     @Test func `Nodes have room for their value sets where the links stay long`() {
         for topology in [Overlay.grid, .line] {
-            #expect(layout(topology, 25, 72, 33).size.hasValueSet, "\(topology)")
-            #expect(!layout(topology, 25, 44, 17).size.hasValueSet, "\(topology)")
+            #expect(layout(topology, 25, 72, 33).nodeSize.hasValueSet, "\(topology)")
+            #expect(!layout(topology, 25, 44, 17).nodeSize.hasValueSet, "\(topology)")
         }
-        #expect(layout(.heap, 25, 96, 43).size.hasValueSet)
+        #expect(layout(.heap, 25, 96, 43).nodeSize.hasValueSet)
     }
 
     @Test("Any number of nodes is inside any picture", arguments: Overlay.all)

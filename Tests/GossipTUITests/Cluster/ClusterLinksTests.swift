@@ -23,7 +23,7 @@ struct ClusterLinksTests {
             snapshot.scenario.broadcastProtocol = spreading
             let hasLinks = !snapshot.picture(118, 32).cells(styled: .link).isEmpty
             let pane = ClusterPane(snapshot: snapshot, glyphs: .braille)
-            #expect(pane.size.contains(",") == hasLinks, "\(pane.size)")
+            #expect(pane.sizePhrase.contains(",") == hasLinks, "\(pane.sizePhrase)")
             return hasLinks
         }
         let repair = AntiEntropy.push(every: .seconds(5), fanout: 5, relays: true)
@@ -110,7 +110,7 @@ struct ClusterLinksTests {
         let line = ClusterSnapshot.example(.line, nodeCount: 3)
         var pane = ClusterPane(snapshot: line, glyphs: .braille)
         pane.caption = nil
-        pane.crossing = .init(
+        pane.arrivalAcrossCut = .init(
             node: NodeID(1), source: NodeID(2), kind: .repair, sentAt: .zero, at: line.now)
         var canvas = Canvas(columns: 60, rows: 1)
         pane.draw(on: &canvas, in: canvas.bounds)

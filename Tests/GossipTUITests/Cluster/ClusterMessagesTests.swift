@@ -119,7 +119,7 @@ struct ClusterMessagesTests {
         var pane = ClusterPane(snapshot: both, glyphs: .braille)
         let area = Rect(column: 7, row: 3, columns: 40, rows: 1)
         for number in 0...1 {
-            pane.selectedMessage = number
+            pane.selectedMessageNumber = number
             var canvas = Canvas(columns: 50, rows: 5)
             pane.draw(on: &canvas, in: area)
             let marked = canvas.cells(styled: .selected)
@@ -139,9 +139,9 @@ struct ClusterMessagesTests {
         let (canvas, area) = (render(state), try #require(ScreenGeometry(state: state).clusterArea))
         let heads = canvas.cells(styled: .useful).filter { canvas[$0].glyph == "▶" }
         let head = try #require(heads.first(where: area.contains))
-        _ = state.perform(.point(Mouse(action: .press, column: head.column, row: head.row)))
+        _ = state.perform(.mouse(Mouse(action: .press, column: head.column, row: head.row)))
         let release = Mouse(action: .release, column: head.column, row: head.row)
-        #expect(state.perform(.point(release)) == .message(.selectNumber(0)))
+        #expect(state.perform(.mouse(release)) == .message(.selectNumber(0)))
     }
 
     @Test func `The text below the picture counts all messages in flight`() {

@@ -61,7 +61,7 @@ struct ClusterNodesTests {
         var pane = ClusterPane(
             snapshot: snapshot, glyphs: .braille, focus: snapshot.spread(of: ValueID(0)))
         pane.caption = nil
-        pane.scale = .digits
+        pane.arrivalDisplay = .digits
         pane.arrivalMap = ArrivalMap(
             ValueArrivals(
                 of: ValueID(0),
@@ -80,7 +80,7 @@ struct ClusterNodesTests {
     func dots() throws {
         let snapshot = ClusterSnapshot.example(.ring, nodeCount: 150).knowing([7, 30])
         let layout = snapshot.layout(150, 40)
-        try #require(layout.size == .dot && !layout.isTerritory)
+        try #require(layout.nodeSize == .dot && !layout.isTerritory)
         let picture = snapshot.picture(150, 40, selecting: 9, about: 0)
         let cells = layout.positions.map { picture[$0.column, $0.row] }
         #expect(cells.indices.filter { cells[$0].glyph == "●" } == [7, 30])
@@ -141,20 +141,20 @@ struct ClusterNodesTests {
         }
     }
 
-    @Test(arguments: [ArrivalScale.colors, .digitsOnColors, .digits])
+    @Test(arguments: [ArrivalDisplay.colors, .digitsOnColors, .digits])
     func `A node of the first screen has both its arrival time and its values`(
-        scale: ArrivalScale
+        scale: ArrivalDisplay
     ) throws {
         var player = Player()
         player.play(to: .zero + .milliseconds(1_750))
         var pane = MapView.mainMap(of: player.state, in: nil)
-        pane.scale = scale
+        pane.arrivalDisplay = scale
         let (focus, area) = (
             try #require(pane.focus), try #require(ScreenGeometry(state: player.state).clusterArea)
         )
         var canvas = Canvas(columns: area.columns, rows: area.rows)
         let layout = try #require(pane.drawPicture(on: &canvas, in: canvas.bounds))
-        try #require(layout.size.hasValueSet && focus.holderCount > 0)
+        try #require(layout.nodeSize.hasValueSet && focus.holderCount > 0)
         for node in 0..<25 {
             let (box, holds) = (layout.area(of: node), focus.holders.contains(NodeID(node)))
             let values = canvas.cells(in: box.line(1)).map { "\($0.glyph)" }.joined()
@@ -176,7 +176,7 @@ struct ClusterNodesTests {
 extension ClusterLayout {
     /// Returns the cells of a node without its value set.
     fileprivate func nameArea(of node: Int) -> Rect {
-        hasRoomForValueSets ? area(of: node).highest(1) : area(of: node)
+        hasRoomForValueSets ? area(of: node).topRows(1) : area(of: node)
     }
 }
 

@@ -48,7 +48,7 @@ extension ClusterSnapshot {
     /// Gives a state to the recent values that some node lacks.
     mutating func setIncompleteValues(to state: ValueState) {
         let incomplete = recentValues.filter { $0.holderCount < liveCount }
-        use(
+        setValueStates(
             ValueStates(
                 incomplete.map { .init($0.value, holders: $0.holders, state: state) },
                 acceptedCount: valueCount))
@@ -59,7 +59,7 @@ extension ClusterSnapshot {
         let entries = (0..<count).map {
             ValueStates.Entry(ValueID($0), holders: NodeSet([NodeID(0)]), state: .lost(.cut))
         }
-        use(ValueStates(entries, acceptedCount: valueCount))
+        setValueStates(ValueStates(entries, acceptedCount: valueCount))
         statistics.incompleteCount = count
     }
 

@@ -33,7 +33,8 @@ struct CutWallTests {
     {
         let pane = ClusterPane(snapshot: halved(.heap), glyphs: .braille)
         let bounds = Rect(columns: columns, rows: rows)
-        let plan = pane.linkPlan(for: pane.restingLayout(in: bounds), columns: columns, rows: rows)
+        let plan = pane.linkPlan(
+            for: pane.layoutWithoutAnimation(in: bounds), columns: columns, rows: rows)
         let wall = try #require(CutWall(between: pane.snapshot.sides, in: plan))
 
         // In the narrowest heap, the links of n10 and n11 touch, so the line passes behind one.

@@ -98,7 +98,7 @@ struct GraphPictureTests {
     @Test func `A thread that must not wait draws a field until the graph is laid out`() throws {
         let overlay = try scenario("scale-free", nodeCount: 1_001).overlay
         let snapshot = ClusterSnapshot.example(overlay, nodeCount: 1_001)
-        let layout = ClusterLayout.$avoidsWaiting.withValue(true) {
+        let layout = ClusterLayout.$skipsSlowLayouts.withValue(true) {
             ClusterLayout(snapshot, columns: 160, rows: 50)
         }
         #expect(layout.isTerritory)

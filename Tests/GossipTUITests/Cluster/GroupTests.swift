@@ -54,10 +54,12 @@ struct GroupTests {
                 }
                 for node in group.nodes {
                     let area = layout.area(of: node.index)
-                    #expect(group.frame.inner.contains(Point(column: area.column, row: area.row)))
+                    #expect(
+                        group.frame.insideBorder.contains(Point(column: area.column, row: area.row))
+                    )
                     let end = Point(
                         column: area.column + area.columns - 1, row: area.row + area.rows - 1)
-                    #expect(group.frame.inner.contains(end))
+                    #expect(group.frame.insideBorder.contains(end))
                 }
             }
         }
@@ -143,7 +145,7 @@ struct GroupTests {
         let holders = Array(0..<67)
         var pane = ClusterPane(snapshot: cluster(200).knowing(holders), glyphs: .braille)
         pane.focus = pane.snapshot.spread(of: ValueID(0))
-        pane.scale = hasColors ? .colors : .digits
+        pane.arrivalDisplay = hasColors ? .colors : .digits
         pane.caption = nil
         pane.arrivalMap = ArrivalMap(
             ValueArrivals(
@@ -155,22 +157,22 @@ struct GroupTests {
         var canvas = Canvas(columns: 68, rows: 28)
         pane.draw(on: &canvas, in: canvas.bounds)
         let groups = try #require(layout(pane.snapshot, 68, 28).groups).groups
-        let first = canvas.cells(in: groups[0].frame.inner)
+        let first = canvas.cells(in: groups[0].frame.insideBorder)
         if hasColors {
             #expect(Set(first.map(\.style)) == [.heard0, .heard1])
         } else {
             #expect(Set(first.map(\.glyph)) == ["0", "1", "●"])
         }
-        let others = canvas.cells(in: groups[1].frame.inner)
+        let others = canvas.cells(in: groups[1].frame.insideBorder)
         #expect(others.count { $0.glyph == "·" } == groups[1].nodes.count)
         #expect(others.allSatisfy { $0.glyph == "·" || $0 == .blank })
     }
 
     @Test func `Long links do not make arrivals late`() {
-        let usual = cluster().scenario.expectedTime()
+        let usual = cluster().scenario.expectedPropagationTime()
         // Eight links of 1 ms and three of 100 ms.
         #expect(usual == .milliseconds(308))
-        #expect(Scenario().expectedTime() == .milliseconds(800))
+        #expect(Scenario().expectedPropagationTime() == .milliseconds(800))
     }
 
     // MARK: Messages and faults
@@ -231,7 +233,7 @@ struct GroupTests {
             ScreenGeometry(state: state).clusterLayout.groups?.links.first { $0.ends == [0, 1] })
         let middle = link.cells[link.cells.count / 2]
         func mouse(_ action: Mouse.Gesture, down: Int) -> Action {
-            .point(
+            .mouse(
                 Mouse(
                     action: action, column: area.column + middle.column,
                     row: area.row + middle.row + down))

@@ -101,7 +101,7 @@ struct LargeHeapTests {
         player.type("speed 5")
         player.play(for: 200)
 
-        let pane = MapView.map(of: player.state)
+        let pane = MapView.plainMap(of: player.state)
         #expect(pane.isAboutAllValues)
         #expect(pane.filledNodes.complement(nodeCount: 300) == NodeSet([NodeID(126)]))
     }
@@ -116,7 +116,7 @@ struct LargeHeapTests {
 
     @Test func `Each of the last hops has its own colour`() throws {
         let player = try finished(1_000, from: 0)
-        let map = try #require(MapView.map(of: player.state).arrivalMap)
+        let map = try #require(MapView.plainMap(of: player.state).arrivalMap)
         #expect([31, 63, 127, 255, 511].map(map.colorIndex) == [0, 1, 2, 3, 4])
     }
 
@@ -184,7 +184,9 @@ struct LargeHeapTests {
     func `The expected time follows the topology`(topology: String, range: ClosedRange<Int>) throws
     {
         let player = try Player(options: "--topology \(topology) --node-count 1000 --rate 0")
-        #expect(range.contains(Int(player.clusters.first.scenario.expectedTime().inMilliseconds)))
+        #expect(
+            range.contains(
+                Int(player.clusters.first.scenario.expectedPropagationTime().inMilliseconds)))
     }
 
     @Test(arguments: [27, 39, 60])

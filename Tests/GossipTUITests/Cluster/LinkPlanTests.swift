@@ -92,7 +92,7 @@ struct LinkPlanTests {
             ValueArrivals.Arrival(
                 node: NodeID(0), source: NodeID(2), kind: .dissemination, sentAt: .zero, at: .zero),
         ]
-        pane.followed = FollowedValue(
+        pane.followedValue = FollowedValue(
             ValueArrivals(of: ValueID(0), arrivals), nodeStates: heap.nodeStates)
         var canvas = Canvas(columns: 68, rows: 28)
         pane.drawPicture(on: &canvas, in: canvas.bounds)

@@ -32,7 +32,7 @@ struct MapLegibilityTests {
             let arrivals = holders.map {
                 ValueArrivals.Arrival(node: NodeID($0), at: .zero + .milliseconds(Int64($0) * 30))
             }
-            pane.scale = .digits
+            pane.arrivalDisplay = .digits
             pane.arrivalMap = ArrivalMap(
                 ValueArrivals(of: ValueID(0), arrivals), nodeCount: count, usual: .milliseconds(800)
             )
@@ -60,11 +60,11 @@ struct MapLegibilityTests {
             return Overlay(TopologyGraph(neighbors: neighbors, names: names), name: "tree")
         }
 
-        var hasNames: Bool { !layout.isTerritory && layout.size != .dot }
+        var hasNames: Bool { !layout.isTerritory && layout.nodeSize != .dot }
 
         /// Returns the text in a node.
         func name(of node: Int) -> String {
-            layout.showsNumbers
+            layout.shortensNamesToNumbers
                 ? "\(node)" : layout.labels.isEmpty ? "n\(node)" : layout.labels[node]
         }
 

@@ -23,7 +23,7 @@ struct MarkingOverlayTests {
         let snapshot = run.snapshot(newest: 1)
         var pane = ClusterPane(
             snapshot: snapshot, glyphs: .braille, focus: snapshot.recentValues.first)
-        (pane.scale, pane.caption) = (.digits, pane.protocolCaption(within: 78))
+        (pane.arrivalDisplay, pane.caption) = (.digits, pane.protocolCaption(within: 78))
         var canvas = Canvas(columns: 80, rows: 20)
         pane.draw(on: &canvas, in: canvas.bounds)
         return canvas.text
@@ -58,7 +58,7 @@ struct MarkingOverlayTests {
         var pane = ClusterPane(
             snapshot: run.snapshot(newest: 1), glyphs: .braille, selectedNode: NodeID(0))
         let inks = [nil, [NodeID(1)], [NodeID(1), NodeID(3)]].map { links in
-            pane.chosenLinks = links
+            pane.peersOfSelectedNode = links
             var canvas = Canvas(columns: 60, rows: 20)
             pane.drawPicture(on: &canvas, in: canvas.bounds)
             return canvas.text.count { !$0.isWhitespace }
@@ -101,7 +101,7 @@ struct MarkingOverlayTests {
         #expect(Set(infective) == Set(" n4!{0}".unicodeScalars))
         #expect(!canvas.cells(styled: .tile).isEmpty)
 
-        let legend = pane.legend(ofPictureIn: canvas.bounds, within: 70)
+        let legend = pane.briefLegend(ofPictureIn: canvas.bounds, within: 70)
         #expect(plain(legend).hasSuffix("   susceptible"))
         #expect(legend.spans.contains { $0.style == .tile })
     }

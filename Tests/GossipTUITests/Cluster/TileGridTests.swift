@@ -76,16 +76,16 @@ struct TileGridTests {
                         node: NodeID(node), at: .zero + .milliseconds(Int64(node % 32 * 400)))
                 }), nodeCount: 1_024, usual: .milliseconds(3_200))
         let colored = TerritoryPicture(
-            pane, layout: pane.restingLayout(in: Rect(columns: columns, rows: rows)),
+            pane, layout: pane.layoutWithoutAnimation(in: Rect(columns: columns, rows: rows)),
             columns: columns, rows: rows
         ).canvas
         #expect(
             (0..<6).map { colored[$0, 4].style } == [
                 .heard0, .heard0, .heard1, .heard1, .heard2, .heard2,
             ])
-        pane.scale = .digits
+        pane.arrivalDisplay = .digits
         let lines = TerritoryPicture(
-            pane, layout: pane.restingLayout(in: Rect(columns: columns, rows: rows)),
+            pane, layout: pane.layoutWithoutAnimation(in: Rect(columns: columns, rows: rows)),
             columns: columns, rows: rows
         ).canvas.text
             .split(separator: "\n")
@@ -93,10 +93,10 @@ struct TileGridTests {
         #expect(lines.first == "0●1122░░")
         #expect(lines.dropFirst().allSatisfy { $0 == "001122" })
         // Gossip leaves the coloured area as it is.
-        pane.scale = .colors
+        pane.arrivalDisplay = .colors
         pane.snapshot = pane.snapshot.sending(.repair, from: 0, to: 1_023, hundredths: 50)
         let line = TerritoryPicture(
-            pane, layout: pane.restingLayout(in: Rect(columns: columns, rows: rows)),
+            pane, layout: pane.layoutWithoutAnimation(in: Rect(columns: columns, rows: rows)),
             columns: columns, rows: rows
         ).canvas
             .cells(styled: .repair)
@@ -147,7 +147,7 @@ struct TileGridTests {
         for node in [0, 33, 517, 1_023] {
             let point = ScreenGeometry(state: state).clusterLayout.positions[node]
             _ = state.perform(
-                .point(
+                .mouse(
                     Mouse(
                         action: .press, column: area.column + point.column,
                         row: area.row + point.row)))

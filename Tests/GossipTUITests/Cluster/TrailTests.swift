@@ -6,7 +6,7 @@ import Testing
 
 /// The marks of messages that come and go between two frames.
 struct TrailTests {
-    private func player(_ options: String, speed: Speed = .real, size: (Int, Int) = (120, 40))
+    private func player(_ options: String, speed: Speed = .realTime, size: (Int, Int) = (120, 40))
         throws -> Player
     {
         var player = try Player(options: options, columns: size.0, rows: size.1)
@@ -61,11 +61,11 @@ struct TrailTests {
                 }
                 #expect(hasHead, "the repair of \(repair.destination) at \(player.now)")
                 #expect(canvas.text.contains("gossip"))
-                seenRepairs.insert(repair.event)
+                seenRepairs.insert(repair.eventNumber)
             }
         }
 
-        #expect(repairs.count >= 2 && seenRepairs == Set(repairs.map(\.event)))
+        #expect(repairs.count >= 2 && seenRepairs == Set(repairs.map(\.eventNumber)))
         #expect(2 * counts.flood > counts.frames, "\(counts)")
         #expect(2 * counts.gossip > counts.frames, "\(counts)")
         #expect(4 * counts.stopped > counts.frames, "\(counts)")
@@ -105,7 +105,7 @@ struct TrailTests {
         var player = try player("--preset blog-fault-tolerant")
         player.play(for: 3_700)
         let trails = player.state.run.cluster.details.trails
-        #expect(trails[0].contains { $0.result == .stopped })
+        #expect(trails[0].contains { $0.result == .blockedByCut })
 
         player.play(for: 14_000)
         player.type("seek 3.7")

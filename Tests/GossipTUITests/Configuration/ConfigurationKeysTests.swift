@@ -108,7 +108,7 @@ struct ConfigurationKeysTests {
         let keys = try keys("pause = \"p\"", "next-theme = \"Space\"")
         #expect(KeyMap.action(for: "p", in: keys.mainScreen) == .time(.togglePause))
         #expect(KeyMap.action(for: " ", in: keys.mainScreen) == .display(.theme(nil)))
-        #expect(keys.label(for: .cluster(.toggleCut)).isEmpty)
+        #expect(keys.label(for: .cluster(.togglePartition)).isEmpty)
         #expect(KeyMap.action(for: .escape, in: keys.mainScreen) == .close)
         var state = Scene.state(Scene.busy(), columns: 160, rows: 60)
         state.preferences.keys = keys

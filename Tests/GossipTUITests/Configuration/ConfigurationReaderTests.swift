@@ -11,14 +11,14 @@ struct ConfigurationReaderTests {
         let example = try configuration(ConfigurationExample.text())
         #expect(example.theme == .highContrast)
         #expect(example.glyphs == .blocks)
-        #expect(example.speed == .real)
+        #expect(example.speed == .realTime)
         #expect(example.framesPerSecond == 30)
         let opening = try #require(example.scenario)
         #expect(opening.scenario.topology == .heap)
         #expect(opening.scenario.workload.rate == 100)
-        #expect(opening.speed == .real)
+        #expect(opening.speed == .realTime)
         #expect(example.keys.label(for: .time(.togglePause)) == "p")
-        #expect(example.keys.label(for: .cluster(.toggleCut)) == "P Ctrl-P")
+        #expect(example.keys.label(for: .cluster(.togglePartition)) == "P Ctrl-P")
     }
 
     @Test(arguments: ["", "\n", "# nothing\n", "[keys]\n"])
@@ -56,7 +56,7 @@ struct ConfigurationReaderTests {
     ])
     func `A list may have any number of lines`(text: String) throws {
         let keys = try configuration("[keys]\n\(text)").keys
-        #expect(keys.label(for: .cluster(.toggleCut)) == "P Ctrl-P")
+        #expect(keys.label(for: .cluster(.togglePartition)) == "P Ctrl-P")
     }
 
     @Test func `A scenario is split into words as by a shell`() throws {

@@ -26,7 +26,7 @@ struct DefaultScenarioTests {
     }
 
     @Test func `A preset is watched at its own pace, anything else slowly`() throws {
-        #expect(try DefaultScenario(line: "--preset maelstrom-grid").speed == .real)
+        #expect(try DefaultScenario(line: "--preset maelstrom-grid").speed == .realTime)
         #expect(try DefaultScenario(line: "--topology heap").speed == .opening)
         #expect(try DefaultScenario(line: "") == .standard)
     }

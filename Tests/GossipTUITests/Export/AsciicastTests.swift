@@ -107,7 +107,7 @@ import Testing
 
     @Test func theLastMinuteBeginsWithAWholeScreenAndEndsWithTheLast() throws {
         var random = RandomStream(seed: 8, purpose: .workload)
-        var minute = ReplayBuffer()
+        var minute = RecentScreens()
         #expect(minute.cast == nil)
         var shown: [(time: Double, text: String)] = []
         for step in 0..<400 {

@@ -124,7 +124,7 @@ struct MetricsTableTests {
         let stretches = Self.run([]).run.stretches
         let race = MetricsTable([stretches, stretches], names: ["one", "other"])
         for text in [MetricsTable(stretches).text, race.text] {
-            #expect(MetricsTable.kinds.filter { $0.isStart(Array(text.utf8)) }.count == 1)
+            #expect(MetricsTable.fileKinds.filter { $0.isStart(Array(text.utf8)) }.count == 1)
         }
     }
 }

@@ -9,8 +9,8 @@ import Testing
 @Suite struct ReplacementTests {
     @Test func `No export replaces a file that only begins like ours`() throws {
         let kinds =
-            Exports.Kind.allCases.flatMap(\.replaced)
-            + [DiagramExport.mermaid, DiagramExport.picture]
+            Exports.Kind.allCases.flatMap(\.replaceableFileKinds)
+            + [DiagramExport.mermaidFileKind, DiagramExport.svgFileKind]
         let diagram = "sequenceDiagram\n    title Messages#58; all\n    participant p0 as n0\n"
         let texts = [
             "{\n  \"version\": \"0.2.0\",\n  \"configurations\": []\n}\n",

@@ -12,7 +12,7 @@ struct ChapterFrameTests {
         var room = try Classroom(course, chapter)
         return (0..<3).map { _ in
             room.play(.seconds(600))
-            #expect(!room.state.run.isMoving)
+            #expect(!room.state.run.isClockRunning)
             defer { room.press("1") }
             return render(room.state)
         }
@@ -39,17 +39,17 @@ struct ChapterFrameTests {
     @Test(.needsOptimizedEngine)
     func `Under load, a frame is the same whether the run was played or skipped`() throws {
         var room = try Classroom("basics", "batches")
-        while room.state.run.isMoving { room.player.takeTurn() }
+        while room.state.run.isClockRunning { room.player.takeTurn() }
         #expect(try render(room.state) == frames(of: "basics", "batches")[0])
     }
 
     @Test func `An answer shows its own value at any speed`() throws {
         var room = try Classroom("article", "4")
-        while room.state.run.isMoving { room.player.takeTurn() }
+        while room.state.run.isClockRunning { room.player.takeTurn() }
         room.player.press(.right)
         room.player.press("1")
         for _ in 0..<5 { room.player.press("+") }
-        while room.state.run.isMoving { room.player.takeTurn() }
+        while room.state.run.isClockRunning { room.player.takeTurn() }
         #expect(room.text.contains("Value 1 was lost in a crash"))
     }
 
@@ -111,7 +111,7 @@ struct ChapterFrameTests {
     @Test func `A map of shared cells is not full until the last node has the value`() throws {
         var room = try Classroom("epidemics", "push")
         room.press(.right, "1")
-        while room.state.run.isMoving {
+        while room.state.run.isClockRunning {
             #expect(room.text.contains(/[▄▀]/) != room.text.contains("All 400"), "\(room.text)")
             room.play(.milliseconds(250))
         }

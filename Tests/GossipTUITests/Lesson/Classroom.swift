@@ -12,7 +12,7 @@ struct Classroom {
 
     init(_ lesson: Lesson = .first, chapter index: Int = 0, columns: Int = 80, rows: Int = 24) {
         player = Player(ClusterRun(Scenario.opening), columns: columns, rows: rows)
-        player.model.teach(lesson, chapter: index)
+        player.model.startLesson(lesson, chapter: index)
     }
 
     init(_ course: String, _ chapter: String, columns: Int = 80, rows: Int = 24) throws {
@@ -30,7 +30,8 @@ struct Classroom {
 
     /// Plays for this time, unless the lesson stops the clock.
     mutating func play(_ span: TimeSpan) {
-        player.play(to: min(player.now + span, state.run.mode.chapter?.stop ?? .distantFuture))
+        player.play(
+            to: min(player.now + span, state.run.mode.chapter?.nextStopTime ?? .distantFuture))
     }
 
     /// Returns a click on the last occurrence of `words`.

@@ -50,9 +50,11 @@ import Testing
         #expect(
             room.state.run.cluster.now == .zero + .milliseconds(5_250)
                 && room.text.contains("6 of 25"))
-        #expect(room.state.run.selection.node == NodeID(3) && room.state.run.selection.isMarked)
+        #expect(
+            room.state.run.selection.node == NodeID(3) && room.state.run.selection.isNodeHighlighted
+        )
         room.press("n")
-        #expect(room.state.run.cluster.now == .zero && !room.state.run.selection.isMarked)
+        #expect(room.state.run.cluster.now == .zero && !room.state.run.selection.isNodeHighlighted)
     }
 
     @Test func `A puzzle follows the chapter that prepares it, and has no number`() {
@@ -79,7 +81,7 @@ import Testing
         defer { file.remove() }
         func contents(after key: Key) -> String {
             var room = Classroom()
-            room.player.model.keepProgress(at: file.path)
+            room.player.model.useProgressFile(at: file.path)
             room.press(.right, key, .right, "c")
             return room.text
         }

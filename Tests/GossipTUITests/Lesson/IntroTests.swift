@@ -69,8 +69,8 @@ import Testing
         let mouse = Mouse(action: .press, column: 3, row: 3)
         for key in [Key.enter, .escape, " ", "t", "L", .up, .mouse(mouse)] {
             var state = opening
-            #expect(state.action(for: key) == .run(.play))
-            #expect(state.perform(.run(.play)) == .open(.playground.withoutAntiEntropy))
+            #expect(state.action(for: key) == .run(.startPlayground))
+            #expect(state.perform(.run(.startPlayground)) == .open(.playground.withoutAntiEntropy))
             #expect(!state.isIntro && state.run.clock.speed == .opening)
             #expect(state.notice.text?.contains("t turns the grid into a heap") == true)
         }

@@ -21,9 +21,9 @@ import Text
         #expect(room.stage == .watching)
         #expect(room.text.contains("\(index + 1) of 11  \(chapter.title)"))
         room.play(.seconds(30))
-        #expect(room.stage == .reading && !room.state.run.isMoving)
+        #expect(room.stage == .reading && !room.state.run.isClockRunning)
         room.press(.right)
-        #expect(room.stage == .asking && !room.state.run.isMoving)
+        #expect(room.stage == .asking && !room.state.run.isClockRunning)
         #expect(room.text.contains("Esc leave"))
         #expect(room.state.run.cluster.now == question.instant)
         for (number, choice) in choices.enumerated() {
@@ -124,7 +124,7 @@ import Text
         #expect(try action(at: "after 800 ms") == .lesson(.answer(1)))
         #expect(try action(at: "back") == .lesson(.back))
         #expect(try action(at: "? keys") == .lesson(.toggleHelp))
-        #expect(try action(at: "Esc") == .run(.back))
+        #expect(try action(at: "Esc") == .run(.returnToPrevious))
     }
 
     @Test func digitsAnswerOnlyWhileTheLessonAsks() {
@@ -143,7 +143,7 @@ import Text
 
     @Test func theLessonIsLeftForFreePlayOrForThePreviousCluster() {
         var room = Classroom(chapter: 3)
-        #expect(room.state.action(for: .escape) == .run(.back))
+        #expect(room.state.action(for: .escape) == .run(.returnToPrevious))
         room.press("L")
         #expect(room.state.run.mode.chapter == nil)
         // The chapter's cluster goes on.
@@ -216,7 +216,7 @@ import Text
         var autoplay = Autoplay()
         let start = ContinuousClock.now
         func turns(after seconds: Int) -> Bool {
-            autoplay.isOver(
+            autoplay.pollPageTimer(
                 room.state.run.mode.chapter, at: start + .seconds(seconds),
                 of: room.state.run.cluster.snapshot.now)
         }

@@ -40,13 +40,13 @@ import Testing
         var progress = ChapterState(LessonStep(.first, index: 2))
         progress.result = try ChapterResult(progress.chapter)
         let question = Instant.zero + .milliseconds(510)
-        #expect(progress.stop == question)
+        #expect(progress.nextStopTime == question)
         #expect(progress.stage(at: question - .milliseconds(1)) == .watching)
         #expect(progress.stage(at: question) == .reading)
         progress.hasReadIntroduction = true
         #expect(progress.stage(at: question) == .asking)
         progress.answer(nil)
-        #expect(progress.stop == .zero + .milliseconds(1_250))
+        #expect(progress.nextStopTime == .zero + .milliseconds(1_250))
         #expect(progress.stage(at: question) == .answering)
     }
 

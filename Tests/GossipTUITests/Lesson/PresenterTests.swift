@@ -37,7 +37,7 @@ struct PresenterTests {
         var room = Classroom(chapter: 2)
         room.press(.right, "1", .right, .left, "2")
         #expect(room.stage == .answering)
-        while room.state.run.isMoving { room.player.takeTurn() }
+        while room.state.run.isClockRunning { room.player.takeTurn() }
         #expect(room.text.contains("✓ after 800 ms") && !room.text.contains("✗"))
     }
 

@@ -111,8 +111,8 @@ import Testing
         defer { file.remove() }
         func session(_ lesson: Lesson, chapter: Int? = nil) -> Classroom {
             var room = Classroom()
-            room.player.model.keepProgress(at: file.path)
-            room.player.model.teach(lesson, chapter: chapter)
+            room.player.model.useProgressFile(at: file.path)
+            room.player.model.startLesson(lesson, chapter: chapter)
             return room
         }
         var room = session(.first)
@@ -136,10 +136,10 @@ import Testing
         let file = try TemporaryFile("")
         defer { file.remove() }
         var rooms = [try room(Self.links), try room(Self.links)]
-        for index in rooms.indices { rooms[index].player.model.keepProgress(at: file.path) }
+        for index in rooms.indices { rooms[index].player.model.useProgressFile(at: file.path) }
         rooms[0].player.type("link n0 n24, link n4 n20")
         rooms[1].player.type("link n0 n24, link n4 n20, link n2 n22")
-        rooms[1].player.model.perform(.lesson(.chapter(0)))
+        rooms[1].player.model.perform(.lesson(.openChapter(0)))
         #expect(rooms[1].text.contains(" is 3; your best is 2"))
     }
 
@@ -160,7 +160,7 @@ import Testing
     func `The list of courses opens any chapter, by keys and by clicks`() throws {
         var room = Classroom()
         room.press("c")
-        #expect(!room.state.run.isMoving)
+        #expect(!room.state.run.isClockRunning)
         for course in Course.all { #expect(room.text.contains(course.lesson.title)) }
         room.press(.up, .down, .right, .down, .enter)
         #expect(
@@ -236,7 +236,7 @@ import Testing
                 room.press(question.answer == 0 ? "2" : "1")
                 room.play(.seconds(600))
             }
-            #expect(room.stage == .answered && !room.state.run.isMoving)
+            #expect(room.stage == .answered && !room.state.run.isClockRunning)
             if chapter.puzzle == nil { expect(chapter.explanation) }
             room.press("m")
             expect(chapter.more)

@@ -175,7 +175,7 @@ import Testing
     @Test func `The cluster shows hops, and the links over which the value came`() {
         var pane = ClusterPane(
             snapshot: .example(.grid, nodeCount: 25), glyphs: .braille, selectedNode: NodeID(0))
-        pane.followed = FollowedValue(arrivals, nodeStates: pane.snapshot.nodeStates)
+        pane.followedValue = FollowedValue(arrivals, nodeStates: pane.snapshot.nodeStates)
         func picture() -> Canvas {
             var canvas = Canvas(columns: 60, rows: 20)
             pane.draw(on: &canvas, in: canvas.bounds)

@@ -11,22 +11,22 @@ import Text
 
     @Test func `A payload shows as many values as fit`() {
         let batch = Message.Payload.batch(Self.values(1_236..<1_239))
-        #expect(InFlightPane.payload(batch, columns: 12) == "{1236-1238}")
-        #expect(InFlightPane.payload(batch, columns: 7) == "{1236-…")
-        #expect(InFlightPane.payload(.batch([]), columns: 7) == "{}")
-        #expect(InFlightPane.payload(.one(ValueID(7)), columns: 7) == "{7}")
+        #expect(InFlightPane.payloadText(batch, columns: 12) == "{1236-1238}")
+        #expect(InFlightPane.payloadText(batch, columns: 7) == "{1236-…")
+        #expect(InFlightPane.payloadText(.batch([]), columns: 7) == "{}")
+        #expect(InFlightPane.payloadText(.one(ValueID(7)), columns: 7) == "{7}")
         let all = Message.Payload.all(ValueSet(Self.values(0..<1_812)))
-        #expect(InFlightPane.payload(all, columns: 10) == "all …")
-        #expect(InFlightPane.payload(all, columns: 12) == "all {0-1811}")
+        #expect(InFlightPane.payloadText(all, columns: 10) == "all …")
+        #expect(InFlightPane.payloadText(all, columns: 12) == "all {0-1811}")
         let held = Message.Payload.digest(ValueSet(Self.values(0..<1_812)))
-        #expect(InFlightPane.payload(held, columns: 12) == "digest …")
-        #expect(InFlightPane.payload(held, columns: 15) == "digest {0-1811}")
+        #expect(InFlightPane.payloadText(held, columns: 12) == "digest …")
+        #expect(InFlightPane.payloadText(held, columns: 15) == "digest {0-1811}")
     }
 
     @Test func `A payload never exceeds its columns`() {
         let batch = Message.Payload.batch(Self.values(95..<120))
         for columns in 0...60 {
-            #expect(InFlightPane.payload(batch, columns: columns).columns <= columns)
+            #expect(InFlightPane.payloadText(batch, columns: columns).columns <= columns)
         }
     }
 

@@ -99,9 +99,9 @@ import Testing
         var snapshot = ClusterSnapshot.example(.grid, nodeCount: 4)
         snapshot.services = [4, 5].map { UsedService(NodeID($0), users: NodeSet()) }
         let layout = ClusterLayout(snapshot, columns: columns, rows: rows)
-        #expect(layout.services.count == (hasRoom ? 2 : 0))
+        #expect(layout.serviceAreas.count == (hasRoom ? 2 : 0))
         let nodes = layout.positions.indices.map(layout.area(of:))
-        for area in layout.services {
+        for area in layout.serviceAreas {
             #expect(area.column >= 0 && area.column + area.columns <= columns)
             #expect(area.row + area.rows <= rows)
             #expect(nodes.allSatisfy { $0.row + $0.rows <= area.row })

@@ -20,7 +20,7 @@ import Text
             for jitter: Int64 in [-2, 0, 3] {
                 latencies.record(.milliseconds(hop * count + jitter))
             }
-            #expect(axes.allSatisfy { $0.bars(of: latencies).contains(3) }, "hop \(count)")
+            #expect(axes.allSatisfy { $0.countsPerBar(of: latencies).contains(3) }, "hop \(count)")
         }
     }
 
@@ -58,7 +58,7 @@ import Text
             for _ in 0..<count { latencies.record(.milliseconds(Int64(hops * 100))) }
         }
         let axis = LinearLatencyAxis(upTo: .milliseconds(800), columns: 44)
-        let bars = axis.bars(of: latencies)
+        let bars = axis.countsPerBar(of: latencies)
         #expect(axis.barMilliseconds == 50)
         #expect(bars.enumerated().filter { $0.element > 0 }.map(\.offset) == [8, 14, 16])
         #expect(bars[8] == 3 && bars[14] == 5 && bars[16] == 2)
@@ -70,7 +70,7 @@ import Text
         for _ in 0..<1_000 { latencies.record(random.span(below: .milliseconds(1_234))) }
         for columns in [20, 33, 60, 100] {
             let axis = LinearLatencyAxis(upTo: latencies.maximum ?? .zero, columns: columns)
-            #expect(axis.bars(of: latencies).reduce(0, +) == 1_000)
+            #expect(axis.countsPerBar(of: latencies).reduce(0, +) == 1_000)
         }
     }
 }
@@ -87,7 +87,7 @@ import Text
         let axis = LogarithmicLatencyAxis(
             from: latencies.minimum ?? .zero, upTo: latencies.maximum ?? .zero, columns: columns)
         #expect(axis.barCount * axis.barColumns <= columns)
-        #expect(axis.bars(of: latencies).reduce(0, +) == 1_000)
+        #expect(axis.countsPerBar(of: latencies).reduce(0, +) == 1_000)
         for (tick, next) in zip(axis.ticks, axis.ticks.dropFirst()) {
             guard let from = axis.column(at: tick), let to = axis.column(at: next) else {
                 Issue.record("tick \(next) is off the axis")

@@ -100,7 +100,7 @@ import Testing
         var axes: Set<Substring> = []
         for (hop, count) in [0, 4, 12, 20, 24].enumerated() {
             run.run(until: .zero + .milliseconds(Int64(100 * hop + 50)))
-            #expect(run.snapshot(newest: 0).statistics.deliveries.count == count)
+            #expect(run.snapshot(newest: 0).statistics.deliveryLatencies.count == count)
             let canvas = Self.picture(of: run)
             #expect((0..<30).count { canvas[$0, 4].style == .bar } == 2 * hop)
             axes.formUnion(canvas.text.split(separator: "\n").filter { $0.hasPrefix(" 0 ") })
@@ -120,7 +120,8 @@ import Testing
         run.run(until: .zero + .seconds(4))
         let snapshot = run.snapshot(newest: 1)
         #expect(
-            snapshot.recentValues[0].holderCount == 25 && snapshot.statistics.deliveries.count == 24
+            snapshot.recentValues[0].holderCount == 25
+                && snapshot.statistics.deliveryLatencies.count == 24
         )
     }
 

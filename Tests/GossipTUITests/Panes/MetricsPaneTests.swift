@@ -39,12 +39,12 @@ import Testing
 
         var other = Scene.busy()
         other.scenario.workload.rate = 50
-        other.statistics.deliveries = other.statistics.propagation
+        other.statistics.deliveryLatencies = other.statistics.propagation
         let headline = pane(other).headline
         #expect(headline.heading == "max time to the last node" && headline.number == "800")
 
         // A node that was down gets a value that had counted as complete.
-        other.statistics.deliveries.record(.milliseconds(957))
+        other.statistics.deliveryLatencies.record(.milliseconds(957))
         #expect(
             pane(other).headline.heading == "max time to a node"
                 && pane(other).headline.number == "957")

@@ -23,6 +23,6 @@ struct NamesAndCountsTests {
     @Test func `The links that real nodes chose are not those of their topology`() {
         var pane = ClusterPane(snapshot: Scene.quiet(nodeCount: 4), glyphs: .braille)
         pane.hasObservedLinks = true
-        #expect(pane.size == "4 nodes, 4 links in use")
+        #expect(pane.sizePhrase == "4 nodes, 4 links in use")
     }
 }

@@ -14,9 +14,9 @@ import Testing
         scenario.network.loss = 0.01
         scenario.workload.rate = 20
         for known in DisseminationRule.all where known.name == rule {
-            scenario.broadcastProtocol.adopt(known)
+            scenario.broadcastProtocol.switchRule(known)
         }
-        if !scenario.broadcastProtocol.repairsLosses {
+        if !scenario.broadcastProtocol.hasFullLossRepair {
             scenario.broadcastProtocol.antiEntropy = .push(
                 every: .seconds(5), fanout: 1, relays: true)
         }
@@ -38,7 +38,7 @@ import Testing
             #expect(combination.workload.rate == 20 && combination.workload.timeLimit != nil)
             #expect(combination.broadcastProtocol.rule.name == rule)
             // A user who has chosen it is still asking the same question.
-            #expect(plan.isAbout(combination), "\(plan.name(of: combination))")
+            #expect(plan.appliesTo(combination), "\(plan.name(of: combination))")
         }
     }
 
@@ -61,23 +61,23 @@ import Testing
         ] as [(inout Scenario) -> Void] {
             var other = scenario
             change(&other)
-            #expect(!plan.isAbout(other))
+            #expect(!plan.appliesTo(other))
         }
         var faulty = scenario
         faulty.nemesis.families = [.kill]
         faulty.seed = 7
-        #expect(plan.isAbout(faulty))
+        #expect(plan.appliesTo(faulty))
     }
 
     @Test func `The challenge's combinations are for its cluster alone`() throws {
         #expect(ParetoPlan(for: Scenario()).isForChallenge)
-        #expect(ParetoPlan.challenge.isAbout(Preset.blogHeap.scenario))
+        #expect(ParetoPlan.challenge.appliesTo(Preset.blogHeap.scenario))
         var lossy = Scenario()
         lossy.network.loss = 0.1
         let wan = try #require(NamedScenario.named("memberlist-wan"))
         for scenario in [lossy, wan, Self.scenario("flood")] {
             #expect(!ParetoPlan(for: scenario).isForChallenge)
-            #expect(!ParetoPlan.challenge.isAbout(scenario))
+            #expect(!ParetoPlan.challenge.appliesTo(scenario))
         }
     }
 

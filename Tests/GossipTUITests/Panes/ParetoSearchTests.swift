@@ -12,9 +12,11 @@ import Testing
             front.combinations.map(\.name) == [
                 "everyone to everyone, 0 ms", "star, 0 ms", "tree4, 100 ms", "star, 700 ms",
             ])
-        #expect(front.others.map(\.x) == [800, 2_500])
+        #expect(front.dominatedPoints.map(\.x) == [800, 2_500])
         #expect(
-            front.combinations.map { $0.results.filter { $0.verdict == .passed }.map(\.name) } == [
+            front.combinations.map {
+                $0.results.filter { $0.overallVerdict == .passed }.map(\.name)
+            } == [
                 [], ["3d", "3e"], ["3d", "3e"], ["3e"],
             ])
     }
@@ -31,16 +33,16 @@ import Testing
 
     @Test func `The choice begins at the best, and stops at both ends`() {
         var front = ParetoSearch.example
-        #expect(front.choice == front.best)
+        #expect(front.selectedCombination == front.best)
         front.choose(-1)
-        #expect(front.choice?.name == "star, 0 ms")
+        #expect(front.selectedCombination?.name == "star, 0 ms")
         for _ in 0..<9 { front.choose(1) }
-        #expect(front.choice == front.combinations.last)
+        #expect(front.selectedCombination == front.combinations.last)
         for _ in 0..<9 { front.choose(-1) }
-        #expect(front.choice == front.combinations.first)
+        #expect(front.selectedCombination == front.combinations.first)
         var empty = ParetoSearch()
         empty.choose(1)
-        #expect(empty.choice == nil)
+        #expect(empty.selectedCombination == nil)
     }
 
     @Test func `Every combination is the challenge's and has a name of its own`() {
@@ -55,18 +57,18 @@ import Testing
     func `The front grows with the runs, and a stopped search resumes`() throws {
         var front = ParetoSearch()
         front.search(for: Scenario())
-        let runs = front.missingRuns
+        let runs = front.remainingRuns
         let outcomes = runs.map { run in
             RunOutcome(seed: run.seed, digest: 0, isValid: true) { _ in 10 }
         }
-        #expect(front.isSearching && front.share == 0)
+        #expect(front.isSearching && front.finishedFraction == 0)
         front.add(Array(outcomes[..<200]))
-        #expect(!front.combinations.isEmpty && front.share == 200 / Double(runs.count))
+        #expect(!front.combinations.isEmpty && front.finishedFraction == 200 / Double(runs.count))
         front.stop()
-        #expect(!front.isSearching && front.missingRuns.first == runs[200])
+        #expect(!front.isSearching && front.remainingRuns.first == runs[200])
         front.search(for: Scenario())
         front.add(Array(outcomes[200...]))
-        #expect(!front.isSearching && front.share == 1 && front.missingRuns.isEmpty)
+        #expect(!front.isSearching && front.finishedFraction == 1 && front.remainingRuns.isEmpty)
         front.search(for: Scenario())
         #expect(!front.isSearching)
     }
@@ -80,7 +82,7 @@ import Testing
         var front = ParetoSearch()
         front.search(for: try #require(NamedScenario.named("memberlist-lan")))
         front.add(
-            front.missingRuns.enumerated().map { place, run in
+            front.remainingRuns.enumerated().map { place, run in
                 let spreading = run.broadcastProtocol
                 let pace = spreading.batching.interval?.inMilliseconds ?? 0
                 let isOwn = place % front.plan.scenarios.count == 0
@@ -98,7 +100,7 @@ import Testing
 
     @Test func `The best is no slower than the user's own settings, and the cheapest`() throws {
         let front = try Self.finished()
-        #expect(!front.isSearching && !front.isChallenge)
+        #expect(!front.isSearching && !front.showsChallengeLimits)
         #expect(front.combinations.first?.place.x == 80)
         let best = try #require(front.best)
         #expect(best.name.hasPrefix("gossip_interval 200ms, gossip_nodes 1, retransmit_mult"))
@@ -108,7 +110,7 @@ import Testing
     @Test func `Another cluster begins another search`() throws {
         var front = try Self.finished()
         let plan = front.plan
-        front.search(for: try #require(front.choice).scenario)
+        front.search(for: try #require(front.selectedCombination).scenario)
         #expect(!front.isSearching && front.plan == plan)
         front.search(for: Scenario())
         #expect(front.isSearching && front.combinations.isEmpty && front.plan.isForChallenge)
@@ -121,9 +123,9 @@ import Testing
         front.search(for: scenario)
         #expect(!front.hasFailed)
         front.add(
-            front.missingRuns.map { run in
+            front.remainingRuns.map { run in
                 RunOutcome(seed: run.seed, digest: 0, isValid: false) { _ in 10 }
             })
-        #expect(front.hasFailed && front.choice == nil)
+        #expect(front.hasFailed && front.selectedCombination == nil)
     }
 }

@@ -14,7 +14,8 @@ struct PlainLabelsTests {
         let area = try #require(ScreenGeometry(state: player.state).clusterArea)
         let pane = MapView.mainMap(of: player.state, in: nil)
         let picture = ClusterPicture(
-            pane, layout: pane.restingLayout(in: area), columns: area.columns, rows: area.rows)
+            pane, layout: pane.layoutWithoutAnimation(in: area), columns: area.columns,
+            rows: area.rows)
 
         #expect(picture.plan.labels.count >= 12)
         for label in picture.plan.labels {

@@ -43,7 +43,7 @@ enum Scene {
         for (hops, count) in [(4, 10), (5, 40), (6, 80), (7, 60), (8, 15)] {
             for index in 0..<count {
                 snapshot.statistics.propagation.record(.milliseconds(Int64(hops * 100)))
-                snapshot.statistics.deliveries.record(.milliseconds(Int64(hops * 100 - 300)))
+                snapshot.statistics.deliveryLatencies.record(.milliseconds(Int64(hops * 100 - 300)))
                 snapshot.statistics.stable.record(.milliseconds(Int64(hops * 100 - 24 - index)))
             }
         }
@@ -88,7 +88,7 @@ enum Scene {
         snapshot.outdatedNodes = NodeSet([NodeID(6), NodeID(24)])
         var state = state(snapshot, columns: columns, rows: rows)
         state.run.selection.focus = value
-        state.run.cluster.details.arrivals = ValueArrivals(of: value, arrivals)
+        state.run.cluster.details.shownValueArrivals = ValueArrivals(of: value, arrivals)
         return state
     }
 

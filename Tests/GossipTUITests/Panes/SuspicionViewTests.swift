@@ -30,7 +30,7 @@ struct SuspicionViewTests {
     }
 
     private static func screen(_ run: WatchedRun, columns: Int = 110, rows: Int = 30) -> String {
-        Screen(state: state(run, columns: columns, rows: rows)).drawing.text
+        Screen(state: state(run, columns: columns, rows: rows)).unicodeCanvas.text
     }
 
     private static let victim = NodeSet([NodeID(7)])
@@ -62,9 +62,9 @@ struct SuspicionViewTests {
         }
         let state = Self.state(run)
         var pane = ClusterPane(snapshot: run.snapshot(newest: 9), glyphs: .braille)
-        pane.snapshot.waitingCounts = [1]
+        pane.snapshot.queuedValueCounts = [1]
         state.run.suspicionView?.show(in: &pane)
-        #expect(pane.snapshot.waitingCounts.isEmpty && pane.focus == nil)
+        #expect(pane.snapshot.queuedValueCounts.isEmpty && pane.focus == nil)
         #expect(pane.membership?.statuses == (0..<32).map { $0 == 7 ? .dead : .alive })
         let map = drawn(pane, columns: 80, rows: 20)
         #expect(map.text.contains("✗n7") && map.text.contains("✓n8"))
@@ -107,7 +107,7 @@ struct SuspicionViewTests {
         #expect(
             MembershipPane(state.run.cluster, state.run.selection, glyphs: state.glyphs)?.title
                 .contains("observers in rows") == true)
-        var map = MapView.map(of: state)
+        var map = MapView.plainMap(of: state)
         state.run.suspicionView?.show(in: &map)
         #expect(map.membership?.statuses.count { $0 == .dead } == 16)
         // Although the halves are random, the matrix has two blocks.

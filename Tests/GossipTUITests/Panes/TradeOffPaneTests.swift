@@ -116,7 +116,7 @@ import Testing
             front = ParetoSearch()
             front.search(for: run.scenario)
             front.add(
-                front.missingRuns.map { run in
+                front.remainingRuns.map { run in
                     RunOutcome(seed: run.seed, digest: 0, isValid: false) { _ in 10 }
                 })
             return drawn(pane(run, front), columns: 76, rows: 16).text.split(separator: "\n").last
@@ -143,7 +143,7 @@ import Testing
         front.search(for: Scenario())
         #expect(
             drawn(pane(snapshot(), front), columns: 46, rows: 12).text.hasSuffix("▱▱▱▱▱▱▱▱ 0 %"))
-        let half = front.missingRuns.prefix(front.missingRuns.count / 2).map { run in
+        let half = front.remainingRuns.prefix(front.remainingRuns.count / 2).map { run in
             RunOutcome(seed: run.seed, digest: 0, isValid: true) { _ in 10 }
         }
         front.add(half)

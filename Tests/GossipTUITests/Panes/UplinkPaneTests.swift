@@ -67,7 +67,7 @@ import Testing
             let sent = arrivals.filter { $0.source == node && $0.sentAt ?? .zero >= uplink.start }
             let served = copies.filter { $0.status == .useful }.map(\.message.destination)
             #expect(Set(served) == Set(sent.map(\.node)))
-            for copy in copies where copy.status == .duplicate {
+            for copy in copies where copy.status == .redundant {
                 guard let notice = copy.notice, notice.verb == "IDONTWANT" else { continue }
                 let learned = try #require(arrivals.first { $0.node == copy.message.destination })
                 #expect(copy.message.sentAt + notice.delay >= learned.at + .milliseconds(50))
@@ -95,7 +95,7 @@ import Testing
         let copy = try #require(player.state.run.cluster.details.uplink?.copies.last)
         let message = try #require(
             player.state.run.cluster.snapshot.messages.first { $0.number == copy.message.number })
-        #expect(message.departure == copy.start && message.progress(at: copy.start) == 0)
+        #expect(message.departsAt == copy.start && message.progress(at: copy.start) == 0)
         player.type("message \(message.number)")
         let lines = try #require(
             MessageDetails(

@@ -186,14 +186,14 @@ import Text
             let line = Footer(Scene.state(Scene.quiet(), columns: 80, rows: 24)).fitting(
                 within: width
             )
-            .map { "\($0.label) \($0.footer ?? "")" }.joined(separator: "  ")
+            .map { "\($0.label) \($0.footerWord ?? "")" }.joined(separator: "  ")
             #expect(line.columns <= width)
         }
     }
 
     private func typing(_ text: String, columns: Int) -> String {
         var state = Scene.state(Scene.quiet(), columns: columns, rows: 1)
-        _ = state.perform(.input(.type("")))
+        _ = state.perform(.input(.openCommandLine("")))
         for character in text { _ = state.perform(.input(.edit(.character(character)))) }
         return render(state).text
     }
@@ -209,7 +209,7 @@ import Text
 
     @Test func `Long completions and notices go above the line`() {
         var state = Scene.state(Scene.quiet(), columns: 40, rows: 12)
-        _ = state.perform(.input(.type("")))
+        _ = state.perform(.input(.openCommandLine("")))
         for character in "topology " { _ = state.perform(.input(.edit(.character(character)))) }
         let typing = render(state).text.split(separator: "\n")
         #expect(typing.last == " :topology")

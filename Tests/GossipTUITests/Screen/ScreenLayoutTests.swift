@@ -17,15 +17,15 @@ import Testing
             let panes = ViewKind.allCases.flatMap { $0.definition.panes.map(\.kind) }
             content.mainPane = index % 2 == 0 ? .cluster : panes[index / 2 % panes.count]
             content.outcomeRows = rows >= 10 && index % 7 < 3 ? 1 : 0
-            (content.hasAdvice, content.hasKeys) = (index % 7 == 0, index % 11 == 0)
+            (content.hasAdvice, content.hasKeyedData) = (index % 7 == 0, index % 11 == 0)
             (content.topologyRows, content.hasMembership) = (index % 3 * 4, index % 13 < 4)
             content.hasChangeSummary = index % 3 == 2
-            content.answerRows = index % 11 < 2 ? (nodeCount + 1) / 2 : nil
+            content.replyPaneRows = index % 11 < 2 ? (nodeCount + 1) / 2 : nil
             let layout = ScreenLayout(columns: columns, rows: rows, content)
             let size = "\(columns)x\(rows)"
             var taken = [Int](repeating: 0, count: columns * rows)
             for slot in layout.slots {
-                let inside = slot.frame.inner
+                let inside = slot.frame.insideBorder
                 #expect(inside.columns >= 1 && inside.rows >= 1, "\(size) \(slot)")
                 #expect(slot.frame.row >= 1, "\(size) \(slot)")
                 #expect(
@@ -40,7 +40,7 @@ import Testing
                     }
                 }
             }
-            for line in layout.lines {
+            for line in layout.summaryLines {
                 #expect((1..<rows).contains(line.row) && line.row != layout.footerRow, "\(size)")
                 for column in 0..<columns { taken[line.row * columns + column] += 1 }
             }
@@ -53,7 +53,7 @@ import Testing
             for pane in [.cluster] + PaneKind.shortcuts.map(\.pane) {
                 let content = ScreenLayout.Content(nodeCount: 25, mainPane: pane, outcomeRows: 1)
                 let layout = ScreenLayout(columns: columns, rows: rows, content)
-                let panes = layout.slots.map(\.pane) + layout.lines.map(\.pane)
+                let panes = layout.slots.map(\.pane) + layout.summaryLines.map(\.pane)
                 #expect(Set(panes).count == panes.count, "\(columns)x\(rows)")
                 #expect(layout.hasFrame(for: pane), "\(pane) at \(columns)x\(rows)")
             }
@@ -75,7 +75,7 @@ import Testing
                 (.values, 4),
             ]
             for (pane, paneRows) in least {
-                let area = PaneFrame.inside(of: try #require(layout.frame(of: pane)))
+                let area = PaneFrame.contentArea(of: try #require(layout.frame(of: pane)))
                 #expect(area.columns >= 30 && area.rows >= paneRows, "\(pane) \(columns)x\(rows)")
             }
         }
@@ -96,6 +96,6 @@ import Testing
         let layout = ScreenLayout(columns: 20, rows: 3, .init(nodeCount: 25))
         #expect(layout.slots.isEmpty)
         #expect(layout.footerRow == nil)
-        #expect(layout.lines.map(\.pane) == [.latency, .traffic])
+        #expect(layout.summaryLines.map(\.pane) == [.latency, .traffic])
     }
 }

@@ -107,7 +107,7 @@ struct ScreenPainterTests {
         second.run.cluster.snapshot = later(first).run.cluster.snapshot
         second.run.cluster.rivals[0] = later(first).run.cluster.snapshot
         let race = try #require(first.race)
-        let areas = RaceScreen(state: first, race: race).pictures(in: ScreenLayout(first).body)
+        let areas = RaceScreen(state: first, race: race).pictureAreas(in: ScreenLayout(first).body)
         #expect(areas.count == 2)
         let brief = picture(of: second, after: first, seconds: 0.033)
         for area in areas {

@@ -81,7 +81,9 @@ import Text
 
     /// The rows of the whole help at 80 columns.
     private var helpRows: Int {
-        24 + HelpOverlay(state: Scene.state(Scene.busy(), columns: 80, rows: 24)).overflow()
+        24
+            + HelpOverlay(state: Scene.state(Scene.busy(), columns: 80, rows: 24))
+            .overflowLineCount()
     }
 
     private func help(rows: Int, offset: Int = 0) -> String {

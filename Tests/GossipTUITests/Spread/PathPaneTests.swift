@@ -74,8 +74,10 @@ import Text
         let player = try player("topology star node-count 6 bandwidth 800Mbit value-size 100kB")
         let path = try #require(player.state.run.cluster.details.path)
         let cause = PathCause(path: path, snapshot: player.state.run.cluster.snapshot)
-        #expect(cause.text == "Flight took 10.0 of 15.0 ms: 1 link of 10.0 ms.")
-        #expect(cause.remark == "Queues added 4.0 ms: n0 first sent the value to 4 other peers.")
+        #expect(cause.mainSentence == "Flight took 10.0 of 15.0 ms: 1 link of 10.0 ms.")
+        #expect(
+            cause.secondSentence == "Queues added 4.0 ms: n0 first sent the value to 4 other peers."
+        )
     }
 
     @Test func `A batch and a request are told apart from anti-entropy`() throws {
@@ -97,7 +99,7 @@ import Text
     @Test func `The parts of a path add up to the time to the last node`() throws {
         let player = try player("dissemination gossipsub validation 5ms \(Self.large)", seconds: 9)
         let path = try #require(player.state.run.cluster.details.path)
-        let arrivals = try #require(player.state.run.cluster.details.arrivals)
+        let arrivals = try #require(player.state.run.cluster.details.shownValueArrivals)
         #expect(path.times.total == arrivals.duration)
         #expect(path.destination == arrivals.arrivals.last?.node)
         #expect(path.hops.first?.source == NodeID(0))
@@ -172,7 +174,7 @@ import Text
         for columns in [0, 1, 12, 20, 30, 58] {
             for rows in [0, 1, 3, 5, 10, 60] {
                 var canvas = Canvas(columns: columns + 2, rows: rows + 2)
-                pane.draw(on: &canvas, in: canvas.bounds.inner)
+                pane.draw(on: &canvas, in: canvas.bounds.insideBorder)
                 var inside = Canvas(columns: canvas.columns, rows: canvas.rows)
                 inside.draw(drawn(pane, columns: columns, rows: rows), column: 1, row: 1)
                 #expect(canvas == inside, "\(columns)x\(rows)")
@@ -185,7 +187,7 @@ import Text
         var player = try player("dissemination gossipsub \(Self.large)", columns: 160, rows: 50)
         player.type("view statistics")
         let (text, snapshot) = (render(player.state).text, player.state.run.cluster.snapshot)
-        let mean = try #require(snapshot[.deliveryMean])
+        let mean = try #require(snapshot[.meanDeliveryLatency])
         let duplicates = try #require(snapshot[.duplicatesPerNode])
         #expect(text.contains("mean \(mean.whole)  median"))
         #expect(text.contains("\(duplicates.withTwoDecimals) duplicates per node"))

@@ -22,18 +22,20 @@ import Testing
 
     private func picture(of state: DashboardState) throws -> SpreadPicture {
         SpreadPicture(
-            try #require(state.run.cluster.details.arrivals),
-            expected: state.run.views.spread.forecasts.first??.arrivals, on: MapView.map(of: state))
+            try #require(state.run.cluster.details.shownValueArrivals),
+            expected: state.run.views.spread.forecasts.first??.arrivals,
+            on: MapView.plainMap(of: state))
     }
 
     private func places(of picture: SpreadPicture, in area: Rect) -> [SpreadPicture.Place] {
-        let scale = HopScale([picture.plan], lines: area.rows)
+        let scale = HopScale([picture.finalTree], lines: area.rows)
         return picture.places(in: picture.geometry(in: area, scale: scale))
     }
 
     private func drawing(of picture: SpreadPicture, columns: Int, rows: Int) -> Canvas {
         var canvas = Canvas(columns: columns, rows: rows)
-        picture.draw(on: &canvas, in: canvas.bounds, scale: HopScale([picture.plan], lines: rows))
+        picture.draw(
+            on: &canvas, in: canvas.bounds, scale: HopScale([picture.finalTree], lines: rows))
         return canvas
     }
 
@@ -164,7 +166,7 @@ import Testing
         player.play(to: player.now + .milliseconds(900))
         let picture = try picture(of: player.state)
         for lines in 3...20 {
-            let scale = HopScale([picture.plan], lines: lines)
+            let scale = HopScale([picture.finalTree], lines: lines)
             #expect(scale.line(ofHop: picture.tree.hops.count - 1) < lines, "\(lines)")
             let count = scale.rows(of: picture.tree).map(\.nodeCount).reduce(0, +)
             #expect(count == player.state.run.cluster.snapshot.nodeStates.count)
@@ -178,8 +180,9 @@ import Testing
         for columns in [0, 1, 5, 14, 29, 30, 44] {
             for rows in [0, 1, 2, 3, 5, 9] {
                 var canvas = Canvas(columns: columns + 2, rows: rows + 2)
-                let area = canvas.bounds.inner
-                picture.draw(on: &canvas, in: area, scale: HopScale([picture.plan], lines: rows))
+                let area = canvas.bounds.insideBorder
+                picture.draw(
+                    on: &canvas, in: area, scale: HopScale([picture.finalTree], lines: rows))
                 var inside = Canvas(columns: canvas.columns, rows: canvas.rows)
                 inside.draw(drawing(of: picture, columns: columns, rows: rows), column: 1, row: 1)
                 #expect(canvas == inside, "\(columns)x\(rows)")

@@ -66,10 +66,10 @@ struct OutputTests {
         message: Message.Content
     ) throws {
         let names = ["n", "n\u{1}", "long"]
-        let member = ClusterMember(name: "n", names: try #require(NodeNames(names)))
+        let member = NodeIdentity(name: "n", names: try #require(NodeNames(names)))
         for (source, destination) in [("n\u{1}", "n\u{1}"), ("n", "long")] {
             let line = Gossip.line(message, from: source, to: destination, MessageInterner())
-            #expect(line.count + member.messageSizeLimit <= Packet.lineLimit)
+            #expect(line.count + member.valueSizeLimit <= Packet.lineLimit)
         }
     }
 

@@ -16,8 +16,8 @@ struct LineSplitterTests {
             splitter.append(piece)
             while let line = splitter.next() { lines.append(line) }
         }
-        if let line = splitter.takeRest() { lines.append(line) }
-        #expect(splitter.takeRest() == nil)
+        if let line = splitter.takeUnterminatedLine() { lines.append(line) }
+        #expect(splitter.takeUnterminatedLine() == nil)
         var expected = bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
         if expected.last?.isEmpty == true { expected.removeLast() }
         #expect(lines == expected.map { .whole($0) })
@@ -34,7 +34,7 @@ struct LineSplitterTests {
                 rest = rest.dropFirst(pieceSize)
                 while let line = splitter.next() { lines.append(describe(line)) }
             }
-            if let line = splitter.takeRest() { lines.append(describe(line)) }
+            if let line = splitter.takeUnterminatedLine() { lines.append(describe(line)) }
             #expect(lines == ["12345678", "too long: 9", "short", "too long: 30", "end"])
         }
     }
@@ -45,8 +45,8 @@ struct LineSplitterTests {
         #expect(splitter.next() == nil)
         splitter.append(Array("12".utf8)[...])
         #expect(splitter.next() == nil)
-        #expect(splitter.takeRest() == .tooLong(byteCount: 12))
-        #expect(splitter.takeRest() == nil)
+        #expect(splitter.takeUnterminatedLine() == .tooLong(byteCount: 12))
+        #expect(splitter.takeUnterminatedLine() == nil)
     }
 
     private func describe(_ line: LineSplitter.Line) -> String {

@@ -5,11 +5,11 @@ package struct LayoutTransition: Hashable, Sendable {
     /// The previous topology.
     package let from: Overlay
     /// The part of the movement that is done, 0...1.
-    package var share: Double
+    package var progress: Double
 
     package init(from: Overlay, share: Double) {
         self.from = from
-        self.share = share
+        self.progress = share
     }
 }
 
@@ -39,22 +39,22 @@ extension ClusterLayout {
         let previous = ClusterLayout(
             before: transition, nodeCount: positions.count, columns: columns, rows: rows)
         // The "smoothstep" curve makes the nodes start and stop gently.
-        let share = transition.share * transition.share * (3 - 2 * transition.share)
+        let share = transition.progress * transition.progress * (3 - 2 * transition.progress)
         func between(_ start: Int, _ end: Int) -> Int {
             start + Int((Double(end - start) * share).rounded())
         }
 
         // Only the positions move. The nodes have their final size and text from the start.
         var layout = ClusterLayout(
-            size: size,
+            size: nodeSize,
             positions: zip(previous.positions, positions).map { start, end in
                 Point(column: between(start.column, end.column), row: between(start.row, end.row))
             }, isTerritory: isTerritory)
-        layout.services = services
+        layout.serviceAreas = serviceAreas
         layout.widths = widths
         layout.labels = labels
         layout.levels = levels
-        layout.hopBar = hopBar
+        layout.hopBarArea = hopBarArea
         return layout
     }
 }

@@ -46,11 +46,11 @@ extension ClusterLayout {
         var hasOnlyNames = false
         /// True if other clusters are beside this one. If nodes are mere patches of colour, all
         /// then get equal areas, so that the eye can compare how far a value has spread.
-        var hasRivals = false
+        var isSideBySide = false
 
         package init(hasOnlyNames: Bool = false, hasRivals: Bool = false) {
             self.hasOnlyNames = hasOnlyNames
-            self.hasRivals = hasRivals
+            self.isSideBySide = hasRivals
         }
     }
 

@@ -3,7 +3,7 @@ import Engine
 /// The layout of a topology to which the user has added nodes, or from which nodes were removed.
 ///
 /// As far as possible, edits leave the other nodes where they are: a removed node leaves a gap, and
-/// `FreeRoom` finds each added node a place near its first neighbours.
+/// `AddedNodePlacer` finds each added node a place near its first neighbours.
 ///
 /// Removing a node changes the IDs of later nodes, so edits name nodes by "edit numbers", which
 /// never change: first the nodes of the unedited base, then the added nodes in order.
@@ -49,7 +49,7 @@ extension ClusterLayout {
         let isNoWider = positions.indices.allSatisfy {
             area(of: $0).columns <= other.area(of: $0).columns
         }
-        guard isNoWider, size.rows <= other.size.rows else { return nil }
+        guard isNoWider, nodeSize.rows <= other.nodeSize.rows else { return nil }
         var layout = self
         layout.positions = other.positions
         return layout
@@ -70,16 +70,16 @@ extension ClusterLayout {
 
         // Replay the edits. During the loop, the layout's arrays are indexed by edit number.
         var layout = self
-        var room = FreeRoom(self, of: overlay.base, in: area)
+        var room = AddedNodePlacer(self, of: overlay.base, in: area)
         for (index, edit) in edits.enumerated() {
             if case .removeNode(let number) = edit { room.remove(number) }
             guard edit == .addNode else { continue }
 
             let number = layout.positions.count
-            var width = size.columns
+            var width = nodeSize.columns
             if let form {
                 // A free graph stores the label and the width of each node.
-                if size != .dot {
+                if nodeSize != .dot {
                     let name = Self.name(ofNumber: number, in: overlay, survivors: survivors)
                     let label = Self.shortened(name, to: form.labelColumns)
                     width = form.width(of: label)
@@ -89,7 +89,7 @@ extension ClusterLayout {
             }
 
             let neighbors = Self.firstNeighbors(of: number, in: edits[(index + 1)...])
-            guard let box = room.add(Rect(columns: width, rows: size.rows), linkedTo: neighbors)
+            guard let box = room.add(Rect(columns: width, rows: nodeSize.rows), linkedTo: neighbors)
             else { return nil }
             layout.positions.append(box.middle)
             // The new node may lie between rows, so the arrow keys no longer move row by row.
@@ -118,8 +118,8 @@ extension ClusterLayout {
     private static func firstNeighbors(of number: Int, in laterEdits: ArraySlice<TopologyEdit>)
         -> [Int]
     {
-        let linkEdits = laterEdits.prefix { !$0.changesNodes && $0.numbers.contains(number) }
-        return linkEdits.flatMap(\.numbers).filter { $0 < number }
+        let linkEdits = laterEdits.prefix { !$0.changesNodes && $0.editNumbers.contains(number) }
+        return linkEdits.flatMap(\.editNumbers).filter { $0 < number }
     }
 
     /// Drops the removed nodes, so that the arrays are indexed by node, and not by edit number.

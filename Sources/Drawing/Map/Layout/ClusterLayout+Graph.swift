@@ -98,13 +98,13 @@ extension ClusterLayout {
     private static let graphs = Cache<GraphKey, ClusterLayout?>()
 
     /// True in a thread that must not wait. Before it lays out a graph, `ClusterLayout`'s
-    /// initializer asks `isPending`, which reads this flag. If the layout is pending, the
+    /// initializer asks `shouldSkipSlowLayout`, which reads this flag. If the layout is pending, the
     /// initializer makes a territory instead, and does not call `withFreeOutline`.
-    @TaskLocal package static var avoidsWaiting = false
+    @TaskLocal package static var skipsSlowLayouts = false
 
     /// True if the thread must not wait, and the topology's layout is slow and not yet known.
-    static func isPending(_ overlay: Overlay, nodeCount: Int) -> Bool {
-        guard nodeCount >= smallestSlowGraph, nodeCount <= largestLaidOut, avoidsWaiting,
+    static func shouldSkipSlowLayout(_ overlay: Overlay, nodeCount: Int) -> Bool {
+        guard nodeCount >= smallestSlowGraph, nodeCount <= largestLaidOut, skipsSlowLayouts,
             overlay.base.outline == .free
         else { return false }
         return !GraphPlacement.cache.contains(

@@ -77,11 +77,11 @@ extension ClusterLayout {
     /// closer than `shortestLineLink`. The caller then tries narrower nodes.
     var isLegibleLine: Bool {
         let shortNameColumns = 3
-        guard size.rows == 1, size.columns > shortNameColumns else { return true }
+        guard nodeSize.rows == 1, nodeSize.columns > shortNameColumns else { return true }
 
         // The nodes of a row are evenly spaced, so the first link stands for all horizontal links.
         guard positions.count > 1, positions[0].row == positions[1].row else { return true }
-        let linkLength = positions[1].column - positions[0].column - size.columns
+        let linkLength = positions[1].column - positions[0].column - nodeSize.columns
         return linkLength >= Self.shortestLineLink
     }
 }

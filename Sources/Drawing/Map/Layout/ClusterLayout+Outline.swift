@@ -69,24 +69,24 @@ extension ClusterLayout {
 
     /// Returns true if this ring, which is laid out as an ellipse, would be better as a rectangle.
     private func prefersRectangularRing(ellipseFits: Bool) -> Bool {
-        if size == .dot { return false }
+        if nodeSize == .dot { return false }
         // Neighbours that touch leave no cell for the link between them.
         if ellipseFits { return hasTouchingNeighbors }
 
         // Taller nodes that do not fit are rejected, because smaller nodes on an ellipse look more
         // like a ring. Once the nodes are down to the height of one row, the rectangle is tried.
-        return size.rows == 1
+        return nodeSize.rows == 1
     }
 
     // MARK: The gaps between nodes
 
     /// Returns the free cells that each node needs around it for its links.
     private func requiredGap(in outline: Overlay.Outline) -> NodeGap {
-        if size.hasValueSet { return requiredGapOfValueSets(in: outline) }
-        if size == .dot { return (columns: 0, rows: 0) }
+        if nodeSize.hasValueSet { return requiredGapOfValueSets(in: outline) }
+        if nodeSize == .dot { return (columns: 0, rows: 0) }
 
         // Names must not touch. Only tall nodes also need free rows above and below them.
-        let isTall = size.rows > 1
+        let isTall = nodeSize.rows > 1
         return (columns: 1, rows: isTall ? 2 : 0)
     }
 
@@ -104,12 +104,12 @@ extension ClusterLayout {
         let narrowGap: NodeGap = (columns: 1, rows: 1)
 
         if positions.count <= Self.largestSmallCluster {
-            return size.columns <= Self.widestWithShortLinks ? narrowGap : roomForMessages
+            return nodeSize.columns <= Self.widestWithShortLinks ? narrowGap : roomForMessages
         }
 
         // The nodes of a tree's layer, and the leaves of a star, have no links between them.
         if case .tree = outline { return (columns: narrowGap.columns, rows: roomForMessages.rows) }
-        if outline == .star, size.columns <= Self.widestCloseLeaf { return narrowGap }
+        if outline == .star, nodeSize.columns <= Self.widestCloseLeaf { return narrowGap }
         return roomForMessages
     }
 
@@ -144,7 +144,7 @@ extension ClusterLayout {
 
             // An ordinary tree has just one demand. With value sets, its parents must be centred
             // above their children. Otherwise the caller goes on to a smaller node size.
-            return !size.hasValueSet || hasCenteredParents(arity: arity)
+            return !nodeSize.hasValueSet || hasCenteredParents(arity: arity)
         case .line:
             return isLegibleLine
         case .square:
@@ -163,15 +163,15 @@ extension ClusterLayout {
     /// Returns true if the lines from each parent of the heap to its children have room of their
     /// own, and if tall nodes leave room for the labels.
     ///
-    /// The function that tests this is called `isLegibleTree`, although ordinary trees do not use
+    /// The function that tests this is called `hasRoomForForksAndLabels`, although ordinary trees do not use
     /// it. This wrapper keeps that name from misleading the reader of `isLegible` above.
     private func isLegibleHeap(arity: Int, in area: Rect) -> Bool {
-        isLegibleTree(arity: arity, in: area)
+        hasRoomForForksAndLabels(arity: arity, in: area)
     }
 
     /// True if the nodes have the size of `█n10█`: one row, with a name and a cell on either side.
     private var hasPaddedShortNames: Bool {
-        let hasThatSize = size.rows == 1 && size.columns == 5
+        let hasThatSize = nodeSize.rows == 1 && nodeSize.columns == 5
         // A node's width is rounded up to an odd number, so that it has a middle cell. The four
         // characters of `n100` thus take five columns even without padding.
         let hasShortNames = positions.count <= 100

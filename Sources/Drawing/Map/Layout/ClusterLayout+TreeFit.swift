@@ -20,9 +20,9 @@ extension ClusterLayout {
 
     /// Returns true if each parent has room for its own fork. Tall nodes must also leave room for
     /// the labels.
-    func isLegibleTree(arity: Int, in bounds: Rect) -> Bool {
+    func hasRoomForForksAndLabels(arity: Int, in bounds: Rect) -> Bool {
         guard hasRoomForForks(arity: arity) else { return false }
-        return size.rows <= 1 || hasRoomForLabels(arity: arity, in: bounds)
+        return nodeSize.rows <= 1 || hasRoomForLabels(arity: arity, in: bounds)
     }
 
     private func hasRoomForForks(arity: Int) -> Bool {

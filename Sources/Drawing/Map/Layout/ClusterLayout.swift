@@ -14,7 +14,7 @@ import Text
 /// In the code, a topology is an `Overlay`: a `base` and the user's edits, such as added nodes.
 package struct ClusterLayout: Hashable, Sendable {
     /// The size of the nodes. If there are `widths`, they replace its number of columns.
-    let size: NodeSize
+    let nodeSize: NodeSize
     /// Entry i is the middle cell of node i; the top left cell of the picture is (0, 0).
     package internal(set) var positions: [Point]
     /// The width and the text of each node in a free outline; empty if all nodes have one size, and
@@ -28,16 +28,16 @@ package struct ClusterLayout: Hashable, Sendable {
     package let isTerritory: Bool
     /// The boxes, below the nodes, of the services that real nodes call, such as a key-value store;
     /// empty if there are none, or if there is no room for them.
-    var services: [Rect] = []
+    var serviceAreas: [Rect] = []
     /// The latency map's groups of nodes; nil if there is no map, or no room for the groups.
     private(set) var groups: GroupLayout?
     /// The bands of a territory that is drawn as the levels of a tree; nil for any other layout.
     var levels: TreeLevels?
     /// The rows of the `HopBar` below the nodes; nil if there is none.
-    var hopBar: Rect?
+    var hopBarArea: Rect?
 
     init(size: NodeSize, positions: [Point], isTerritory: Bool = false) {
-        self.size = size
+        self.nodeSize = size
         self.positions = positions
         self.isTerritory = isTerritory
     }
@@ -113,7 +113,7 @@ package struct ClusterLayout: Hashable, Sendable {
         let nodeCount = snapshot.neighbors.count
         // While another thread lays out a large graph, a territory stands in for it. The stand-in
         // must not be cached, or later frames would find it in place of the real layout.
-        guard !Self.isPending(snapshot.drawnOverlay, nodeCount: nodeCount) else {
+        guard !Self.shouldSkipSlowLayout(snapshot.drawnOverlay, nodeCount: nodeCount) else {
             self.init(
                 territoryOf: nodeCount, in: Rect(columns: max(1, columns), rows: max(1, rows)))
             return
@@ -142,12 +142,12 @@ package struct ClusterLayout: Hashable, Sendable {
         let services = serviceBoxes(count: snapshot.services.count, columns: columns, rows: rows)
         if !services.isEmpty {
             var layout = placeNodes(leavingRows: serviceSize.rows + 1)
-            layout.services = services
+            layout.serviceAreas = services
             return layout
         }
-        if snapshot.isLargeTree, !options.hasRivals, rows >= minRowsWithHopBar {
+        if snapshot.isLargeTree, !options.isSideBySide, rows >= minRowsWithHopBar {
             var layout = placeNodes(leavingRows: HopBar.rows)
-            layout.hopBar = Rect(columns: columns, rows: rows).lowest(HopBar.rows)
+            layout.hopBarArea = Rect(columns: columns, rows: rows).bottomRows(HopBar.rows)
             return layout
         }
         return placeNodes(leavingRows: 0)
@@ -173,7 +173,7 @@ package struct ClusterLayout: Hashable, Sendable {
 
         // The territory of a tree is drawn level by level. Beside other clusters ("rivals") it
         // stays a grid of equal patches, so that the eye can compare the areas.
-        if layout.isTerritory, !options.hasRivals, let arity = snapshot.treeArity {
+        if layout.isTerritory, !options.isSideBySide, let arity = snapshot.treeArity {
             let area = Rect(columns: columns, rows: rows)
             layout.levels = TreeLevels(nodeCount: nodeCount, arity: arity, in: area)
             if let levels = layout.levels { layout.positions = (0..<nodeCount).map(levels.middle) }
@@ -214,12 +214,12 @@ package struct ClusterLayout: Hashable, Sendable {
     static let messageColumns = 5
 
     /// True if a node has a row for its values below its name.
-    var hasRoomForValueSets: Bool { size.rows > 1 }
+    var hasRoomForValueSets: Bool { nodeSize.rows > 1 }
 
     /// True if the nodes are so small that they show their numbers without the `n`. Nodes with
     /// `labels` show those instead, and nodes in groups do not count, whatever their width.
-    var showsNumbers: Bool {
-        size.columns == NodeSize.number.columns && labels.isEmpty && !isGrouped
+    var shortensNamesToNumbers: Bool {
+        nodeSize.columns == NodeSize.number.columns && labels.isEmpty && !isGrouped
     }
 
     /// True for a territory that fills the picture, rather than the frames of groups.
@@ -228,13 +228,13 @@ package struct ClusterLayout: Hashable, Sendable {
     /// Returns the cells of `node`.
     package func area(of node: Int) -> Rect {
         if let groups { return groups.nodeAreas[node] }
-        let columns = widths.isEmpty ? size.columns : widths[node]
+        let columns = widths.isEmpty ? nodeSize.columns : widths[node]
         return Rect(
             column: positions[node].column - columns / 2,
-            row: positions[node].row - size.rows / 2, columns: columns, rows: size.rows)
+            row: positions[node].row - nodeSize.rows / 2, columns: columns, rows: nodeSize.rows)
     }
 
     /// True if the nodes are in groups, and are so tall that each is drawn smaller than its
     /// `area(of:)`: the top row and a column on either side stay free.
-    var hasTileMargins: Bool { isGrouped && size.rows > 2 }
+    var hasTileMargins: Bool { isGrouped && nodeSize.rows > 2 }
 }

@@ -63,7 +63,9 @@ struct GroupLayout: Hashable {
             return nil
         }
         let groups = map.groups.compactMap { name in
-            map.division.nodes(of: name).flatMap { $0.isEmpty ? nil : Group(name: name, nodes: $0) }
+            map.namedGroups.nodes(of: name).flatMap {
+                $0.isEmpty ? nil : Group(name: name, nodes: $0)
+            }
         }
         guard groups.count > 1 else { return nil }
 
@@ -83,13 +85,13 @@ struct GroupLayout: Hashable {
         var areas = [Rect](repeating: picture, count: nodeCount)
         for (index, group) in placed.enumerated() {
             let count = group.nodes.count
-            // `frame.inner` is all the room within the border, and patches fill it. Names get
-            // `PaneFrame.inside`, which also leaves a blank column at the left and the right.
+            // `frame.insideBorder` is all the room within the border, and patches fill it. Names get
+            // `PaneFrame.contentArea`, which also leaves a blank column at the left and the right.
             let cells =
                 if let size {
-                    Self.areas(of: count, size, in: PaneFrame.inside(of: group.frame))
+                    Self.areas(of: count, size, in: PaneFrame.contentArea(of: group.frame))
                 } else {
-                    Self.patches(of: count, in: group.frame.inner)
+                    Self.patches(of: count, in: group.frame.insideBorder)
                 }
             for (node, area) in zip(group.nodes, cells) {
                 groupOfNode[node.index] = index
@@ -201,7 +203,8 @@ struct GroupLayout: Hashable {
     private static func nodeSize(in groups: [Group], nameColumns: Int) -> NodeSize? {
         NodeSize.named(nameColumns).first { size in
             groups.allSatisfy { group in
-                rowCount(of: group.nodes.count, size, in: PaneFrame.inside(of: group.frame)) != nil
+                rowCount(of: group.nodes.count, size, in: PaneFrame.contentArea(of: group.frame))
+                    != nil
             }
         }
     }

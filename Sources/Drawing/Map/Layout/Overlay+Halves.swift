@@ -70,7 +70,7 @@ extension Scenario {
     /// centres stay whole.
     package var halves: (NodeSet, NodeSet) {
         if let map = network.latencyMap, map.nodeCount == nodeCount {
-            let groups = map.groups.compactMap { map.division.nodes(of: $0) }
+            let groups = map.groups.compactMap { map.namedGroups.nodes(of: $0) }
                 .filter { !$0.isEmpty }
             if groups.count > 1 {
                 let first = groups.union(nearestTo: nodeCount / 2)
@@ -108,7 +108,7 @@ extension [NodeSet] {
 
 extension Overlay {
     /// Returns the central nodes of a grid, line or star; empty for other topologies.
-    package func middle(nodeCount: Int) -> NodeSet {
+    package func centralNodes(nodeCount: Int) -> NodeSet {
         switch outline {
         case .star: return NodeSet([NodeID(0)])
         case .line: return NodeSet([(nodeCount - 1) / 2, nodeCount / 2].map(NodeID.init))

@@ -37,7 +37,7 @@ struct TerritoryMap: Sendable {
     /// Creates the map for a layout that is a territory in a picture of this size.
     init(_ layout: ClusterLayout, in bounds: Rect) {
         // The territory ends above the `HopBar`, a chart below the nodes, if there is one.
-        let area = bounds.highest(layout.hopBar?.row ?? bounds.rows)
+        let area = bounds.topRows(layout.hopBarArea?.row ?? bounds.rows)
         let key = Key(levels: layout.levels, nodeCount: layout.positions.count, area: area)
         self = Self.cache.value(for: key) {
             if let levels = key.levels { return TerritoryMap(of: levels, in: area) }

@@ -83,7 +83,7 @@ struct TreeLevels: Hashable, Sendable {
         let spareRows = area.rows - 2 * bandCount
         var rest = area
         for (bandLevels, extraRows) in zip(levelsOfBands, weights.apportioning(spareRows)) {
-            let bandArea = rest.droppingRows(1).highest(1 + extraRows)
+            let bandArea = rest.droppingRows(1).topRows(1 + extraRows)
             bands.append(Band(levels: bandLevels, area: bandArea))
             rest = rest.droppingRows(1 + bandArea.rows)
         }
@@ -115,7 +115,7 @@ struct TreeLevels: Hashable, Sendable {
     func drawOutline(on canvas: inout Canvas) {
         for band in bands {
             let count = levels[band.levels.upperBound - 1].count
-            let label = count.compact.rightAligned(to: Self.labelColumns - 1)
+            let label = count.compactText.rightAligned(to: Self.labelColumns - 1)
             let row = band.area.row
             let unit = row == 0 ? " node" : ""  // The root's label says what the numbers count.
             canvas.write(label + unit, column: 0, row: row, style: .label)
@@ -149,5 +149,5 @@ struct TreeLevels: Hashable, Sendable {
 
 extension Int {
     /// The number in at most five cells, if it is below ten million: `8,192`, `16k`.
-    var compact: String { self < 10_000 ? grouped : "\(self / 1_000)k" }
+    var compactText: String { self < 10_000 ? grouped : "\(self / 1_000)k" }
 }

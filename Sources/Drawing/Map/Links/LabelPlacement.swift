@@ -217,7 +217,7 @@ struct LabelPlacement {
             labels.append(
                 LinkLabel(
                     source: NodeID(node), destinations: row.destinations, text: row.text,
-                    area: area.line(offset).leftmost(row.text.columns)))
+                    area: area.line(offset).leftColumns(row.text.columns)))
         }
     }
 

@@ -23,7 +23,7 @@ extension LinkPlan {
         var arity: Int?
         /// Entry i is the place of node i in heap order, which differs from i after a node has been
         /// removed. If the array is empty, each node's place is its index.
-        var ranks: [Int] = []
+        var heapOrderIndices: [Int] = []
         /// True for the heap topology, in which node i sends to (2i+1) mod n and (2i+2) mod n. It
         /// counts as directed even if it is so small that each arc has a reverse.
         var isHeap = false
@@ -31,7 +31,7 @@ extension LinkPlan {
         var isSerpentine = false
         /// The arcs that edits of the topology have added. They are routed last, and get a line
         /// even where other arcs are left out.
-        var added: Set<Arc> = []
+        var addedArcs: Set<Arc> = []
         /// True while the nodes glide to a new layout. Then all lines are straight, and may pass
         /// behind nodes.
         var isMoving = false

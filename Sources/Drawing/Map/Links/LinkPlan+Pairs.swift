@@ -69,7 +69,7 @@ extension LinkPlan {
         for arc in arcs {
             let source = arc.source
             let destination = arc.destination
-            let isAdded = input.added.contains(arc)
+            let isAdded = input.addedArcs.contains(arc)
             let mustBeBranch = isDirectedTree && !isAdded
             if source == destination || (mustBeBranch && !isBranch(source, destination)) {
                 classified.labelled.append(
@@ -79,7 +79,7 @@ extension LinkPlan {
 
             // The arc gets a line. In a directed tree, only two added arcs may share one.
             let mayShareLine =
-                !isDirectedTree || (isAdded && input.added.contains(Arc(destination, source)))
+                !isDirectedTree || (isAdded && input.addedArcs.contains(Arc(destination, source)))
             let isMutual = mayShareLine && hasReverse(arc)
             // A shared line is listed once, for the arc from the lower index.
             if !isMutual || source < destination {
@@ -94,16 +94,17 @@ extension LinkPlan {
     func isBranch(_ source: Int, _ destination: Int) -> Bool {
         guard let arity = input.arity else { return false }
         // A node's *rank* is its place in the tree, counted level by level from the root, 0. If
-        // `ranks` is empty, each node's index is its rank.
-        let parent = input.ranks.isEmpty ? source : input.ranks[source]
-        let child = input.ranks.isEmpty ? destination : input.ranks[destination]
+        // `heapOrderIndices` is empty, each node's index is its rank.
+        let parent = input.heapOrderIndices.isEmpty ? source : input.heapOrderIndices[source]
+        let child =
+            input.heapOrderIndices.isEmpty ? destination : input.heapOrderIndices[destination]
         return child > 0 && (child - 1) / arity == parent
     }
 
     /// True if an edit of the topology has added one of the pair's arcs.
     func isAdded(_ pair: Pair) -> Bool {
-        input.added.contains(Arc(pair.source, pair.destination))
-            || (pair.isMutual && input.added.contains(Arc(pair.destination, pair.source)))
+        input.addedArcs.contains(Arc(pair.source, pair.destination))
+            || (pair.isMutual && input.addedArcs.contains(Arc(pair.destination, pair.source)))
     }
 
     /// True if one node is right above the other, with no row between them.

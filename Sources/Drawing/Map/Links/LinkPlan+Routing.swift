@@ -44,14 +44,14 @@ extension LinkPlan {
     /// that touch.
     private mutating func routeSerpentine(_ pairs: [Pair]) -> [Pair] {
         pairs.filter { pair in
-            let turn = isStacked(pair) ? router.turn(from: pair.source, to: pair.destination) : nil
+            let turn = isStacked(pair) ? router.uTurn(from: pair.source, to: pair.destination) : nil
             return !tryToAdd(pair, turn ?? router.straight(from: pair.source, to: pair.destination))
         }
     }
 
     /// Adds lines that take the shortest way, whatever they pass.
     private mutating func routeBehindNodes(_ pairs: [Pair]) -> [Pair] {
-        pairs.filter { !tryToAdd($0, direct(from: $0.source, to: $0.destination)) }
+        pairs.filter { !tryToAdd($0, directRoute(from: $0.source, to: $0.destination)) }
     }
 
     /// Adds horizontal and vertical lines.
@@ -65,7 +65,7 @@ extension LinkPlan {
             let route =
                 router.straight(from: pair.source, to: pair.destination)
                 ?? router.curve(from: pair.source, to: pair.destination, bulges: Self.bulges)
-                ?? direct(from: pair.source, to: pair.destination)
+                ?? directRoute(from: pair.source, to: pair.destination)
             return !tryToAdd(pair, route)
         }
     }
@@ -118,7 +118,7 @@ extension LinkPlan {
         if isTree { return [] }
 
         // Between nodes that touch, a line has no cell. It must go around their outside.
-        let nodesTouch = direct(from: pair.source, to: pair.destination) == nil
+        let nodesTouch = directRoute(from: pair.source, to: pair.destination) == nil
         if nodesTouch { return [] }
 
         return prefersDetours ? Self.noBulge : Self.bulges
@@ -151,9 +151,9 @@ extension LinkPlan {
 
     /// Returns the straight line between two nodes, whatever it passes; nil if the nodes touch, so
     /// that no cell lies between them.
-    func direct(from source: Int, to destination: Int) -> LinkRoute? {
+    func directRoute(from source: Int, to destination: Int) -> LinkRoute? {
         LinkRoute(
             from: input.boxes[source], to: input.boxes[destination], bulge: 0,
-            hasDots: router.hasDots)
+            hasDots: router.usesBraille)
     }
 }

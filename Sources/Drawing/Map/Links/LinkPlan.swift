@@ -38,7 +38,7 @@ struct LinkPlan: Sendable {
     /// Entry i lists the arcs from node i that have a route, with their indices in `links`.
     private var routedArcs: [[(destination: NodeID, link: Int)]]
     /// The arcs whose messages are shown at a label and at the receiver, and must not fly across
-    /// the picture. `isShownAtEnds` recognizes such an arc by its being a key of this dictionary.
+    /// the picture. `showsMessagesOnlyAtEnds` recognizes such an arc by its being a key of this dictionary.
     ///
     /// - An arc that step 1 chose for a label becomes a key at once. It stays one even if its label
     ///   finds no room.
@@ -118,7 +118,7 @@ struct LinkPlan: Sendable {
     /// The heap topology is drawn as a tree, although many of its links lead from the leaves back
     /// up. To keep that tree readable, no message flies across it: there, this holds for any two
     /// nodes without a line, even for a repair between nodes that have no link at all.
-    func isShownAtEnds(from source: NodeID, to destination: NodeID) -> Bool {
+    func showsMessagesOnlyAtEnds(from source: NodeID, to destination: NodeID) -> Bool {
         // A message may also come from or go to a *service*, such as the key-value store `lin-kv`.
         // A service is not a node of the cluster, and has an index above those of the nodes.
         let isBetweenNodes = max(source, destination).index < input.neighbors.count

@@ -27,7 +27,7 @@ struct LinkRouter {
     /// The area of the picture.
     let bounds: Rect
     /// True if slanted and curved lines are drawn with braille dots.
-    let hasDots: Bool
+    let usesBraille: Bool
     /// The index of the box that covers a cell, or else `noOwner` or `labelOwner`.
     private(set) var owners: CellMap<Int>
     /// The lines so far.
@@ -46,7 +46,7 @@ struct LinkRouter {
     init(boxes: [Rect], bounds: Rect, hasDots: Bool) {
         self.boxes = boxes
         self.bounds = bounds
-        self.hasDots = hasDots
+        self.usesBraille = hasDots
         owners = CellMap(Self.noOwner, columns: bounds.columns, rows: bounds.rows)
         bundles = CellMap(Self.noBundle, columns: bounds.columns, rows: bounds.rows)
         strokes = CellMap(nil, columns: bounds.columns, rows: bounds.rows)
@@ -86,7 +86,7 @@ struct LinkRouter {
 
     /// Returns a U-turn beside two boxes of which one is right above the other, on the outer side
     /// if possible; nil if both sides are blocked.
-    func turn(from source: Int, to destination: Int) -> LinkRoute? {
+    func uTurn(from source: Int, to destination: Int) -> LinkRoute? {
         let start = boxes[source].middle
         let end = boxes[destination].middle
         let left = boxes[source].column - 1
@@ -176,7 +176,7 @@ struct LinkRouter {
         var firstGrazing: LinkRoute?
         for bulge in signedBulges {
             let route = LinkRoute(
-                from: boxes[source], to: boxes[destination], bulge: bulge, hasDots: hasDots)
+                from: boxes[source], to: boxes[destination], bulge: bulge, hasDots: usesBraille)
             guard let route else { continue }
             let isUnblocked = route.steps.allSatisfy { step in
                 bounds.contains(step.cell) && owners[step.cell] == Self.noOwner

@@ -28,7 +28,7 @@ package struct ClusterGlyphs {
     package var batch: Unicode.Scalar { pick("■", "■", "#") }
     /// A batch that was sent without any values.
     package var emptyBatch: Unicode.Scalar { pick("•", "•", "o") }
-    /// A redundant message in lists and charts. The map itself uses `hollow`.
+    /// A redundant message in lists and charts. The map itself uses `redundantHead`.
     package var redundant: Unicode.Scalar { pick("◦", "·", ".") }
     /// A message that brings a node values which it has missed, as anti-entropy does.
     package var repair: Unicode.Scalar { pick("◆", "♦", "+") }
@@ -44,7 +44,7 @@ package struct ClusterGlyphs {
     package var lost: Unicode.Scalar { pick("✗", "×", "x") }
     /// The head of a redundant message on the map. Without braille, `redundant` would look the
     /// same as `tail`.
-    package var hollow: Unicode.Scalar { pick("◦", "°", "o") }
+    package var redundantHead: Unicode.Scalar { pick("◦", "°", "o") }
     /// The tail of a message, and the thicker part of a long tail.
     package var tail: Unicode.Scalar { pick("·", "·", ".") }
     package var thickTail: Unicode.Scalar { pick("•", "·", ":") }
@@ -69,7 +69,7 @@ package struct ClusterGlyphs {
 
     /// Returns the head of a redundant message with the value in focus.
     package func hollowHead(_ heading: Direction) -> Unicode.Scalar {
-        glyphs == .braille ? Self.hollowHeads[heading.rawValue] : hollow
+        glyphs == .braille ? Self.hollowHeads[heading.rawValue] : redundantHead
     }
 
     /// Returns the largest arrowhead of the set.

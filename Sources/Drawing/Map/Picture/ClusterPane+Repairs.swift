@@ -11,7 +11,7 @@ extension ClusterPane {
     private static let maxRepairs = 3
 
     /// The trails of the repairs that brought the most values, largest first.
-    var repairs: [MessageTrail] {
+    var largestRepairTrails: [MessageTrail] {
         let all = trails.filter { $0.result == .repaired }
         return Array(all.sorted { $0.repairedCount > $1.repairedCount }.prefix(Self.maxRepairs))
     }
@@ -19,7 +19,7 @@ extension ClusterPane {
     /// Returns a sentence about the largest repair whose trail is on the map, in at most `columns`;
     /// nil if there is none, or if the map is about the value that crossed a cut.
     package func repairCaption(within columns: Int) -> StyledText? {
-        guard crossing == nil, let repair = repairs.first else { return nil }
+        guard arrivalAcrossCut == nil, let repair = largestRepairTrails.first else { return nil }
 
         let name = repairName.prefix(1).uppercased() + repairName.dropFirst()
         let source = snapshot.names[repair.source]

@@ -36,7 +36,9 @@ extension ClusterPicture {
         // The plan keeps some messages from flying, such as those that would cross the drawn tree
         // of the heap topology. They are shown only at the two ends of their way, at the sender
         // and the receiver, which is left to `drawMessages`.
-        if plan.isShownAtEnds(from: message.source, to: message.destination) { return false }
+        if plan.showsMessagesOnlyAtEnds(from: message.source, to: message.destination) {
+            return false
+        }
 
         guard let place = place(of: message, isProminent: true) else { return false }
         let shape = makeShape(of: batch, .bracketed, at: place.head, heading: place.heading)
@@ -97,7 +99,7 @@ extension ClusterPicture {
 
     /// Returns the forms that leave a part of the line visible, widest first.
     private func fittingForms(of batch: ShownBatch, on link: LinkPlan.Link) -> [Form] {
-        guard layout.size != .dot else { return [.oneCell] }
+        guard layout.nodeSize != .dot else { return [.oneCell] }
 
         let room = roomForSize(on: link)
         let digitCount = ClusterGlyphs.batchSize(batch.size).utf8.count
@@ -105,7 +107,7 @@ extension ClusterPicture {
         let bracketedWidth = digitCount + 2
         var forms: [Form] = room >= bracketedWidth ? [.bracketed] : []
         // Where nodes show only their numbers (`12` for n12), a bare size would look like a node.
-        if room >= digitCount, !layout.showsNumbers { forms.append(.bare) }
+        if room >= digitCount, !layout.shortensNamesToNumbers { forms.append(.bare) }
         return forms + [.oneCell]
     }
 
@@ -129,7 +131,7 @@ extension ClusterPicture {
 
         // On a vertical or slanted link, the size sticks out sideways, so the link's length sets no
         // limit. But two batches between small nodes are limited to the width of a bare `12`.
-        let hasSmallNodes = layout.size.rows == 1
+        let hasSmallNodes = layout.nodeSize.rows == 1
         let widthOfTwoDigits = 2
         return isSharedByTwoBatches && hasSmallNodes ? widthOfTwoDigits : Int.max
     }

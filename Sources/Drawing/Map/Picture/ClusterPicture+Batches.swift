@@ -95,7 +95,7 @@ extension ClusterPicture {
         let isGrey = batch.style == Self.greyBatchStyle
         write(label, style: isGrey ? .useful : batch.style)
         // Claim the label, so that later messages leave it alone.
-        messageAt.fill(label.area, with: Int32(batch.index))
+        messageIndexAt.fill(label.area, with: Int32(batch.index))
     }
 
 }

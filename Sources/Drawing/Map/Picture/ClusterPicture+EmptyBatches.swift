@@ -9,7 +9,7 @@ import Engine
 extension ClusterPicture {
     /// Returns true for an empty batch that the user has not selected.
     func isUnselectedEmptyBatch(_ message: InFlightMessage) -> Bool {
-        sendsBatches && message.content.isEmptyBatch && message.number != pane.selectedMessage
+        sendsBatches && message.content.isEmptyBatch && message.number != pane.selectedMessageNumber
     }
 
     /// Draws a dot for the leading empty batch on each arc that carries nothing else.

@@ -122,8 +122,9 @@ extension ClusterPicture {
             return NodeSet(isolatedNodes)
         }
 
-        // With `showsOneMesh`, the map has the links of just one node.
-        let drawsAllLinks = snapshot.showsLinks && !snapshot.showsOneMesh && !plan.omitsLinks
+        // With `showsLinksOfOneNodeOnly`, the map has the links of just one node.
+        let drawsAllLinks =
+            snapshot.showsLinks && !snapshot.showsLinksOfOneNodeOnly && !plan.omitsLinks
         if drawsAllLinks { return NodeSet() }
 
         // Among sides of equal size, the one with the lowest number counts as the largest.
@@ -155,9 +156,9 @@ extension ClusterPicture {
         // stippled if it is only presumed to have the value: no client has read it there yet.
         let fill =
             if let colorIndex = appearance.colorIndex {
-                ArrivalMap.cell(colorIndex: colorIndex, scale)
+                ArrivalMap.cell(colorIndex: colorIndex, arrivalDisplay)
             } else {
-                Cell(glyph: appearance.isPresumed ? "░" : "█", style: appearance.lineStyle)
+                Cell(glyph: appearance.isPresumed ? "░" : "█", style: appearance.glyphStyle)
             }
         canvas.fill(layout.area(of: index), with: appearance.isFilled ? fill : .blank)
 
@@ -169,7 +170,7 @@ extension ClusterPicture {
             canvas[middle].glyph = glyphs.fullNode
         } else if let sign = appearance.sign {
             canvas[middle].glyph = sign
-            if !appearance.isFilled { canvas[middle].style = appearance.lineStyle }
+            if !appearance.isFilled { canvas[middle].style = appearance.glyphStyle }
         } else if !appearance.isFilled {
             canvas[middle] = Cell(glyph: "·", style: .frame)
         }

@@ -18,7 +18,7 @@ extension ClusterPicture {
     mutating func drawLabels() {
         for label in plan.labels {
             let isTravelled = label.destinations.contains {
-                self.isTravelled(from: label.source, to: $0)
+                self.isOnFollowedTree(from: label.source, to: $0)
             }
             let isSelected =
                 label.source == pane.selectedNode
@@ -37,13 +37,15 @@ extension ClusterPicture {
     /// plan shows only at its ends, such as a label. No line shows that arrival.
     private mutating func markArrivalsOfFollowedValue() {
         // Entry i of `sources` is the node from which node i got the value.
-        for (index, source) in (pane.followed?.sources ?? []).enumerated() {
+        for (index, source) in (pane.followedValue?.sources ?? []).enumerated() {
             let receiver = NodeID(index)
-            guard let source, plan.isShownAtEnds(from: source, to: receiver) else { continue }
+            guard let source, plan.showsMessagesOnlyAtEnds(from: source, to: receiver) else {
+                continue
+            }
 
             // A node's port is a cell next to it for such arrows. The arrow points from there at
             // the node, wherever the source is.
-            guard let port = port(of: receiver) else { continue }
+            guard let port = entryPort(of: receiver) else { continue }
             canvas[port.cell] = Cell(glyph: glyphs.arrows[port.heading.rawValue], style: .tree)
         }
     }
@@ -79,7 +81,7 @@ extension ClusterPicture {
         }
 
         // A link whose next message the user has ordered to be dropped looks cut too.
-        for case .next(let source, let destination) in pane.drops.map(\.target) {
+        for case .next(let source, let destination) in pane.pendingDrops.map(\.target) {
             guard let label = plan.label(from: source, to: destination) else { continue }
             canvas[label.markCell] = Cell(glyph: glyphs.cut, style: .cut)
         }

@@ -2,7 +2,7 @@ import Engine
 import Text
 
 /// The state of the links in this frame: traffic, the selection, faults, and the path over which
-/// the followed value (`ClusterPane.followed`) has spread.
+/// the followed value (`ClusterPane.followedValue`) has spread.
 ///
 /// The canvas already has the plain lines of the `LinkPlan`, so most of this only restyles them. A
 /// "mutual" link is one line for both directions. A link is "travelled" if the followed value first
@@ -14,7 +14,7 @@ extension ClusterPicture {
 
     /// The glyphs of a line that stands out. Without braille, most heavy lines (`┃`) would become
     /// blocks, so double lines (`║`) stand in for them.
-    var strongLines: [Unicode.Scalar] {
+    var emphasizedLineGlyphs: [Unicode.Scalar] {
         pane.glyphs == .braille ? LineWeight.heavy : LineWeight.double
     }
 
@@ -22,9 +22,9 @@ extension ClusterPicture {
     /// that several links share.
     mutating func drawLinks() {
         for (index, link) in plan.links.enumerated() {
-            if traffic[index] >= Self.heavyTraffic {
-                restyle(link, .link, weight: strongLines)
-            } else if traffic[index] > 1 {
+            if messageCountsByLink[index] >= Self.heavyTraffic {
+                restyle(link, .link, weight: emphasizedLineGlyphs)
+            } else if messageCountsByLink[index] > 1 {
                 restyle(link, .label)  // brighter than a link at rest
             }
         }
@@ -35,7 +35,7 @@ extension ClusterPicture {
         // - The protocol lets each node choose its own peers, outside the planned links. This case
         //   is skipped if nodes are drawn in groups, such as data centres. The plan then knows only
         //   the groups, and cannot route a line to a node.
-        let hasChosenPeers = pane.chosenLinks != nil
+        let hasChosenPeers = pane.peersOfSelectedNode != nil
         if plan.omitsLinks || (hasChosenPeers && !layout.isGrouped) { drawOmittedLinks() }
 
         for link in plan.links where isSelected(link) {
@@ -46,7 +46,9 @@ extension ClusterPicture {
         // If the nodes of a protocol file choose their peers, a link to a node that is down takes
         // the colour of a cut, without its gaps. For the line, only `destination` is tested, even
         // if the link is mutual. Each arrowhead tests the node at which it points.
-        for link in plan.links where snapshot.isStalePeer(link.destination) { restyle(link, .cut) }
+        for link in plan.links where snapshot.isCrashedPeer(link.destination) {
+            restyle(link, .cut)
+        }
         for link in plan.links where isCut(link, by: snapshot.blockedLinks) { drawCut(link) }
         for link in plan.links { drawArrowheads(of: link) }
     }
@@ -60,18 +62,18 @@ extension ClusterPicture {
             return false
         }
         let peer = link.source == pane.selectedNode ? link.destination : link.source
-        guard let chosenPeers = pane.chosenLinks else { return true }
+        guard let chosenPeers = pane.peersOfSelectedNode else { return true }
         return chosenPeers.contains(peer)
     }
 
     /// True if the followed value first reached `destination` from `source`.
-    func isTravelled(from source: NodeID, to destination: NodeID) -> Bool {
-        pane.followed?.sources[destination.index] == source
+    func isOnFollowedTree(from source: NodeID, to destination: NodeID) -> Bool {
+        pane.followedValue?.sources[destination.index] == source
     }
 
     private func isTravelled(_ link: LinkPlan.Link) -> Bool {
-        isTravelled(from: link.source, to: link.destination)
-            || (link.isMutual && isTravelled(from: link.destination, to: link.source))
+        isOnFollowedTree(from: link.source, to: link.destination)
+            || (link.isMutual && isOnFollowedTree(from: link.destination, to: link.source))
     }
 
     private func isCut(_ link: LinkPlan.Link, by cut: BlockedLinks) -> Bool {
@@ -154,7 +156,7 @@ extension ClusterPicture {
     }
 
     /// Returns the style of a line or an arrowhead that is drawn over the plan.
-    func highlight(of link: LinkPlan.Link, isTravelled: Bool) -> Style {
+    func highlightStyle(of link: LinkPlan.Link, isTravelled: Bool) -> Style {
         if isTravelled { return .tree }
         return isSelected(link) ? .title : .label
     }
@@ -172,7 +174,7 @@ extension ClusterPicture {
     private mutating func drawArrowhead(of link: LinkPlan.Link, isForward: Bool) {
         let source = isForward ? link.source : link.destination
         let destination = isForward ? link.destination : link.source
-        let isArcTravelled = isTravelled(from: source, to: destination)
+        let isArcTravelled = isOnFollowedTree(from: source, to: destination)
         guard plan.hasAllArrowheads || isArcTravelled else { return }
 
         let steps = link.route.steps
@@ -184,14 +186,14 @@ extension ClusterPicture {
         // itself. If neither is travelled, the cell gets a double arrow.
         let sharesCell = steps.count == 1 && link.isMutual
         if sharesCell && !isArcTravelled {
-            if isTravelled(from: destination, to: source) { return }
+            if isOnFollowedTree(from: destination, to: source) { return }
             head.glyph = end.forward.isHorizontal ? "↔" : "↕"
         }
 
         let looksCut =
             (isCut(link, by: snapshot.blockedLinks) && !isAtWall(link))
-            || snapshot.isStalePeer(destination)
-        let style = looksCut ? .cut : highlight(of: link, isTravelled: isArcTravelled)
+            || snapshot.isCrashedPeer(destination)
+        let style = looksCut ? .cut : highlightStyle(of: link, isTravelled: isArcTravelled)
         canvas[head.cell] = Cell(glyph: head.glyph, style: style)
     }
 
@@ -228,7 +230,7 @@ extension ClusterPicture {
         }
 
         // If the user has ordered the next message on a link to be dropped, mark the receiving end.
-        for case .next(let source, let destination) in pane.drops.map(\.target) {
+        for case .next(let source, let destination) in pane.pendingDrops.map(\.target) {
             guard let index = plan.link(from: source, to: destination) else { continue }
             let link = plan.links[index]
             let end = link.source == source ? link.route.steps.last : link.route.steps.first

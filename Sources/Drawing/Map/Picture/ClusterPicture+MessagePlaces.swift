@@ -54,7 +54,7 @@ extension ClusterPicture {
         }
 
         // If the link is shown as a label, such as `→n6`, the message stays at that label.
-        if plan.isShownAtEnds(from: source, to: destination) {
+        if plan.showsMessagesOnlyAtEnds(from: source, to: destination) {
             let label = plan.label(from: source, to: destination)
             return label.map { MessagePlace(head: $0.markCell, heading: .right) }
         }
@@ -86,7 +86,7 @@ extension ClusterPicture {
 
         // A link is crowded if it has more than two messages, and more than one for every three
         // cells, which is what a head with its two cells of tail takes.
-        let isCrowded = traffic[index] > max(2, steps.count / 3)
+        let isCrowded = messageCountsByLink[index] > max(2, steps.count / 3)
         if mayBeThinned && isCrowded {
             // Move from an even step to the next odd one or, at the end of the line, the previous.
             // A line of one cell has no odd step.

@@ -30,8 +30,8 @@ extension ClusterPicture {
     var focusValue: ValueID? { pane.focus?.value }
 
     /// Returns the rank of a message.
-    func classify(_ message: InFlightMessage) -> Rank {
-        if message.number == pane.selectedMessage { return .selected }
+    func importanceRank(_ message: InFlightMessage) -> Rank {
+        if message.number == pane.selectedMessageNumber { return .selected }
         if message.fate == .lost { return .lost }
         if message.role == .repair { return .repair }
         // `.dissemination` is the ordinary forwarding of values. Anti-entropy carries all values,
@@ -60,8 +60,8 @@ extension ClusterPicture {
         case .redundant where message.content.isControl: Cell(glyph: glyphs.control, style: .label)
         case .redundant where isAntiEntropy(message.content.kind):
             Cell(glyph: glyphs.repair, style: .redundant)
-        case .redundant: Cell(glyph: glyphs.hollow, style: .redundant)
-        case .lost: Cell(glyph: glyphs.hollow, style: .faint)
+        case .redundant: Cell(glyph: glyphs.redundantHead, style: .redundant)
+        case .lost: Cell(glyph: glyphs.redundantHead, style: .faint)
         }
     }
 

@@ -21,13 +21,15 @@ extension ClusterPicture {
         var messages = snapshot.messages
         if snapshot.scenario.network.hasBandwidthLimit {
             // A message that still waits for its sender's bandwidth is not on its link yet.
-            messages.removeAll { $0.departure > snapshot.now && $0.number != pane.selectedMessage }
+            messages.removeAll {
+                $0.departsAt > snapshot.now && $0.number != pane.selectedMessageNumber
+            }
         }
         // If the nodes choose their peers and the links are too dense, the map draws only the links
-        // of the selected node (its "mesh"). `messagesBesideMesh` picks the messages to show
+        // of the selected node (its "mesh"). `messagesShownWithMesh` picks the messages to show
         // together with that mesh: chiefly those from and to the node. That picture has no calls to
         // services.
-        if snapshot.showsOneMesh { return pane.messagesBesideMesh(messages) }
+        if snapshot.showsLinksOfOneNodeOnly { return pane.messagesShownWithMesh(messages) }
 
         let calls = snapshot.serviceMessages.filter { $0.arrivesAt >= snapshot.now }
         return calls.isEmpty ? messages : messages + calls
@@ -37,7 +39,7 @@ extension ClusterPicture {
     mutating func drawMessages() {
         guard !messages.isEmpty else { return }
         let duplicated = duplicatedNumbers
-        let ranks = messages.map(classify)
+        let ranks = messages.map(importanceRank)
         // Empty batches wait for step 3, except for one that the user has selected.
         let nonempty = ranks.indices.filter { !isUnselectedEmptyBatch(messages[$0]) }
         let mostImportantFirst = Rank.allCases.flatMap { rank in
@@ -55,10 +57,10 @@ extension ClusterPicture {
 
             // If the link is shown as a label, such as `→n6`, the message lights up that label.
             // Unless the message is quiet, its head also appears on a free side of the receiver.
-            // `lightLabel` chooses that side, so it needs a head for each of the four directions.
-            if plan.isShownAtEnds(from: message.source, to: message.destination) {
+            // `drawMessageOnLabel` chooses that side, so it needs a head for each of the four directions.
+            if plan.showsMessagesOnlyAtEnds(from: message.source, to: message.destination) {
                 let heads = Direction.all.map { headCell(of: message, rank, heading: $0) }
-                lightLabel(for: index, heads: heads, isQuiet: isQuiet)
+                drawMessageOnLabel(for: index, heads: heads, isQuiet: isQuiet)
                 continue
             }
 
@@ -97,7 +99,7 @@ extension ClusterPicture {
     func message(near cell: Point) -> InFlightMessage? {
         let candidates = [cell] + Direction.all.map(cell.moved)
         guard let found = candidates.first(where: hasMessage) else { return nil }
-        return messages[Int(messageAt[found])]
+        return messages[Int(messageIndexAt[found])]
     }
 
     /// Returns true if `cell` is in the picture, and holds no message, node, label, or heavy line
@@ -129,7 +131,7 @@ extension ClusterPicture {
     /// Draws `look`, and records that `cell` belongs to `messages[index]`.
     mutating func put(_ look: Cell, at cell: Point, for index: Int) {
         canvas[cell] = look
-        messageAt[cell] = Int32(index)
+        messageIndexAt[cell] = Int32(index)
     }
 
     // MARK: Duplicates
@@ -150,7 +152,7 @@ extension ClusterPicture {
     /// Marks lost messages a quarter of the way from their sender. These include trails, which are
     /// messages that were too quick to be seen in flight.
     mutating func drawLosses() {
-        let recent = pane.losses.map { ($0.source, $0.destination) }
+        let recent = pane.lostMessages.map { ($0.source, $0.destination) }
         let trails = pane.trails.filter { $0.result == .lost }.map { ($0.source, $0.destination) }
         for (source, destination) in recent + trails where source != destination {
             guard let place = place(from: source, to: destination, at: 0.25) else { continue }

@@ -17,7 +17,7 @@ import Engine
 extension ClusterPicture {
     /// Shows `messages[index]` on its label, if it has one, and at its receiver. A *quiet* message
     /// is an unimportant one, which at most colours its label.
-    mutating func lightLabel(for index: Int, heads: [Cell], isQuiet: Bool) {
+    mutating func drawMessageOnLabel(for index: Int, heads: [Cell], isQuiet: Bool) {
         let message = messages[index]
         guard message.fate != .cut else { return }
 
@@ -45,15 +45,15 @@ extension ClusterPicture {
         }
 
         // Record that the label's cells now show this message, so that later ones leave them alone.
-        messageAt.fill(label.area, with: Int32(index))
+        messageIndexAt.fill(label.area, with: Int32(index))
     }
 
     /// Draws the head of `messages[index]` at its receiver's port, if the message brings something
     /// new or is selected.
     private mutating func markPort(for index: Int, heads: [Cell]) {
         let message = messages[index]
-        guard message.role != .redundant || message.number == pane.selectedMessage,
-            let port = port(of: message.destination), isVacant(port.cell)
+        guard message.role != .redundant || message.number == pane.selectedMessageNumber,
+            let port = entryPort(of: message.destination), isVacant(port.cell)
         else { return }
         put(legibleHead(among: heads, heading: port.heading), at: port.cell, for: index)
     }

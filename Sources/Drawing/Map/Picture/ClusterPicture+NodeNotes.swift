@@ -12,7 +12,7 @@ import Text
 /// Here, n10 has queued three values for its next batch. The note of n11 tells when it got the
 /// value in focus, the value whose spread the picture shows: after about three units of time, whose
 /// length the legend gives. Nodes that are too small for more than their number
-/// (`layout.showsNumbers`) get neither note.
+/// (`layout.shortensNamesToNumbers`) get neither note.
 extension ClusterPicture {
     /// Draws the length of the node's queue or, failing that, its arrival time. The time needs a
     /// note only if the terminal has too few colours to show it by the colour of the tile.
@@ -24,25 +24,25 @@ extension ClusterPicture {
     /// Draws the number of values that are queued for the node's next batch, such as `(3)`. Returns
     /// false if it draws nothing, as in a picture with many messages or very small nodes.
     private mutating func drawQueueLength(at index: Int) -> Bool {
-        guard !isBusy, !layout.showsNumbers, index < snapshot.waitingCounts.count,
-            snapshot.waitingCounts[index] > 0
+        guard !isBusy, !layout.shortensNamesToNumbers, index < snapshot.queuedValueCounts.count,
+            snapshot.queuedValueCounts[index] > 0
         else { return false }
-        return annotate(index, with: "(\(snapshot.waitingCounts[index]))", style: .label)
+        return annotate(index, with: "(\(snapshot.queuedValueCounts[index]))", style: .label)
     }
 
     /// Draws the arrival time, such as `+3`, outside the tile, where it cannot be taken for a name
     /// or a value.
     private mutating func drawArrival(at index: Int) {
         // A repair, a message that brings missed values, may have found no room for its line. Its
-        // sender and receiver (`crossingEnds`) then already have the notes "from" and "to".
-        let hasFromOrToNote = crossingEnds.contains(NodeID(index))
-        guard !layout.showsNumbers, !hasFromOrToNote,
-            let mark = pane.arrivalMap?.mark(at: index)
+        // sender and receiver (`endsOfUnroutedRepair`) then already have the notes "from" and "to".
+        let hasFromOrToNote = endsOfUnroutedRepair.contains(NodeID(index))
+        guard !layout.shortensNamesToNumbers, !hasFromOrToNote,
+            let mark = pane.arrivalMap?.timeNote(at: index)
         else { return }
 
         // The terminal has either no colours, or just enough for "on time" and "late" (held up by a
         // fault). In the second case, `.digitsOnColors`, a late node's colour says it all.
-        if scale == .digitsOnColors, pane.arrivalMap?.isLate(at: index) == true { return }
+        if arrivalDisplay == .digitsOnColors, pane.arrivalMap?.isLate(at: index) == true { return }
         annotate(index, with: mark, style: .faint)
     }
 

@@ -11,7 +11,7 @@ import Text
 /// ```
 ///
 /// The *value in focus* is the value whose spread the picture shows. A node that has it is
-/// *filled*. If the picture also draws that value's path, `pane.followed` has the path. A real node
+/// *filled*. If the picture also draws that value's path, `pane.followedValue` has the path. A real node
 /// is *presumed* to have a value if the observed messages suggest so, but none of its replies to
 /// clients has shown it yet.
 ///
@@ -20,7 +20,7 @@ import Text
 /// ```
 /// fillStyle   a tile in colour, with its text; a dot that shows an arrival time
 /// textStyle   the text in any other tile
-/// lineStyle   glyphs on the map's plain background, such as other dots, or a sign beside a tile
+/// glyphStyle   glyphs on the map's plain background, such as other dots, or a sign beside a tile
 /// ```
 extension ClusterPicture {
     mutating func drawNodes() {
@@ -31,7 +31,7 @@ extension ClusterPicture {
         let values = pane.tileValues(in: layout)
         for index in layout.positions.indices {
             let appearance = NodeAppearance(of: NodeID(index), in: self)
-            if layout.size == .dot {
+            if layout.nodeSize == .dot {
                 drawDot(of: index, appearance)
             } else {
                 drawTile(of: index, values: values?.texts[index], appearance)
@@ -46,7 +46,7 @@ extension ClusterPicture {
         let filledGlyph = appearance.digit ?? glyphs.fullNode
         let sign = appearance.sign ?? (appearance.isFilled ? filledGlyph : glyphs.emptyNode)
         let hasArrivalColor = appearance.isFilled && appearance.colorIndex != nil
-        let style = hasArrivalColor ? appearance.fillStyle : appearance.lineStyle
+        let style = hasArrivalColor ? appearance.fillStyle : appearance.glyphStyle
         canvas[layout.positions[index]] = Cell(
             glyph: sign, style: index == pane.selectedNode?.index ? .selected : style)
     }
@@ -80,7 +80,7 @@ extension ClusterPicture {
                 cell = signCell(outside: area)
             }
             canvas[cell] = Cell(
-                glyph: sign, style: area.contains(cell) ? style : appearance.lineStyle)
+                glyph: sign, style: area.contains(cell) ? style : appearance.glyphStyle)
         }
 
         if let hop = hop(of: index) {
@@ -107,7 +107,7 @@ extension ClusterPicture {
         if appearance.isPresumed {
             let showsArrivalTime = appearance.colorIndex != nil
             return Cell(
-                glyph: "░", style: showsArrivalTime ? appearance.fillStyle : appearance.lineStyle)
+                glyph: "░", style: showsArrivalTime ? appearance.fillStyle : appearance.glyphStyle)
         }
 
         // 2. A node that certainly has the value is solid colour.
@@ -115,8 +115,8 @@ extension ClusterPicture {
 
         // 3. Any other node is grey. Where a solid grey cannot be used, as on a terminal with few
         // colours, a dim stipple stands in for it, or else the tile stays blank.
-        if appearance.hasGreyGround { return Cell(glyph: " ", style: .tile) }
-        let isWiderThanName = layout.size.columns > 3  // such as `n12`
+        if appearance.hasGreyBackground { return Cell(glyph: " ", style: .tile) }
+        let isWiderThanName = layout.nodeSize.columns > 3  // such as `n12`
         let hasStipple = pane.glyphs != .ascii && isWiderThanName
         return hasStipple ? Cell(glyph: "░", style: .frame) : .blank
     }
@@ -151,11 +151,11 @@ extension ClusterPicture {
     /// digits would look like part of the name. The result is nil in three cases:
     ///
     /// - The terminal has no superscripts. Only the glyph set `.braille` has them.
-    /// - The picture is so crowded that `n12` is shortened to `12` (`showsNumbers`).
+    /// - The picture is so crowded that `n12` is shortened to `12` (`shortensNamesToNumbers`).
     /// - No value is followed, or the node has no hop on its path.
     private func hop(of index: Int) -> Unicode.Scalar? {
-        guard pane.glyphs == .braille, !layout.showsNumbers else { return nil }
-        guard let hop = pane.followed?.hops[index] else { return nil }
+        guard pane.glyphs == .braille, !layout.shortensNamesToNumbers else { return nil }
+        guard let hop = pane.followedValue?.hops[index] else { return nil }
         // After the ten digits comes `⁺`, for any higher hop.
         return GlyphSet.raisedDigits[min(hop, 10)]
     }

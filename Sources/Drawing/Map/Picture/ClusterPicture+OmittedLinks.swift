@@ -3,7 +3,7 @@ import Text
 
 /// The links for which the `LinkPlan` has no line, as in a dense graph, where lines for all links
 /// would merge. The picture still draws those that matter now: the links of the selected node, and
-/// those over which the followed value (`ClusterPane.followed`) has spread. A note in a corner says
+/// those over which the followed value (`ClusterPane.followedValue`) has spread. A note in a corner says
 /// that links are hidden. An arc is one direction of a link.
 extension ClusterPicture {
     /// The largest number of links outside the plan for which curves around the nodes are sought.
@@ -22,11 +22,11 @@ extension ClusterPicture {
             if hasLine { continue }
             // Some arcs are deliberately kept from crossing the picture. In place of a line, they
             // can have a label such as `→n6` at the sender, and an arrowhead at the receiver.
-            if plan.isShownAtEnds(from: source, to: destination) { continue }
+            if plan.showsMessagesOnlyAtEnds(from: source, to: destination) { continue }
 
             let route =
                 plan.router.curve(from: source.index, to: destination.index, bulges: bulges)
-                ?? plan.direct(from: source.index, to: destination.index)
+                ?? plan.directRoute(from: source.index, to: destination.index)
             guard let route else { continue }
             drawOmitted(
                 .init(source: source, destination: destination, isMutual: false, route: route))
@@ -38,16 +38,16 @@ extension ClusterPicture {
     private var arcsOfInterest: [(source: NodeID, destination: NodeID)] {
         var arcs: [(source: NodeID, destination: NodeID)] = []
         if let node = pane.selectedNode, node.index < snapshot.neighbors.count {
-            // In some protocols, a node chooses its own peers. `chosenLinks` has those of the
+            // In some protocols, a node chooses its own peers. `peersOfSelectedNode` has those of the
             // selected node, and is nil in other protocols.
-            let peers = pane.chosenLinks ?? linkTargets(of: node)
+            let peers = pane.peersOfSelectedNode ?? linkTargets(of: node)
             arcs = peers.map { (node, $0) }
         }
 
         // The followed value needs extra lines only if the plan lacks some. Either the plan gave up
-        // on them, or it was given only the links of the selected node (`showsOneMesh`).
-        let lacksLines = plan.omitsLinks || snapshot.showsOneMesh
-        guard lacksLines, let followed = pane.followed else { return arcs }
+        // on them, or it was given only the links of the selected node (`showsLinksOfOneNodeOnly`).
+        let lacksLines = plan.omitsLinks || snapshot.showsLinksOfOneNodeOnly
+        guard lacksLines, let followed = pane.followedValue else { return arcs }
 
         // Entry i of `sources` is the node from which node i got the value, perhaps over no link.
         for (index, source) in followed.sources.enumerated() {
@@ -65,8 +65,8 @@ extension ClusterPicture {
     /// Draws a one-way link that has no line in the plan. It passes behind the plan's lines, and
     /// behind whatever covers a cell (`isCovered`), such as a node or a label.
     private mutating func drawOmitted(_ link: LinkPlan.Link) {
-        let style = highlight(
-            of: link, isTravelled: isTravelled(from: link.source, to: link.destination))
+        let style = highlightStyle(
+            of: link, isTravelled: isOnFollowedTree(from: link.source, to: link.destination))
         for step in link.route.steps
         where plan.router.strokes[step.cell] == nil && !isCovered(step.cell) {
             var stroke = step.stroke

@@ -7,7 +7,7 @@ extension ClusterPicture {
     typealias Port = (cell: Point, heading: Direction)
 
     /// Returns the port at which links without a line arrive at a node; nil if there is none.
-    func port(of node: NodeID) -> Port? {
+    func entryPort(of node: NodeID) -> Port? {
         let box = layout.area(of: node.index)
         let left: Port = (Point(column: box.column - 1, row: box.middle.row), .right)
         let right: Port = (Point(column: box.endColumn, row: box.middle.row), .left)

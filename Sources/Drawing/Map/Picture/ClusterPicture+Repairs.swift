@@ -9,7 +9,7 @@ import Text
 ///
 /// - `pane.crossing`: the message that brought the value in focus (the value that the picture is
 ///   about) to the other side of a partition after it healed. The style is named after it.
-/// - `pane.repairs`: up to three repairs that were too quick to be seen in flight, and so left only
+/// - `pane.largestRepairTrails`: up to three repairs that were too quick to be seen in flight, and so left only
 ///   a *trail*. The pane has already picked those that brought the most values.
 ///
 /// ```
@@ -20,7 +20,7 @@ import Text
 /// The first heavy line that finds no route is replaced by the words "from" and "to" at its nodes.
 /// If nodes are drawn in the frames of groups, such as data centres, there are no routes at all.
 ///
-/// A separate list, `pane.repairPaths`, gets dotted lines. It has the repairs that are bringing the
+/// A separate list, `pane.dottedRepairPaths`, gets dotted lines. It has the repairs that are bringing the
 /// value in focus to a node, or have just done so.
 extension ClusterPicture {
     private struct RouteKey: Equatable {
@@ -40,7 +40,7 @@ extension ClusterPicture {
 
     /// Marks the nodes that a repair has reached, and draws the message that crossed the cut.
     mutating func drawRepairs() {
-        let hasRoomForMarks = layout.size != .dot && !layout.isGrouped
+        let hasRoomForMarks = layout.nodeSize != .dot && !layout.isGrouped
         if hasRoomForMarks { markRepairedNodes() }
         // There are no heavy lines while the nodes glide to a new layout.
         if !plan.input.isMoving { drawHeavyLines() }
@@ -54,9 +54,9 @@ extension ClusterPicture {
         else {
             return
         }
-        for node in repaired where node != pane.crossing?.node && holders.contains(node) {
+        for node in repaired where node != pane.arrivalAcrossCut?.node && holders.contains(node) {
             // A *port* is the cell beside a node at which messages without a line arrive.
-            guard let port = port(of: node) else { continue }
+            guard let port = entryPort(of: node) else { continue }
             canvas[port.cell] = Cell(glyph: glyphs.repair, style: .repair)
         }
     }
@@ -73,14 +73,14 @@ extension ClusterPicture {
     /// The arcs to show by a heavy line or by "from" and "to": the crossing, and then the trails.
     private var heavyArcs: [HeavyArc] {
         var arcs: [HeavyArc] = []
-        if let crossing = pane.crossing, let source = crossing.source {
-            let name = crossing.isByAntiEntropy ? pane.repairName : nil
+        if let crossing = pane.arrivalAcrossCut, let source = crossing.source {
+            let name = crossing.isByRepair ? pane.repairName : nil
             arcs.append(HeavyArc(arc: LinkPlan.Arc(from: source, to: crossing.node), name: name))
         }
         // Among groups, only the crossing is shown. It will find no route, and so gets the words.
         guard !layout.isGrouped else { return arcs }
 
-        for trail in pane.repairs {
+        for trail in pane.largestRepairTrails {
             let arc = LinkPlan.Arc(from: trail.source, to: trail.destination)
             if !arcs.contains(where: { $0.arc == arc }) {
                 arcs.append(HeavyArc(arc: arc, name: pane.repairName))
@@ -104,12 +104,12 @@ extension ClusterPicture {
             } else if let route = freeRoute(from: source, to: destination) {
                 drawHeavy(route)
                 lines[arc] = route
-            } else if crossingEnds.isEmpty {
+            } else if endsOfUnroutedRepair.isEmpty {
                 // Only one arc gets these words. With several pairs of them, nobody could tell
-                // which belong together. The picture's `crossingEnds` records the two nodes of that
+                // which belong together. The picture's `endsOfUnroutedRepair` records the two nodes of that
                 // arc, whether it is the crossing or a trail. `drawNodes` later gives those nodes a
                 // colour of their own.
-                crossingEnds = NodeSet([source, destination])
+                endsOfUnroutedRepair = NodeSet([source, destination])
                 annotate(source.index, with: "from", style: .crossing)
                 annotate(destination.index, with: "to", style: .crossing)
             }
@@ -118,7 +118,7 @@ extension ClusterPicture {
         // The words come last, so that no line runs through them.
         for heavy in arcs {
             guard let name = heavy.name, let route = lines[heavy.arc] else { continue }
-            drawName([name], along: route, style: .crossing)
+            drawFirstFittingText([name], along: route, style: .crossing)
         }
     }
 
@@ -136,12 +136,12 @@ extension ClusterPicture {
     }
 
     private mutating func drawHeavy(_ route: LinkRoute) {
-        // `weight` is a table of line characters. `strongLines` has the heavy ones (`━`), or double
+        // `weight` is a table of line characters. `emphasizedLineGlyphs` has the heavy ones (`━`), or double
         // ones (`═`) if the terminal lacks those. The wall of a partition is a heavy line too, and
         // only colour tells the two apart. So a terminal without colours always gets double lines.
-        // Such a terminal is known by its `scale`: it shows arrival times as plain `.digits`.
-        let isColorless = scale == .digits
-        let weight = isColorless ? LineWeight.double : strongLines
+        // Such a terminal is known by its `arrivalDisplay`: it shows arrival times as plain `.digits`.
+        let isColorless = arrivalDisplay == .digits
+        let weight = isColorless ? LineWeight.double : emphasizedLineGlyphs
         for step in route.steps {
             var glyph = step.stroke.glyph
             if case .box(let sides) = step.stroke { glyph = weight[Int(sides)] }
@@ -154,7 +154,9 @@ extension ClusterPicture {
     /// Writes the first of `names` that fits beside a line, as near to its middle as possible.
     /// Returns false if none does.
     @discardableResult
-    mutating func drawName(_ names: [String], along route: LinkRoute, style: Style) -> Bool {
+    mutating func drawFirstFittingText(_ names: [String], along route: LinkRoute, style: Style)
+        -> Bool
+    {
         let middleFirst = route.steps.indices.ordered(from: route.steps.count / 2).map {
             route.steps[$0]
         }
@@ -209,9 +211,9 @@ extension ClusterPicture {
 
     /// Draws dotted lines for anti-entropy messages, which do not follow the topology's links.
     mutating func drawDottedRepairPaths() {
-        for (source, destination) in pane.repairPaths {
+        for (source, destination) in pane.dottedRepairPaths {
             // A message that is shown only at its two nodes must not cross the picture.
-            guard !plan.isShownAtEnds(from: source, to: destination),
+            guard !plan.showsMessagesOnlyAtEnds(from: source, to: destination),
                 let line = visiblePath(from: source, to: destination)
             else { continue }
 

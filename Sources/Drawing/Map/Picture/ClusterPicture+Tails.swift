@@ -13,7 +13,7 @@ extension ClusterPicture {
     /// True if the nodes are dots, and each forwards to a chosen subset of its peers (a mesh), as
     /// in GossipSub. Such a cluster often has too many links to draw. Its messages then fly freely
     /// among the dots, where the dot of a tail would look like one more node.
-    private var omitsTails: Bool { layout.size == .dot && snapshot.hasMesh }
+    private var omitsTails: Bool { layout.nodeSize == .dot && snapshot.hasMesh }
 
     /// Draws the tail of a message and, unless it is redundant or one of many, its value's number.
     mutating func drawTail(
@@ -23,7 +23,7 @@ extension ClusterPicture {
         let hasFullTail = rank == .selected || rank == .featured
         let deservesNumber = hasFullTail || (rank == .useful && !isBusy)
         // Where nodes show only their numbers (`12` for n12), a value would look like a node.
-        let layoutAllowsNumber = !layout.showsNumbers && layout.size != .dot
+        let layoutAllowsNumber = !layout.shortensNamesToNumbers && layout.nodeSize != .dot
         if deservesNumber, layoutAllowsNumber, let value = singleValue(of: messages[index]) {
             // The number comes with a tail of its own.
             if drawNumber(value, of: index, at: place, style: style) { return }
@@ -84,11 +84,11 @@ extension ClusterPicture {
     /// from the name in it.
     private func mayNumberTouchNode(_ value: ValueID, isAlongLine: Bool) -> Bool {
         // A name such as `n12` fills a narrow box up to its edge.
-        let isBoxNarrow = layout.size.columns <= 3
+        let isBoxNarrow = layout.nodeSize.columns <= 3
         if isBoxNarrow { return false }
 
         // A wide box of several rows is clearly a thing of its own.
-        if layout.size.rows > 1 { return true }
+        if layout.nodeSize.rows > 1 { return true }
 
         // A box of one row needs colour to set it apart, and the nodes that have the value in focus
         // are filled with colour.

@@ -12,7 +12,7 @@ import Text
 /// *Gossip* is any message of anti-entropy, whether or not it brings something new. Its trail has a
 /// style of its own, `gossipTrailStyle`.
 ///
-/// A *repair* is a message that brought values which its receiver had missed. `pane.repairs` lists
+/// A *repair* is a message that brought values which its receiver had missed. `pane.largestRepairTrails` lists
 /// the largest few. `drawRepairs` gives those heavy lines, so they are left out here.
 ///
 /// A *cut* is a set of blocked links, and the *wall* is the line that is drawn between its sides.
@@ -24,8 +24,8 @@ extension ClusterPicture {
     /// The largest number of lines outside the links. Further trails mark only their receivers.
     private var maxExtraLines: Int {
         // Extra lines would distract from a heavy line. The largest repairs get one, and so does
-        // the `crossing`: the message that brought a value across a cut after it had healed.
-        let showsHeavyLine = pane.crossing != nil || !pane.repairs.isEmpty
+        // the `arrivalAcrossCut`: the message that brought a value across a cut after it had healed.
+        let showsHeavyLine = pane.arrivalAcrossCut != nil || !pane.largestRepairTrails.isEmpty
         if showsHeavyLine { return 0 }
 
         // Among the links, more than a few would be a tangle. A picture without links has room for
@@ -62,7 +62,7 @@ extension ClusterPicture {
 
         for trail in shownTrails {
             let isGossip = isAntiEntropy(trail.kind)
-            let isStopped = trail.result == .stopped
+            let isStopped = trail.result == .blockedByCut
             let link = plan.link(from: trail.source, to: trail.destination)
 
             // 1. The label.
@@ -85,10 +85,10 @@ extension ClusterPicture {
                 if let route = extraRoute(of: trail, isBesideLink: link != nil) {
                     let drawn = drawExtraLine(trail, along: route)
                     if isStopped { stops.append(drawn.lastStep.cell) }
-                    // `drawName` writes the first of these texts that fits beside the line. Once
+                    // `drawFirstFittingText` writes the first of these texts that fits beside the line. Once
                     // one trail has such a text, the others get none.
                     if isStopped, isGossip, !hasNamedStop {
-                        hasNamedStop = drawName(
+                        hasNamedStop = drawFirstFittingText(
                             ["gossip stopped", "stopped"], along: drawn, style: .repair)
                     }
                     continue
@@ -107,15 +107,15 @@ extension ClusterPicture {
     /// - A stopped trail may still get its line.
     /// - Any other trail goes on to form 4, `markReceiver`.
     private func mayCrossPicture(_ trail: MessageTrail) -> Bool {
-        trail.result == .stopped || !plan.input.isHeap
+        trail.result == .blockedByCut || !plan.input.isHeap
     }
 
     /// The trails that get a thin line, most important first.
     private var shownTrails: [MessageTrail] {
         // If the nodes choose their peers and the links are too dense, the map draws only those of
         // the selected node (its "mesh"). It then shows only the trails from and to that node.
-        let onlyNode = snapshot.showsOneMesh ? pane.selectedNode : nil
-        let heavyTrails = pane.repairs
+        let onlyNode = snapshot.showsLinksOfOneNodeOnly ? pane.selectedNode : nil
+        let heavyTrails = pane.largestRepairTrails
         return pane.trails.filter { trail in
             if let onlyNode, trail.source != onlyNode, trail.destination != onlyNode {
                 return false
@@ -128,7 +128,7 @@ extension ClusterPicture {
     private func style(of trail: MessageTrail) -> Style {
         if isAntiEntropy(trail.kind) { return pane.gossipTrailStyle }
         guard trail.result != .redundant else { return .label }
-        return trail.hasFocus ? .focus : .useful
+        return trail.carriesFocusedValue ? .focus : .useful
     }
 
     /// Returns a line for a trail that does not follow a link; nil if no line passes the nodes.
@@ -139,7 +139,7 @@ extension ClusterPicture {
 
         // The line to a service is straight, whatever it passes.
         let involvesService = max(source, destination) >= layout.positions.count
-        if involvesService { return plan.direct(from: source, to: destination) }
+        if involvesService { return plan.directRoute(from: source, to: destination) }
 
         // Beside a link, the straight line (a bulge of 0) is the last resort.
         let bulges = isBesideLink ? Self.bulgesBesideLink + [0] : LinkPlan.bulges
@@ -149,7 +149,7 @@ extension ClusterPicture {
     /// Returns the index of a node or a service among the boxes of the plan; nil if it has none.
     private func boxIndex(of node: NodeID) -> Int? {
         if node.index < layout.positions.count { return node.index }
-        let service = snapshot.services.prefix(layout.services.count).firstIndex {
+        let service = snapshot.services.prefix(layout.serviceAreas.count).firstIndex {
             $0.service == node
         }
         return service.map { layout.positions.count + $0 }
@@ -159,7 +159,7 @@ extension ClusterPicture {
     private mutating func drawDashed(_ trail: MessageTrail, along route: LinkRoute) -> LinkRoute {
         // The link may have an arrowhead of its own at the receiver. Behind a stopped trail, a
         // bright arrowhead would suggest that the message had arrived. So dim that cell.
-        if trail.result == .stopped { canvas[route.lastStep.cell].style = .link }
+        if trail.result == .blockedByCut { canvas[route.lastStep.cell].style = .link }
 
         let travelled = travelledPart(of: route, by: trail)
         let style = style(of: trail)
@@ -170,7 +170,7 @@ extension ClusterPicture {
             let dash = glyphs.dash(for: stroke, isStrong: isStrong)
             canvas[step.cell] = Cell(glyph: dash ?? stroke.glyph, style: style)
         }
-        if trail.result != .stopped { drawArrowhead(at: travelled.lastStep, style: style) }
+        if trail.result != .blockedByCut { drawArrowhead(at: travelled.lastStep, style: style) }
         return travelled
     }
 
@@ -182,17 +182,17 @@ extension ClusterPicture {
         for step in travelled.steps where !isCovered(step.cell) {
             guard plan.router.strokes[step.cell] == nil, !canvas[step.cell].isText else { continue }
             // Without braille, `/` and `\` would look like one more link, so the trail is dotted.
-            let glyph = plan.router.hasDots ? step.stroke.glyph : glyphs.tail
+            let glyph = plan.router.usesBraille ? step.stroke.glyph : glyphs.tail
             canvas[step.cell] = Cell(glyph: glyph, style: style)
         }
-        if trail.result != .stopped { drawArrowhead(at: travelled.lastStep, style: style) }
+        if trail.result != .blockedByCut { drawArrowhead(at: travelled.lastStep, style: style) }
         return travelled
     }
 
     /// Returns all of `route` or, for a stopped trail, the part up to the wall. A stopped trail
     /// that meets no wall ends halfway.
     private func travelledPart(of route: LinkRoute, by trail: MessageTrail) -> LinkRoute {
-        guard trail.result == .stopped else { return route }
+        guard trail.result == .blockedByCut else { return route }
         let indexAtWall = route.steps.firstIndex { isOnWall($0.cell) }
         return route.prefix(through: indexAtWall ?? route.steps.count / 2)
     }
@@ -203,14 +203,15 @@ extension ClusterPicture {
     }
 
     /// Draws an arrowhead for a trail that has arrived, but has no line. It goes into the
-    /// receiver's `port`, a cell next to the node.
+    /// receiver's `entryPort`, a cell next to the node.
     ///
     /// A trail gets the arrowhead if it was useful. In the heap topology, gossip gets it even if it
     /// was not useful. Gossip that arrives has no line there, and would otherwise be invisible.
     private mutating func markReceiver(of trail: MessageTrail) {
         let isNotable = trail.result == .useful || (plan.input.isHeap && isAntiEntropy(trail.kind))
-        guard isNotable, trail.result != .stopped, trail.destination.index < layout.positions.count,
-            let port = port(of: trail.destination)
+        guard isNotable, trail.result != .blockedByCut,
+            trail.destination.index < layout.positions.count,
+            let port = entryPort(of: trail.destination)
         else { return }
         let glyph = glyphs.arrows[port.heading.rawValue]
         canvas[port.cell] = Cell(glyph: glyph, style: style(of: trail))
@@ -220,7 +221,7 @@ extension ClusterPicture {
     private mutating func drawTrailsBetweenGroups() {
         guard let groups = layout.groups else { return }
         // The most important trail is drawn last, so that its style stays.
-        for trail in shownTrails.reversed() where trail.result != .stopped {
+        for trail in shownTrails.reversed() where trail.result != .blockedByCut {
             let cells = groups.link(from: trail.source, to: trail.destination)?.cells ?? []
             let style = style(of: trail)
             for cell in cells where canvas[cell].style != .cut { canvas[cell].style = style }
@@ -233,8 +234,8 @@ extension ClusterPane {
     /// without colours shows that style as an underline, which would run below each dot of the
     /// trail, so there the trail is plain.
     var gossipTrailStyle: Style {
-        // `scale` is the way to show arrival times. Only a terminal without colours uses `.digits`.
-        let isColorless = scale == .digits
+        // `arrivalDisplay` is the way to show arrival times. Only a terminal without colours uses `.digits`.
+        let isColorless = arrivalDisplay == .digits
         return isColorless ? .label : .repair
     }
 }

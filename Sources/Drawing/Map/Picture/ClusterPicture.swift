@@ -13,14 +13,14 @@ import Text
 /// values, in a protocol such as GossipSub. A repair is a message, for example of anti-entropy,
 /// that brings a node values which it has missed.
 struct ClusterPicture {
-    /// The entry in `messageAt` for a cell without a message.
+    /// The entry in `messageIndexAt` for a cell without a message.
     static var noMessage: Int32 { -1 }
 
     @Indirect var pane: ClusterPane
     @Indirect var snapshot: ClusterSnapshot
     let glyphs: ClusterGlyphs
     /// The form in which nodes show when the value in focus arrived: colours, digits or both.
-    let scale: ArrivalScale
+    let arrivalDisplay: ArrivalDisplay
     /// The line that is drawn across the picture between the sides of a cut; nil if there is none.
     let wall: CutWall?
     /// Nodes that are cut off from most of their group or cluster, if no wall shows the cut.
@@ -42,15 +42,15 @@ struct ClusterPicture {
     /// Entry i is the number of messages on `plan.links[i]`, without those that a cut will stop.
     /// A link with more traffic is drawn brighter or heavier. That applies only to protocols
     /// without batches; for the others, nothing is counted.
-    private(set) var traffic: [Int]
+    private(set) var messageCountsByLink: [Int]
     /// The index in `messages` of the message that is drawn in a cell, or else `noMessage`.
-    var messageAt: CellMap<Int32>
+    var messageIndexAt: CellMap<Int32>
     /// The sender and the receiver of a repair that has no room for its line; usually empty.
     ///
-    /// A notable repair, such as the first to cross a healed cut (`pane.crossing`), is drawn as a
+    /// A notable repair, such as the first to cross a healed cut (`pane.arrivalAcrossCut`), is drawn as a
     /// heavy line. Without room for that, `drawRepairs` writes "from" and "to" beside its nodes,
     /// and stores them here, so that `drawNodes` gives them a colour of their own.
-    var crossingEnds = NodeSet()
+    var endsOfUnroutedRepair = NodeSet()
 
     /// The largest number of messages for which a picture is not `isBusy`.
     static let maxProminentMessages = 24
@@ -63,7 +63,7 @@ struct ClusterPicture {
         self.layout = layout
         snapshot = pane.snapshot
         glyphs = ClusterGlyphs(pane.glyphs)
-        scale = pane.scale(in: layout)
+        arrivalDisplay = pane.arrivalDisplay(in: layout)
         plan = pane.linkPlan(for: layout, columns: columns, rows: rows)
         wall = layout.isGrouped ? nil : Self.wall(in: pane.snapshot, plan)
         isolatedNodes =
@@ -73,7 +73,7 @@ struct ClusterPicture {
         canvas = plan.canvas
         // The pane may later draw a `HopBar` (a chart of hops) below the nodes. The plan ends above
         // that bar, but the canvas must have room for it.
-        if layout.hopBar != nil {
+        if layout.hopBarArea != nil {
             canvas = Canvas(columns: columns, rows: rows)
             canvas.draw(plan.canvas, column: 0, row: 0)
         }
@@ -82,8 +82,8 @@ struct ClusterPicture {
         messages = Self.visibleMessages(in: pane)
         nonemptyMessageCount =
             sendsBatches ? messages.count { !$0.content.isEmptyBatch } : messages.count
-        messageAt = CellMap(Self.noMessage, columns: columns, rows: rows)
-        traffic = Array(repeating: 0, count: plan.links.count)
+        messageIndexAt = CellMap(Self.noMessage, columns: columns, rows: rows)
+        messageCountsByLink = Array(repeating: 0, count: plan.links.count)
         if !sendsBatches { countTraffic() }
 
         drawLayers()
@@ -92,7 +92,7 @@ struct ClusterPicture {
     private mutating func countTraffic() {
         for message in messages where message.fate != .cut {
             if let link = plan.link(from: message.source, to: message.destination) {
-                traffic[link] += 1
+                messageCountsByLink[link] += 1
             }
         }
     }
@@ -103,10 +103,10 @@ struct ClusterPicture {
         drawLinksToServices()
         if let groups = layout.groups { drawGroups(of: groups) }
         drawLinks()
-        drawStubs()  // short lines from the peers outside the mesh of the selected node
+        drawStubsOfNonMeshLinks()  // short lines from the peers outside the mesh of the selected node
         // Anti-entropy that brings the value in focus to a node gets a dotted path. But if the
         // picture is about how that value crossed a healed cut, the dots would only distract.
-        let showsCrossingOfCut = pane.crossing != nil
+        let showsCrossingOfCut = pane.arrivalAcrossCut != nil
         if !layout.isGrouped, !showsCrossingOfCut { drawDottedRepairPaths() }
         drawLabels()
 
@@ -135,7 +135,7 @@ struct ClusterPicture {
     func isCovered(_ cell: Point) -> Bool { plan.router.owners[cell] != LinkRouter.noOwner }
 
     /// True if a part of a message has been drawn in the cell.
-    func hasMessage(at cell: Point) -> Bool { messageAt[cell] != Self.noMessage }
+    func hasMessage(at cell: Point) -> Bool { messageIndexAt[cell] != Self.noMessage }
 
     /// True if the `wall` passes through the cell.
     func isOnWall(_ cell: Point) -> Bool { wall?.cells[cell] != nil }
@@ -169,8 +169,8 @@ extension ClusterPicture {
     /// Returns the middle cell of a node or a service; nil if it is not in the picture.
     private func middle(of node: NodeID) -> Point? {
         if node.index < layout.positions.count { return layout.positions[node.index] }
-        for (service, area) in zip(snapshot.services, layout.services) where service.service == node
-        {
+        for (service, area) in zip(snapshot.services, layout.serviceAreas)
+        where service.service == node {
             return area.middle
         }
         return nil
@@ -185,7 +185,7 @@ extension ClusterPicture {
                 let line = LinkRoute(
                     from: Rect(column: start.column, row: start.row, columns: 1, rows: 1),
                     to: Rect(column: end.column, row: end.row, columns: 1, rows: 1),
-                    bulge: 0, hasDots: plan.router.hasDots)
+                    bulge: 0, hasDots: plan.router.usesBraille)
                 for step in line?.steps ?? [] where canvas[step.cell] == .blank {
                     canvas[step.cell] = Cell(glyph: step.stroke.glyph, style: .link)
                 }
@@ -194,7 +194,7 @@ extension ClusterPicture {
     }
 
     private mutating func drawServices() {
-        for (service, area) in zip(snapshot.services, layout.services) {
+        for (service, area) in zip(snapshot.services, layout.serviceAreas) {
             let columnsInsideBorder = area.columns - 2
             let name = snapshot.names[service.service].shortened(to: columnsInsideBorder)
             canvas.drawBox(area, style: .title)

@@ -27,7 +27,7 @@ struct MarkingOverlay {
 
     /// Creates the overlay. `colorSupport` tells what the terminal can show: `.colors` if it has
     /// all colours, and another case if it has few or none.
-    init(_ marking: Marking, scale colorSupport: ArrivalScale) {
+    init(_ marking: Marking, scale colorSupport: ArrivalDisplay) {
         self.marking = marking
         hasAllColors = colorSupport == .colors
     }
@@ -144,9 +144,9 @@ struct MarkingOverlay {
         if let scale = marking.scale { return legend(of: scale, steps: marks, within: columns) }
 
         var entries = marks.map { sample(of: $0) + .faint(" \($0.meaning)") }
-        if let meaningOfNoMark = marking.unmarked {
+        if let meaningOfNoMark = marking.unmarkedMeaning {
             // Where the nodes without a mark are not grey boxes, the word "else" stands for them.
-            let hasGreyBoxes = hasAllColors && !layout.isTerritory && layout.size != .dot
+            let hasGreyBoxes = hasAllColors && !layout.isTerritory && layout.nodeSize != .dot
             let unmarked: StyledText = hasGreyBoxes ? .sign(" ", .tile) : .faint("else")
             entries.append(unmarked + .faint(" \(meaningOfNoMark)"))
         }

@@ -130,7 +130,7 @@ package struct MembershipOverlay {
 
         let word = isShownProbing ? "probing" : "\(status)"
         if area.rows > 1, word.columns <= area.columns {
-            canvas.write(StyledText(word, style), centeredIn: area.lowest(1))
+            canvas.write(StyledText(word, style), centeredIn: area.bottomRows(1))
         }
 
         // The name is centred. An odd spare column goes to its left, where the sign needs it.

@@ -19,7 +19,7 @@ import Engine
 ///     tile, filled                        fillStyle
 ///     tile, not filled                    textStyle
 ///     dot, filled and with a colorIndex   fillStyle
-///     any other dot                       lineStyle
+///     any other dot                       glyphStyle
 ///
 /// A tile that `isPresumed` and has no `colorIndex` is drawn without `fillStyle`.
 struct NodeAppearance {
@@ -37,7 +37,7 @@ struct NodeAppearance {
     /// The style that marks a node as filled. An arrival time gives it its colour.
     var fillStyle = Style.holder
     /// The style of glyphs on the plain background of the map, such as a `sign` beside its tile.
-    var lineStyle: Style
+    var glyphStyle: Style
     /// The style of the name in a tile that is not filled.
     var textStyle = Style.label
     /// The symbol for an outage, a mistake, isolation or a *repair*, which is a delivery by
@@ -45,7 +45,7 @@ struct NodeAppearance {
     var sign: Unicode.Scalar?
     /// True if the tile has a plain grey background while it is not filled. That takes a terminal
     /// with all colours, and a node without the sign of a mistake, isolation or an outage.
-    private(set) var hasGreyGround = false
+    private(set) var hasGreyBackground = false
 
     /// True if the arrival time is known, but the terminal has too few colours to show it.
     var needsArrivalAsText: Bool { digit != nil }
@@ -65,18 +65,18 @@ struct NodeAppearance {
         isFilled = isHolder && outage == nil
         isPresumed = picture.pane.focus?.presumedHolders.contains(node) ?? false
         if picture.hasAllColors {
-            hasGreyGround = true
+            hasGreyBackground = true
             textStyle = .tile
         }
-        lineStyle = isHolder ? .informed : .frame
+        glyphStyle = isHolder ? .informed : .frame
 
         // 1. The arrival time.
         if isHolder { showArrival(at: node, in: picture) }
 
         // 2. A mistake, whose colour replaces that of the arrival time. Tiles and dots use
-        // different styles, so both change: `fillStyle` here, and `lineStyle` in `markFault`.
+        // different styles, so both change: `fillStyle` here, and `glyphStyle` in `markFault`.
         // `digit` can stay, since a dot shows its sign in preference to its digit.
-        if picture.pane.misbehaving.contains(node) {
+        if picture.pane.nodesWithMistakes.contains(node) {
             fillStyle = Self.mistakeFill
             colorIndex = nil
             markFault(with: picture.glyphs.mistake, style: .fail)
@@ -84,11 +84,11 @@ struct NodeAppearance {
 
         // 3. Isolation.
         if picture.isolatedNodes.contains(node) {
-            if picture.layout.size == .dot, !picture.layout.isGrouped {
+            if picture.layout.nodeSize == .dot, !picture.layout.isGrouped {
                 // The sign of isolation is a cross. It would take the only cell of a dot, and the
                 // node would look dead. So only the colour changes, in both of a dot's styles.
                 fillStyle = .cut
-                lineStyle = .cut
+                glyphStyle = .cut
             } else {
                 markFault(with: picture.glyphs.cut, style: .cut)
             }
@@ -103,7 +103,7 @@ struct NodeAppearance {
     private mutating func showArrival(at node: NodeID, in picture: ClusterPicture) {
         guard let colorIndex = picture.pane.arrivalMap?.colorIndex(at: node.index) else { return }
         self.colorIndex = colorIndex
-        fillStyle = ArrivalMap.ground(colorIndex: colorIndex, picture.scale)
+        fillStyle = ArrivalMap.backgroundStyle(colorIndex: colorIndex, picture.arrivalDisplay)
         if !picture.hasAllColors {
             digit = picture.pane.arrivalMap?.digit(at: node.index, colorIndex: colorIndex)
         }
@@ -117,17 +117,17 @@ struct NodeAppearance {
     /// notable repairs, such as the *crossing*, which brought the value across a healed partition.
     private mutating func showRepair(at node: NodeID, in picture: ClusterPicture) {
         // If a heavy line has no room, its sender and receiver get a colour of their own instead.
-        // With several such pairs, nobody could tell which nodes belong together. So `crossingEnds`
+        // With several such pairs, nobody could tell which nodes belong together. So `endsOfUnroutedRepair`
         // has just the first pair.
-        let isEndOfMissingLine = picture.crossingEnds.contains(node)
+        let isEndOfMissingLine = picture.endsOfUnroutedRepair.contains(node)
         if isEndOfMissingLine { fillStyle = .crossingEnd }
 
         // There is no room for a symbol beside a dot, or beside a node in a group. So the symbol
         // becomes the node's own `sign`, unless the node in the group is too narrow for it.
         let layout = picture.layout
         let showsRepairAsSign =
-            layout.size == .dot
-            || (layout.isGrouped && layout.size.columns >= Self.minColumnsForRepairSign)
+            layout.nodeSize == .dot
+            || (layout.isGrouped && layout.nodeSize.columns >= Self.minColumnsForRepairSign)
         guard showsRepairAsSign else { return }
         let isRepaired = picture.pane.arrivalMap?.repairedNodes.contains(node) ?? false
         if isRepaired { sign = picture.glyphs.repair }
@@ -135,13 +135,13 @@ struct NodeAppearance {
 
     private mutating func markFault(with sign: Unicode.Scalar, style: Style) {
         self.sign = sign
-        lineStyle = style
+        glyphStyle = style
         textStyle = style
-        hasGreyGround = false
+        hasGreyBackground = false
     }
 }
 
 extension ClusterPicture {
     /// True if the terminal has enough colours to show arrival times without digits.
-    fileprivate var hasAllColors: Bool { scale == .colors }
+    fileprivate var hasAllColors: Bool { arrivalDisplay == .colors }
 }

@@ -81,7 +81,8 @@ struct TerritoryPicture {
     /// Returns the cell that stands for a node without the value: grey if the areas of such nodes
     /// are drawn and the picture is in colour, and otherwise a dot.
     static func lackingCell(of pane: ClusterPane, in layout: ClusterLayout) -> Cell {
-        let isGrey = fillsLackingNodes(pane, in: layout) && pane.scale(in: layout) == .colors
+        let isGrey =
+            fillsLackingNodes(pane, in: layout) && pane.arrivalDisplay(in: layout) == .colors
         return isGrey ? Cell(glyph: " ", style: .tile) : nodeDot
     }
 
@@ -174,7 +175,7 @@ struct TerritoryPicture {
         guard !usesOnlyAntiEntropy else { return }
 
         let lineDot = Cell(glyph: glyphs.useful, style: .repair)
-        for repairPath in pane.repairPaths {
+        for repairPath in pane.dottedRepairPaths {
             let path = LinkPath(
                 from: territory.middle(of: repairPath.source.index),
                 to: territory.middle(of: repairPath.destination.index), resolution: .cell)

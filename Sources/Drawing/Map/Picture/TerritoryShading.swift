@@ -27,7 +27,7 @@ struct TerritoryShading {
     /// The time at which each node got the value in focus; nil if unknown.
     private let arrivalMap: ArrivalMap?
     /// The way to show these times: as colours or as digits.
-    private let scale: ArrivalScale
+    private let scale: ArrivalDisplay
     /// Entry i is true if a message in flight is about to deliver the value to node i.
     private var isArriving: [Bool]
 
@@ -40,13 +40,13 @@ struct TerritoryShading {
         holders = pane.filledNodes
         states = snapshot.nodeStates
         arrivalMap = pane.arrivalMap
-        scale = pane.scale(in: layout)
+        scale = pane.arrivalDisplay(in: layout)
 
         let nodeCount = snapshot.neighbors.count
         isArriving = Array(repeating: false, count: nodeCount)
         guard let focus = pane.focus else { return }
         for message in snapshot.messages {
-            let hasDeparted = message.departure <= snapshot.now
+            let hasDeparted = message.departsAt <= snapshot.now
             guard message.brings(focus.value), hasDeparted else { continue }
             isArriving[message.destination.index] = !focus.holders.contains(message.destination)
         }

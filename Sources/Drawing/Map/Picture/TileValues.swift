@@ -45,7 +45,8 @@ struct TileValues {
         // with a short, fixed interval is a stream.
         let workload = snapshot.scenario.workload
         let hasHighRate = !workload.isPaced && workload.rate > maxOrderlyRate
-        return workload.isStream || hasHighRate || (workload.rate > 0 && snapshot.sendsBatches)
+        return workload.isRapidlyPaced || hasHighRate
+            || (workload.rate > 0 && snapshot.sendsBatches)
     }
 
     /// Returns the width of a set with one gap, such as `{10-12 15}`: three numbers, two braces, a
@@ -122,15 +123,17 @@ extension ClusterPane {
 
         let marginColumns = layout.hasTileMargins ? 2 : 0
         return TileValues(
-            snapshot, heldRanges: heldRanges, columns: layout.size.columns - marginColumns,
+            snapshot, heldRanges: heldRanges, columns: layout.nodeSize.columns - marginColumns,
             allowsSets: valueForm == .sets)
     }
 
     /// Returns `panes`, limited to the most detailed form of values that all of them can show, so
     /// that clusters side by side look alike. `pictures` has the area of each pane's picture.
-    package static func drawnAlike(_ panes: [ClusterPane], in pictures: [Rect]) -> [ClusterPane] {
+    package static func withCommonValueForm(_ panes: [ClusterPane], in pictures: [Rect])
+        -> [ClusterPane]
+    {
         let forms = zip(panes, pictures).map { pane, area -> ValueForm in
-            guard let values = pane.tileValues(in: pane.restingLayout(in: area)) else {
+            guard let values = pane.tileValues(in: pane.layoutWithoutAnimation(in: area)) else {
                 return .hidden
             }
             return values.areCounts ? .counts : .sets

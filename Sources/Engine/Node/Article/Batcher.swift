@@ -53,7 +53,7 @@ struct Batcher: Sendable {
         under settings: BroadcastProtocol, using sampler: inout PeerSampler,
         on host: inout some NodeHost
     ) {
-        ticker = settings.batchTick.map {
+        ticker = settings.batchTimerInterval.map {
             Ticker(every: $0, clock: settings.batchClock, start: host.now, random: &sampler.random)
         }
         host.set(NodeTimer.batch.rawValue, at: ticker?.deadline)

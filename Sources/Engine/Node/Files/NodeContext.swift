@@ -8,7 +8,7 @@ package struct NodeContext: Sendable {
     package var hasLegacyCopying = false
     /// True if the run keeps detailed logs (`NodeHost.isObserved`). Such a run may be rewound on
     /// the dashboard, so the runner keeps recent results.
-    package var isWatched = false
+    package var isObserved = false
     package var state = StoredNode()
     /// The seed that all nodes of the run share.
     package var runSeed: UInt64 = 0
@@ -22,11 +22,11 @@ package struct NodeContext: Sendable {
     /// The payload size of a value in bytes.
     package var valueSize = 0
     /// The values that the node holds: bit i of word w is value 64 * w + i.
-    package var heldWords: [UInt64] = []
+    package var heldValueBits: [UInt64] = []
     /// One more than the highest value that the node has heard of; 0 if it has heard of none.
-    package var valueLimit = 0
+    package var knownValueCount = 0
     /// False if `neighbors` and `disconnected` are those of the previous event.
-    package var hasNewConnections = true
+    package var mayHaveChangedConnections = true
 }
 
 /// The state of a node in its runner's format. It is a value type, so each copy of a run has its
@@ -38,9 +38,9 @@ package struct StoredNode: Sendable {
     package var checkpoint: [UInt8] = []
     /// The events since the checkpoint.
     package var history: [UInt8] = []
-    /// The `NodeContext.heldWords` of the latest event, so that only their changes need to be
+    /// The `NodeContext.heldValueBits` of the latest event, so that only their changes need to be
     /// passed to Python.
-    package var heldWords: [UInt64] = []
+    package var heldValueBits: [UInt64] = []
     /// The runner's reference to the live Python object, which saves rebuilding it. Another copy of
     /// the run may have moved that object on to a different state.
     package var cache: (any AnyObject & Sendable)?

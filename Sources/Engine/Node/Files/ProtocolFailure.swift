@@ -76,7 +76,7 @@ extension NodeEvent {
             var phrase = "the message '\(control.verb)' from \(name(source))"
             let lists = [
                 ("values", values.map(\.description)),
-                ("about", control.named.map(\.description)),
+                ("about", control.namedValues.map(\.description)),
                 ("numbers", control.numberTexts),
             ]
             for (label, items) in lists where !items.isEmpty {

@@ -39,9 +39,9 @@ package struct ProtocolFile: Hashable, Sendable {
         /// The verbs whose messages bring values that dissemination has missed.
         package var repairVerbs: [String] = []
         /// False if starting a node would do nothing.
-        package var starts = true
+        package var needsStartEvent = true
         /// True if the nodes have a handler for the end of the run.
-        package var stops = false
+        package var handlesStopEvent = false
         /// False if the nodes ignore the values of clients.
         package var spreadsValues = true
         /// False if the code never reads the neighbours that the topology gives a node.
@@ -51,7 +51,7 @@ package struct ProtocolFile: Hashable, Sendable {
         package var setsTimers = true
         /// The names under which the code records measurements with `self.record`. A name that the
         /// code only computes while it runs is missing.
-        package var records: [String] = []
+        package var recordNames: [String] = []
         /// The name of the protocol's class if the file has several; otherwise empty.
         package var className = ""
         /// The version of Python that runs the file, such as `3.11`.
@@ -117,7 +117,7 @@ package struct ProtocolFile: Hashable, Sendable {
     package var assignments: [String] { settings.map { "\($0.name)=\($0.value)" } }
 
     /// Returns the given value of a setting, or else its default; nil unless that is a number.
-    func number(_ name: String) -> Double? {
+    func numericSetting(_ name: String) -> Double? {
         let defaults = declarations?.settings ?? []
         let given = settings.first { $0.name == name }
         guard let setting = given ?? defaults.first(where: { $0.name == name }) else { return nil }

@@ -73,7 +73,7 @@ package struct Marking: Hashable, Sendable {
     /// The legend if the marks form a scale; nil if the legend lists the `meaning` of each mark.
     package var scale: Scale?
     /// The meaning of a node without a mark; nil to leave it out of the legend.
-    package var unmarked: String?
+    package var unmarkedMeaning: String?
     /// The sentence below the map; nil to keep the dashboard's own sentence.
     package var caption: Caption?
 

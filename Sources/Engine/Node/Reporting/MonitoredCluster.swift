@@ -10,9 +10,9 @@ struct MonitoredCluster {
         /// The name of the node that failed.
         let name: String
         /// The time until the first node suspected it.
-        let firstSuspicion: TimeSpan
+        let timeToFirstSuspicion: TimeSpan
         /// The time until the last node declared it dead.
-        let lastVerdict: TimeSpan
+        let timeUntilAllDeclaredDead: TimeSpan
     }
 
     // MARK: The cluster
@@ -47,7 +47,7 @@ struct MonitoredCluster {
     /// - The run waits for its live nodes to converge.
     /// - It has had a fault.
     /// - No fault is due to end.
-    let finalParts: () -> [[NodeID]]?
+    let permanentComponents: () -> [[NodeID]]?
     /// False if no value has been broadcast, and clients will broadcast none.
     let hasValues: Bool
     /// The number of messages in flight, from the run's measurements; 0 if it takes none.
@@ -56,7 +56,7 @@ struct MonitoredCluster {
     let hasTimeLimit: Bool
     /// The nodes that were down until the end of the run, and have restarted only so that clients
     /// can read their values.
-    let lateRestarts: NodeSet
+    let nodesRestartedForFinalReads: NodeSet
 
     // MARK: For a report
 
@@ -74,7 +74,7 @@ struct MonitoredCluster {
     var isOnItsWay: (ValueID) -> Bool = { _ in false }
     /// A longer history for statistics, computed on demand: the values since the last change of
     /// settings, newest first and at most a thousand. `latestValues(where:)` selects from it.
-    var values = AnySequence<ValueSpread>([])
+    var spreadsSinceSettingsChange = AnySequence<ValueSpread>([])
     /// True if clients send new values while others are spreading.
     var isUnderLoad = false
     /// Returns the number of messages that have carried a value, alone or in a batch; nil if the
@@ -92,12 +92,14 @@ struct MonitoredCluster {
     /// The word for a node in results: `live node` if any node is down. O(nodes).
     var nodeNoun: String { nodeStates.contains(.down) ? "live node" : "node" }
 
-    /// Returns the newest of `values` that have finished spreading, for the dashboard's main
+    /// Returns the newest of `spreadsSinceSettingsChange` that have finished spreading, for the dashboard's main
     /// result: only one or, under load, enough for a steady mean.
     func latestValues(where isFinished: @escaping (ValueSpread) -> Bool) -> [ValueSpread] {
         // A higher count makes the mean steadier, but slower to follow a change.
         let countUnderLoad = 50
-        return Array(values.lazy.filter(isFinished).prefix(isUnderLoad ? countUnderLoad : 1))
+        return Array(
+            spreadsSinceSettingsChange.lazy.filter(isFinished).prefix(
+                isUnderLoad ? countUnderLoad : 1))
     }
 
     /// Returns the nodes that are not down and run a strategy of this type. O(nodes).

@@ -20,7 +20,7 @@ package struct ProtocolReport: Hashable, Sendable {
     package var lines: [ProtocolField] = []
     /// The protocol's keys and values in the JSON report. If it is empty, the report lists
     /// `metrics` instead.
-    package var members: [ProtocolField] = []
+    package var jsonFields: [ProtocolField] = []
     /// Nil unless the protocol has a goal.
     package var progress: Progress?
 }

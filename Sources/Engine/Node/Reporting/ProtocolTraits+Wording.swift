@@ -12,10 +12,10 @@ extension ProtocolTraits {
         package var ownRepair: String?
         /// The reason why nodes with a value did not send it to a neighbour, for an explanation of
         /// a lost value. It follows the words for those nodes: `did not have it in its mesh, …`.
-        package var omission: String?
+        package var reasonForNotSending: String?
         /// The names of the settings in a library that implements the rule, keyed by our names;
         /// empty if the rule models no library.
-        package var settingNames: [String: String] = [:]
+        package var librarySettingNames: [String: String] = [:]
         /// Returns the name to show for a verb in a trace; nil to show the verb.
         var verbName: (@Sendable (String) -> String?)?
         /// Returns the words that follow the rule's name to state its own settings: ` with k = 2`.
@@ -23,9 +23,9 @@ extension ProtocolTraits {
         /// Returns a sentence about own settings that contradict each other; nil if there are none.
         package var contradiction: (@Sendable (DisseminationRule) -> String?)?
         /// Returns a warning about own settings that do not take effect as given; nil if all do.
-        package var adjustment: (@Sendable (DisseminationRule) -> String?)?
+        package var adjustedSettingWarning: (@Sendable (DisseminationRule) -> String?)?
         /// Returns a sentence if results with values of this size are known to be unreliable.
-        package var limitOfModel: (@Sendable (_ valueSize: Int) -> String?)?
+        package var valueSizeCaveat: (@Sendable (_ valueSize: Int) -> String?)?
         /// Returns the words for one of the rule's control messages; nil for any other message.
         var message: (@Sendable (ControlMessage) -> MessageWords?)?
     }

@@ -43,7 +43,7 @@ struct AckedFloodNode: DisseminationStrategy {
 
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         for peer in host.neighbors where peer != source {
-            outboxes[outboxIndex(of: peer)].fresh.append(value)
+            outboxes[outboxIndex(of: peer)].neverSent.append(value)
         }
         hasFreshValues = true
     }
@@ -66,7 +66,7 @@ struct AckedFloodNode: DisseminationStrategy {
         if !isAcknowledgement {
             host.send(Message.Content(Verb.ack, naming: values), to: source)
         } else if let index = outboxIndices[source] {
-            outboxes[index].acknowledge(controlMessage.named)
+            outboxes[index].acknowledge(controlMessage.namedValues)
         }
     }
 
@@ -98,7 +98,7 @@ struct AckedFloodNode: DisseminationStrategy {
         let retryLimit = now + slack - retryInterval
 
         for index in outboxes.indices {
-            let fresh = outboxes[index].fresh
+            let fresh = outboxes[index].neverSent
             let overdue = outboxes[index].takeValues(sentUpTo: retryLimit)
             let values = overdue + fresh
             guard !values.isEmpty || indicesSentEvenIfEmpty.contains(index) else { continue }
@@ -118,7 +118,7 @@ struct AckedFloodNode: DisseminationStrategy {
         let retryLimit = now - retryInterval
 
         for index in outboxes.indices {
-            let fresh = outboxes[index].fresh
+            let fresh = outboxes[index].neverSent
             let overdue = withRetries ? outboxes[index].takeValues(sentUpTo: retryLimit) : []
             let values = overdue + fresh
             if values.isEmpty { continue }
@@ -138,7 +138,7 @@ struct AckedFloodNode: DisseminationStrategy {
 
     /// Sets the timer for the oldest unacknowledged value, if there is one.
     private mutating func setRetryTimer(on host: inout some NodeHost) {
-        guard let oldest = outboxes.compactMap(\.oldestSending).min() else { return }
+        guard let oldest = outboxes.compactMap(\.oldestSendTime).min() else { return }
         host.set(Self.retryTimer, at: oldest + retryInterval)
         isTimerSet = true
     }
@@ -172,7 +172,7 @@ struct AckedFloodNode: DisseminationStrategy {
         return true
     }
 
-    var unsent: [ValueID] { Array(ValueSet(outboxes.flatMap { $0.fresh + $0.unacknowledged })) }
+    var unsent: [ValueID] { Array(ValueSet(outboxes.flatMap { $0.neverSent + $0.unacknowledged })) }
 
     var estimatedBytes: Int { outboxes.reduce(0) { $0 + $1.estimatedBytes } }
 
@@ -180,7 +180,7 @@ struct AckedFloodNode: DisseminationStrategy {
         let retry = AwaitedEvent(noun: "a retry", isRepair: true)
         return outboxes.flatMap {
             [
-                PlannedSend($0.fresh, to: $0.peer, awaiting: event),
+                PlannedSend($0.neverSent, to: $0.peer, awaiting: event),
                 PlannedSend($0.unacknowledged, to: $0.peer, awaiting: retry),
             ]
         }

@@ -7,7 +7,8 @@ extension DisseminationRule {
     package static let ackedFlood = DisseminationRule(
         settings: [retryInterval.setting()],
         traits: ProtocolTraits(
-            name: "acked-flood", routing: .given, strategyType: { _ in AckedFloodNode.self },
+            name: "acked-flood", routing: .scenarioTopology,
+            strategyType: { _ in AckedFloodNode.self },
             sending: .init(retriesInBatches: true),
             recovery: .init(partialRepair: { _ in Repair(name: "retries", scope: .lostMessages) }),
             messages: .init(verbs: [

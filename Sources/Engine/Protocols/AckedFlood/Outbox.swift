@@ -1,11 +1,11 @@
 /// The values that one neighbour of an `AckedFloodNode` has not acknowledged.
 ///
-/// A value is `fresh` until it is sent, and then waits in `queue`. It leaves the queue when it is
+/// A value is `neverSent` until it is sent, and then waits in `queue`. It leaves the queue when it is
 /// acknowledged, or when it is overdue; sending it again puts it at the back.
 struct Outbox: Sendable {
     let peer: NodeID
     /// The values that were never sent.
-    var fresh: [ValueID] = []
+    var neverSent: [ValueID] = []
     /// The sent values with the times of their latest sending, oldest first. An acknowledged value
     /// stays until it reaches the front, so that an acknowledgement needs no search. There it is
     /// dropped, so the first value in the queue is unacknowledged.
@@ -19,7 +19,7 @@ struct Outbox: Sendable {
     var unacknowledged: [ValueID] { queue.map(\.value).filter { !acknowledged.contains($0) } }
 
     /// The time at which the oldest unacknowledged value was sent; nil if there is none.
-    var oldestSending: Instant? { queue.first?.sentAt }
+    var oldestSendTime: Instant? { queue.first?.sentAt }
 
     var estimatedBytes: Int {
         let fixedBytes = 64
@@ -27,9 +27,9 @@ struct Outbox: Sendable {
         return fixedBytes + bytesPerQueuedValue * queue.capacity + acknowledged.bufferBytes
     }
 
-    /// Records that `values` are sent now. They must include all `fresh` values.
+    /// Records that `values` are sent now. They must include all `neverSent` values.
     mutating func recordSending(of values: [ValueID], at now: Instant) {
-        fresh = []
+        neverSent = []
         for value in values {
             queue.append((value, now))
 

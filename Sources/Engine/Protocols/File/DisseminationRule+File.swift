@@ -5,7 +5,7 @@ extension DisseminationRule {
         // By convention, a setting called `validation` is the time in seconds for which a node
         // checks a value before forwarding it. The cap keeps the microseconds within an `Int64`.
         let maxSeconds = 1e9
-        let validationSeconds = min(max(0, file.number("validation") ?? 0), maxSeconds)
+        let validationSeconds = min(max(0, file.numericSetting("validation") ?? 0), maxSeconds)
         let validationTime = TimeSpan.microseconds(Int64((validationSeconds * 1e6).rounded()))
 
         // A file can declare that some of its messages repair losses. `declarations` is nil if a
@@ -24,7 +24,8 @@ extension DisseminationRule {
                 return phrase
             })
         let traits = ProtocolTraits(
-            name: file.name, routing: .given, strategyType: { _ in FileNode.self }, file: file,
+            name: file.name, routing: .scenarioTopology, strategyType: { _ in FileNode.self },
+            file: file,
             sending: .init(decidesWhenToSend: true, validationTime: { _ in validationTime }),
             recovery: .init(partialRepair: { _ in repair }),
             tuning: .init(adoptDefaults: { $0.antiEntropy = nil }),

@@ -38,6 +38,6 @@ extension SimulatedCluster {
         }
 
         let linked = chosen.undirected
-        return Overlay.formed(by: linked) ?? Overlay.spanningTree(linked)
+        return Overlay.builtInTopology(by: linked) ?? Overlay.spanningTree(linked)
     }
 }

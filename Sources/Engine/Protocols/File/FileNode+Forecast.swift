@@ -2,7 +2,7 @@
 ///
 /// Each round trip to the Python process (the `runner`) is slow. If the runner knows a node's next
 /// event, it can compute the result during a trip that it makes for another node anyway.
-/// `NodeLookahead` supplies such forecasts, one event per node, in the runs for which `Lookahead`
+/// `NodeLookahead` supplies such forecasts, one event per node, in the runs for which `ClusterLookahead`
 /// cannot list many events at once, such as those with random latencies.
 extension FileNode {
     /// Tells the runner of the event that the simulation foresees for this node, so that the runner
@@ -21,7 +21,7 @@ extension FileNode {
             let values = message.content.values
             let control = message.content.controlMessage
             let new = values.filter { held.insert($0) }
-            next.raiseValueLimit(for: values, control)
+            next.raiseKnownValueCount(for: values, control)
             expected = event(control, carrying: values, new: new, from: message.source)
         } else {
             // Without a message, the forecast is of the node's earliest timer.
@@ -29,12 +29,12 @@ extension FileNode {
         }
         guard let expected else { return }
 
-        // Fill in the context as `updateContext` will. `heldWords` is the set of values, as bits.
+        // Fill in the context as `updateContext` will. `heldValueBits` is the set of values, as bits.
         var random = random
         next.seed = random.next()
         next.now = forecast.instant
-        next.heldWords = held.words
-        next.hasNewConnections = false
+        next.heldValueBits = held.words
+        next.mayHaveChangedConnections = false
         runner.expect(ExpectedEvent(event: expected, node: next))
     }
 }

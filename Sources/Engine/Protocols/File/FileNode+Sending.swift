@@ -71,7 +71,7 @@ extension FileNode {
         }
 
         // The verb is the file's own, even if a built-in protocol has one of the same name.
-        control.isFromFile = true
+        control.isFromProtocolFile = true
 
         // A message without values, such as an ack, spreads nothing. It is counted with the
         // repairs, apart from dissemination.

@@ -15,7 +15,7 @@ struct FileNode: DisseminationStrategy {
     let runner: any ProtocolRunner
     /// The file's handlers, and the properties of its verbs (the names of its messages).
     let declarations: ProtocolFile.Declarations
-    /// Everything that the runner gets with an event. `context.heldWords` is the node's set of
+    /// Everything that the runner gets with an event. `context.heldValueBits` is the node's set of
     /// values, as a bit set in 64-bit words. `context.state` is what the previous event has left:
     /// the node's stored fields, and its set of values at that time.
     private(set) var context: NodeContext
@@ -104,27 +104,27 @@ struct FileNode: DisseminationStrategy {
     // MARK: Events
 
     mutating func start(on host: inout some NodeHost) {
-        // `valueLimit` is one more than the highest value that the node has heard of. It stands for
+        // `knownValueCount` is one more than the highest value that the node has heard of. It stands for
         // the number of values so far, with which the `RunawayLimits` grow.
-        context.valueLimit = host.values.max().map { $0.index + 1 } ?? 0
+        context.knownValueCount = host.values.max().map { $0.index + 1 } ?? 0
         context.runSeed = host.runSeed
         context.valueSize = host.valueSize
-        context.isWatched = host.isObserved
+        context.isObserved = host.isObserved
         isRunning = true
-        if declarations.starts { handle(.start, on: &host) }
+        if declarations.needsStartEvent { handle(.start, on: &host) }
     }
 
     mutating func stop(on host: inout some NodeHost) {
         // n0 gets the event even if the file has no handler for it. At n0's stop, the runner checks
         // that the file has changed none of the Python variables that all nodes share. Most earlier
         // checks skip the large variables.
-        let getsStopEvent = declarations.stops || context.id == NodeID(0)
+        let getsStopEvent = declarations.handlesStopEvent || context.id == NodeID(0)
         if isRunning, getsStopEvent { handle(.stop, on: &host) }
         isRunning = false
     }
 
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
-        context.raiseValueLimit(for: value)
+        context.raiseKnownValueCount(for: value)
         handle(.values(new: [value], source: source), on: &host)
     }
 
@@ -133,7 +133,7 @@ struct FileNode: DisseminationStrategy {
         on host: inout some NodeHost
     ) {
         let new = values.filter { host.learn($0, from: source) }
-        context.raiseValueLimit(for: values, controlMessage)
+        context.raiseKnownValueCount(for: values, controlMessage)
         if let event = event(controlMessage, carrying: values, new: new, from: source) {
             handle(event, on: &host)
         }
@@ -179,7 +179,7 @@ struct FileNode: DisseminationStrategy {
         defer {
             // Let go of the host's arrays, or the host would have to copy them to change them.
             context.neighbors = []
-            context.heldWords = []
+            context.heldValueBits = []
         }
 
         if host.isLookingAhead {
@@ -192,7 +192,7 @@ struct FileNode: DisseminationStrategy {
     /// Lists `event` without running its handler. This happens in a throwaway copy of the
     /// simulation.
     ///
-    /// A round trip to Python is slow, so `Lookahead` runs such a copy to list the coming events,
+    /// A round trip to Python is slow, so `ClusterLookahead` runs such a copy to list the coming events,
     /// and the runner computes them in one trip. The copy finds the messages that are already in
     /// flight, and the timers that are already set. It stops before any new message could arrive.
     /// If a handler changes the future in another way, as by setting a timer, the runner computes
@@ -203,12 +203,12 @@ struct FileNode: DisseminationStrategy {
 
         // Python is sent only the difference between two sets of the node's values:
         //
-        //     context.state.heldWords   the set at the previous event
-        //     context.heldWords         the set now
+        //     context.state.heldValueBits   the set at the previous event
+        //     context.heldValueBits         the set now
         //
         // After an event, the runner normally stores the second as the first. The runner is not
         // called here, so do that for it.
-        context.state.heldWords = context.heldWords
+        context.state.heldValueBits = context.heldValueBits
     }
 
     /// Fills in the context for the next event.
@@ -217,9 +217,9 @@ struct FileNode: DisseminationStrategy {
         context.now = host.now
         context.seed = random.next()
         context.neighbors = host.neighbors
-        context.heldWords = host.values.words
-        context.hasNewConnections = connectionVersion != host.connectionVersion
-        if context.hasNewConnections { updateConnections(on: &host) }
+        context.heldValueBits = host.values.words
+        context.mayHaveChangedConnections = connectionVersion != host.connectionVersion
+        if context.mayHaveChangedConnections { updateConnections(on: &host) }
     }
 
     /// Updates the list of peers to which the node has no connection. The file's code reads that

@@ -59,14 +59,14 @@ struct NodeCensus: Sendable {
         instant = cluster.now
         inFlightCount = cluster.inFlightCount
         let declarations = cluster.broadcastProtocol.traits.file?.declarations
-        let hasStopHandler = declarations?.stops ?? false
+        let hasStopHandler = declarations?.handlesStopEvent ?? false
         stopHandlerLacksTimeLimit = hasStopHandler && !cluster.hasTimeLimit
-        summaries = (declarations?.records ?? []).map(Summary.init)
+        summaries = (declarations?.recordNames ?? []).map(Summary.init)
 
         for (id, node) in cluster.liveNodes(running: FileNode.self) {
             // Leave out a node that was down until the end of the run, and was restarted only so
             // that clients could read its values.
-            if cluster.lateRestarts.contains(id) { continue }
+            if cluster.nodesRestartedForFinalReads.contains(id) { continue }
 
             for (name, number) in node.records { add(number, named: name) }
             if let symbol = node.mark { addNode(marked: symbol) }

@@ -37,9 +37,9 @@ struct RunawayLimits: Sendable {
         }
         sendCount += effects.sends.count
 
-        // Values are numbered from 0, and `valueLimit` is one more than the highest number that the
+        // Values are numbered from 0, and `knownValueCount` is one more than the highest number that the
         // node has heard of. It therefore stands for the number of values so far.
-        let valueCount = node.valueLimit
+        let valueCount = node.knownValueCount
 
         if case .timer(let timer) = event {
             firedCount += 1

@@ -5,12 +5,12 @@ extension SimulatedCluster {
     /// the recovery period: the time that a run leaves for repairs before its final reads. Reports
     /// name such a timer when values have not reached all nodes.
     var lateTimer: LateTimer? {
-        let runsFile = simulation.current.broadcastProtocol.traits.file != nil
+        let runsFile = simulation.currentScenario.broadcastProtocol.traits.file != nil
         guard phase == .finished, runsFile else { return nil }
 
         // The limit is at least 1 s. Otherwise, in a run without a recovery period, even the
         // shortest delay would count as late.
-        let limit = max(simulation.scenario.recovery, .seconds(1))
+        let limit = max(simulation.initialScenario.recovery, .seconds(1))
         let liveNodes = zip(nodes.all, simulation.outages.states).compactMap { node, state in
             state == .down ? nil : node.strategy(as: FileNode.self)
         }

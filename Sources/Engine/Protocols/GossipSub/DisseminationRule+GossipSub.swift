@@ -5,9 +5,10 @@
 extension DisseminationRule {
     /// Returns the rule of `GossipSubNode`, with the defaults of go-libp2p-pubsub 0.13.
     package static func gossipSub() -> DisseminationRule {
-        // The mesh is chosen among the neighbours in the `given` topology, that of the scenario.
+        // The mesh is chosen among the neighbours in the `scenarioTopology` topology, that of the scenario.
         let traits = ProtocolTraits(
-            name: "gossipsub", routing: .given, strategyType: { _ in GossipSubNode.self },
+            name: "gossipsub", routing: .scenarioTopology,
+            strategyType: { _ in GossipSubNode.self },
             sending: gossipSubSending,
             recovery: .init(partialRepair: repairByGossip(in:)),
             messages: .init(verbs: GossipSubNode.Verb.all, announcement: GossipSubNode.Verb.ihave),
@@ -37,11 +38,11 @@ extension DisseminationRule {
             summary: "to a mesh of D neighbours, and announced to others",
             // This explains why a node never got a value. The subject is a neighbour that had the
             // value, and "it" is the node that went without.
-            omission: "did not have it in its mesh, and sent it no IHAVE",
+            reasonForNotSending: "did not have it in its mesh, and sent it no IHAVE",
             // This follows the name of the rule.
             settingsPhrase: { rule in " with D = \(rule.value(GossipSubKeys.d))" },
-            contradiction: contradiction(in:), adjustment: adjustment(in:),
-            limitOfModel: limitOfModel(valueSize:))
+            contradiction: contradiction(in:), adjustedSettingWarning: adjustment(in:),
+            valueSizeCaveat: limitOfModel(valueSize:))
     }
 
     /// Returns GossipSub's own repair, unless the settings turn it off: a node announces its recent
@@ -85,7 +86,7 @@ extension DisseminationRule {
         let used = GossipSubParameters(rule).outboundDegree
         guard let given = rule[GossipSubKeys.dOut], given != used else { return nil }
 
-        let isDefault = given == GossipSubKeys.dOut.standard
+        let isDefault = given == GossipSubKeys.dOut.defaultValue
         if isDefault { return nil }
         return "'--d-out \(given)' runs as \(used): it is at most D/2, and below '--d-low'"
     }

@@ -88,11 +88,13 @@ struct GossipSubNode: DisseminationStrategy {
 
         // List the peers that the gossip cannot reach, so that none is said to be waiting for it.
         // Gossip goes to *outsiders*: connected neighbours outside the mesh. It picks up to
-        // `gossipDegree` of them, a limit that is at least the setting `lazyDegree`. If the limit
+        // `gossipDegree` of them, a limit that is at least the setting `minGossipPeerCount`. If the limit
         // is 0, the gossip skips the outsiders as well as the mesh.
         let hasReceivers =
-            parameters.lazyDegree > 0 || gossipDegree(among: mesh.outsiders().count) > 0
-        gossip.skippedPeers = hasReceivers ? mesh.peers : mesh.peers + mesh.outsiders()
+            parameters.minGossipPeerCount > 0
+            || gossipDegree(among: mesh.connectedNonMeshNeighbors().count) > 0
+        gossip.skippedPeers =
+            hasReceivers ? mesh.peers : mesh.peers + mesh.connectedNonMeshNeighbors()
         return [PlannedSend(unsent, awaiting: .validation), gossip]
     }
 
@@ -166,7 +168,7 @@ struct GossipSubNode: DisseminationStrategy {
 
         // Heartbeats keep the mesh up to date, but a value may come before the first heartbeat, or
         // just after connections have changed.
-        if mesh.isOutdated(on: &host) { maintainMesh(on: &host) }
+        if mesh.needsConnectionUpdate(on: &host) { maintainMesh(on: &host) }
         var receivers = mesh.peers
         receivers.removeAll { $0 == source || hasRefused(value, $0) }
         random.shuffle(&receivers)
@@ -174,7 +176,7 @@ struct GossipSubNode: DisseminationStrategy {
         // Flood publishing: a client's value also goes to neighbours outside the mesh, as long as
         // all copies together fit into the budget of bytes.
         if isFromClient, parameters.floodPublishBytes > 0 {
-            var others = mesh.outsiders()
+            var others = mesh.connectedNonMeshNeighbors()
             random.shuffle(&others)
             let copyCount = parameters.floodPublishBytes / max(1, host.valueSize)
             receivers += others.prefix(max(0, copyCount - receivers.count))
@@ -195,7 +197,7 @@ struct GossipSubNode: DisseminationStrategy {
     ) {
         learnAndTake(values, from: source, on: &host)
 
-        let named = controlMessage.named
+        let named = controlMessage.namedValues
         switch controlMessage.verb {
         case Verb.idontwant.name:
             for value in named {
@@ -221,10 +223,10 @@ struct GossipSubNode: DisseminationStrategy {
             }
 
         case Verb.graft.name:
-            // `lostPeers` are former mesh peers whose connections were found closed, and
+            // `peersAwaitingReconnection` are former mesh peers whose connections were found closed, and
             // `handleGraft` ignores them. The sender may have reconnected since then, so update the
             // mesh first. That puts a reconnected peer back into the mesh.
-            if mesh.lostPeers.contains(source) { maintainMesh(on: &host) }
+            if mesh.peersAwaitingReconnection.contains(source) { maintainMesh(on: &host) }
             mesh.handleGraft(from: source, parameters, on: &host)
 
         case Verb.prune.name:
@@ -264,13 +266,13 @@ struct GossipSubNode: DisseminationStrategy {
         maintainMesh(on: &host)
 
         if hasGossip {
-            let outsiders = mesh.outsiders()
+            let outsiders = mesh.connectedNonMeshNeighbors()
             let count = gossipDegree(among: outsiders.count)
             gossip(to: random.peers(count: count, of: id, among: outsiders[...]), on: &host)
         }
 
         heartbeatCount += 1
-        Self.expire(&cache, upTo: heartbeatCount - parameters.cacheLength) { $0.heartbeat }
+        Self.expire(&cache, upTo: heartbeatCount - parameters.heartbeatsInCache) { $0.heartbeat }
         Self.expire(&refusals, upTo: heartbeatCount - Self.refusalLifetime) { $0.heartbeat }
 
         ticker?.advance(past: host.now, random: &random)
@@ -289,7 +291,7 @@ struct GossipSubNode: DisseminationStrategy {
 
     /// Adapts the mesh to changed connections, and brings its size within the bounds.
     private mutating func maintainMesh(on host: inout some NodeHost) {
-        if mesh.isOutdated(on: &host) {
+        if mesh.needsConnectionUpdate(on: &host) {
             // A peer that returns to the mesh has missed the pushes while it was disconnected. The
             // regular gossip skips the mesh, so announce the recent values to that peer now. Its
             // refusals no longer count, because it may have lost those values in a crash.
@@ -304,12 +306,12 @@ struct GossipSubNode: DisseminationStrategy {
 
     /// Returns the number of peers outside the mesh that get a heartbeat's gossip.
     private func gossipDegree(among outsiderCount: Int) -> Int {
-        max(parameters.lazyDegree, Int(parameters.gossipFactor * Double(outsiderCount)))
+        max(parameters.minGossipPeerCount, Int(parameters.gossipFactor * Double(outsiderCount)))
     }
 
     /// Returns true if an entry of the cache is recent enough to be announced.
     private func isGossiped(_ entry: (value: ValueID, heartbeat: Int)) -> Bool {
-        entry.heartbeat > heartbeatCount - parameters.gossipLength
+        entry.heartbeat > heartbeatCount - parameters.heartbeatsToGossip
     }
 
     /// True if there is a value to announce. The newest entry of the cache decides that.

@@ -13,14 +13,14 @@ struct GossipSubParameters: Sendable {
     /// user's setting is lowered to at most D/2, and to below `lowDegree` unless that is 0.
     let outboundDegree: Int
     /// The least number of peers that get gossip at a heartbeat.
-    let lazyDegree: Int
-    /// The share of the peers outside the mesh that get gossip, if they are more than `lazyDegree`.
+    let minGossipPeerCount: Int
+    /// The share of the peers outside the mesh that get gossip, if they are more than `minGossipPeerCount`.
     let gossipFactor: Double
     let heartbeatInterval: TimeSpan
     /// The number of heartbeats for which a node keeps a value, to answer requests for it.
-    let cacheLength: Int
+    let heartbeatsInCache: Int
     /// The number of heartbeats at which a node gossips about a value.
-    let gossipLength: Int
+    let heartbeatsToGossip: Int
     /// The time for which a peer that was removed from the mesh may not join it again.
     let pruneBackoff: TimeSpan
     /// The smallest value, in bytes, for which a node asks its mesh to send no further copies
@@ -39,11 +39,11 @@ struct GossipSubParameters: Sendable {
         lowDegree = rule.value(GossipSubKeys.dLow)
         highDegree = rule.value(GossipSubKeys.dHigh)
         outboundDegree = min(rule.value(GossipSubKeys.dOut), degree / 2, max(0, lowDegree - 1))
-        lazyDegree = rule.value(GossipSubKeys.dLazy)
+        minGossipPeerCount = rule.value(GossipSubKeys.dLazy)
         gossipFactor = rule.value(GossipSubKeys.gossipFactor)
         heartbeatInterval = rule.value(GossipSubKeys.heartbeatInterval)
-        cacheLength = rule.value(GossipSubKeys.mcacheLen)
-        gossipLength = rule.value(GossipSubKeys.mcacheGossip)
+        heartbeatsInCache = rule.value(GossipSubKeys.mcacheLen)
+        heartbeatsToGossip = rule.value(GossipSubKeys.mcacheGossip)
         pruneBackoff = rule.value(GossipSubKeys.pruneBackoff)
         idontwantThreshold =
             rule[GossipSubKeys.idontwant] == true ? rule[GossipSubKeys.idontwantThreshold] : nil
@@ -60,7 +60,7 @@ struct GossipSubParameters: Sendable {
     }
 
     /// True if heartbeats send IHAVE.
-    var gossips: Bool { gossipLength > 0 && (lazyDegree > 0 || gossipFactor > 0) }
+    var gossips: Bool { heartbeatsToGossip > 0 && (minGossipPeerCount > 0 || gossipFactor > 0) }
 
     /// Returns true if `node` passes no values on. Silent nodes are evenly spaced by their numbers:
     /// with a share of 25 %, they are n3, n7, n11 and so on.

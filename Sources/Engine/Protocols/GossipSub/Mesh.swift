@@ -4,7 +4,7 @@
 /// time for which it may not be grafted again. Both ends of a link must agree on whether it is in
 /// the mesh, so the messages GRAFT and PRUNE travel on a reliable stream.
 ///
-/// At each heartbeat, `GossipSubNode` calls `updateConnections` if the mesh `isOutdated`, and then
+/// At each heartbeat, `GossipSubNode` calls `updateConnections` if the mesh `needsConnectionUpdate`, and then
 /// `maintain`. That restores the mesh to `degree` peers if it has fewer than `lowDegree`, or if it
 /// is *full*: it has `highDegree` or more. At least `outboundDegree` peers should be *outbound*:
 /// this node, and not the peer, has opened the connection.
@@ -25,7 +25,7 @@ struct Mesh: Sendable {
     /// The neighbours and previous mesh peers to which the node has no connection.
     private var disconnected: [NodeID] = []
     /// The disconnected nodes that were in the mesh, and will be grafted when they are back.
-    private(set) var lostPeers: [NodeID] = []
+    private(set) var peersAwaitingReconnection: [NodeID] = []
     private let id: NodeID
 
     private typealias Verb = GossipSubNode.Verb
@@ -33,7 +33,8 @@ struct Mesh: Sendable {
     init(of id: NodeID) { self.id = id }
 
     var estimatedBytes: Int {
-        peers.bufferBytes + backoffs.bufferBytes + disconnected.bufferBytes + lostPeers.bufferBytes
+        peers.bufferBytes + backoffs.bufferBytes + disconnected.bufferBytes
+            + peersAwaitingReconnection.bufferBytes
     }
 
     /// The length of the lists in which a heartbeat looks up each neighbour, as a measure of work.
@@ -43,7 +44,7 @@ struct Mesh: Sendable {
     var backedOffPeers: [NodeID] { backoffs.map(\.peer) }
 
     /// Returns the connected neighbours outside the mesh.
-    func outsiders() -> [NodeID] {
+    func connectedNonMeshNeighbors() -> [NodeID] {
         var found = Array(neighbors)
         found.removeAll { $0 == id || peers.contains($0) || disconnected.contains($0) }
         return found
@@ -59,7 +60,7 @@ struct Mesh: Sendable {
     // MARK: Connections
 
     /// Returns true if connections may have opened or closed since `updateConnections`.
-    func isOutdated(on host: inout some NodeHost) -> Bool {
+    func needsConnectionUpdate(on host: inout some NodeHost) -> Bool {
         connectionVersion != host.connectionVersion
     }
 
@@ -83,8 +84,8 @@ struct Mesh: Sendable {
         //
         //     the fault                     the peer
         //     has come and gone unnoticed   is lost, returns and is grafted, all in this call
-        //     has begun, and still lasts    is lost: it moves to `lostPeers`
-        //     was noticed, and has ended    returns from `lostPeers`, and is grafted
+        //     has begun, and still lasts    is lost: it moves to `peersAwaitingReconnection`
+        //     was noticed, and has ended    returns from `peersAwaitingReconnection`, and is grafted
         dropInterruptedPeers(since: previousVersion, on: &host)
         findDisconnectedNodes(on: &host)
         let returned = takeReturnedPeers()
@@ -94,17 +95,17 @@ struct Mesh: Sendable {
         return returned
     }
 
-    /// Removes the peers that are connected again from `lostPeers`, and returns them.
+    /// Removes the peers that are connected again from `peersAwaitingReconnection`, and returns them.
     private mutating func takeReturnedPeers() -> [NodeID] {
-        let returned = lostPeers.filter { !disconnected.contains($0) }
-        lostPeers.removeAll { !disconnected.contains($0) }
+        let returned = peersAwaitingReconnection.filter { !disconnected.contains($0) }
+        peersAwaitingReconnection.removeAll { !disconnected.contains($0) }
         return returned
     }
 
-    /// Moves the mesh peers to which there is no connection now to `lostPeers`.
+    /// Moves the mesh peers to which there is no connection now to `peersAwaitingReconnection`.
     private mutating func dropDisconnectedPeers() {
-        lostPeers += peers.filter(disconnected.contains)
-        for peer in lostPeers { remove(peer) }
+        peersAwaitingReconnection += peers.filter(disconnected.contains)
+        for peer in peersAwaitingReconnection { remove(peer) }
     }
 
     /// Gives up the peers that are no longer neighbours, if the topology has changed.
@@ -113,24 +114,26 @@ struct Mesh: Sendable {
         guard current != neighbors else { return }
 
         neighbors = current
-        lostPeers.removeAll { !current.contains($0) }
+        peersAwaitingReconnection.removeAll { !current.contains($0) }
         for peer in peers where !current.contains(peer) { prune(peer, for: .zero, on: &host) }
     }
 
-    /// Moves a peer to `lostPeers` if, since `version`, it has crashed or a cut of its link has
+    /// Moves a peer to `peersAwaitingReconnection` if, since `version`, it has crashed or a cut of its link has
     /// ended. A cut that still lasts is left to `dropDisconnectedPeers`, because
     /// `hasLostConnection` reports a cut only at its end.
     private mutating func dropInterruptedPeers(since version: Int, on host: inout some NodeHost) {
         for peer in peers where host.hasLostConnection(to: peer, since: version) {
             remove(peer)
-            lostPeers.append(peer)
+            peersAwaitingReconnection.append(peer)
         }
     }
 
     /// Lists the neighbours, mesh peers and lost peers to which there is no connection now.
     private mutating func findDisconnectedNodes(on host: inout some NodeHost) {
         // A peer need not be a neighbour, because `handleGraft` also accepts other nodes.
-        let known = Array(neighbors) + (peers + lostPeers).filter { !neighbors.contains($0) }
+        let known =
+            Array(neighbors)
+            + (peers + peersAwaitingReconnection).filter { !neighbors.contains($0) }
         disconnected = known.filter { !host.isConnected(to: $0) }
     }
 
@@ -190,7 +193,7 @@ struct Mesh: Sendable {
     private mutating func graftRandomPeers(
         _ count: Int, outboundOnly: Bool, _ random: inout RandomStream, on host: inout some NodeHost
     ) {
-        var candidates = outsiders()
+        var candidates = connectedNonMeshNeighbors()
         candidates.removeAll { isBackedOff($0) || (outboundOnly && !isOutbound($0)) }
         for peer in random.peers(count: count, of: id, among: candidates[...]) {
             graft(peer, on: &host)
@@ -232,7 +235,7 @@ struct Mesh: Sendable {
     ) {
         guard peer != id, !peers.contains(peer) else { return }
         // A lost peer returns through `updateConnections`, and the mesh needs an open connection.
-        guard !lostPeers.contains(peer), host.isConnected(to: peer) else { return }
+        guard !peersAwaitingReconnection.contains(peer), host.isConnected(to: peer) else { return }
 
         if nextExpiry <= host.now { expireBackoffs(at: host.now) }
         let isFull = peers.count >= parameters.highDegree

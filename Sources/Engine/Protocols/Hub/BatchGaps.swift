@@ -13,12 +13,12 @@ struct BatchGaps: Hashable, Sendable {
     private var missed: [Int] = []
     /// True if the node may have missed values that `missed` does not account for, for example
     /// after a change of hub.
-    var isUncertain = false
+    var mayHaveUnknownGaps = false
 
-    init(isUncertain: Bool = false) { self.isUncertain = isUncertain }
+    init(isUncertain: Bool = false) { self.mayHaveUnknownGaps = isUncertain }
 
     /// True if the node has missed nothing.
-    var areClosed: Bool { !isUncertain && missed.isEmpty }
+    var areClosed: Bool { !mayHaveUnknownGaps && missed.isEmpty }
 
     /// Records the arrival of a batch. A duplicate of the latest batch changes nothing.
     mutating func recordArrival(ofBatch number: Int) {
@@ -27,7 +27,7 @@ struct BatchGaps: Hashable, Sendable {
             if number - expected <= Self.largestGap {
                 missed += expected..<number
             } else {
-                isUncertain = true
+                mayHaveUnknownGaps = true
             }
             expected = number + 1
         } else if let index = missed.firstIndex(of: number) {
@@ -36,7 +36,7 @@ struct BatchGaps: Hashable, Sendable {
         } else if number < latest {
             // The number is older than the latest, and was not missing. This is taken to mean that
             // the hub has restarted, and numbers its batches from 0 again.
-            isUncertain = true
+            mayHaveUnknownGaps = true
             expected = number + 1
             missed = []
         }
@@ -45,6 +45,6 @@ struct BatchGaps: Hashable, Sendable {
     /// Records a version vector comparison with the hub, after which nothing is missing.
     mutating func close() {
         missed = []
-        isUncertain = false
+        mayHaveUnknownGaps = false
     }
 }

@@ -1,7 +1,7 @@
 /// The handling of messages from other nodes.
 ///
 /// One node, the hub, receives reports of new entries (values with their origin and sequence
-/// number). The other nodes, the spokes, receive its batches. A spoke's entry is `pending` until it
+/// number). The other nodes, the spokes, receive its batches. A spoke's entry is `queuedEntries` until it
 /// is reported, and then `unacknowledged`, normally until it comes back in a batch.
 ///
 /// A batch also has a *receipt* for each report that has reached the hub since the previous batch.
@@ -18,9 +18,9 @@
 ///     spoke ── next report: what the hub lacks ────────────────────────────────────▶ hub
 ///
 /// A spoke runs a *time-out* while it awaits an acknowledgement or an answer. If it expires and the
-/// hub is silent, the spokes take *turns* to replace the hub (`isAwaitingTurn`). `stopWaiting`
+/// hub is silent, the spokes take *turns* to replace the hub (`isWaitingToTakeOver`). `cancelTimeoutAndTakeover`
 /// cancels both the time-out and the wait for a turn. Apart from that, each node has a *sending
-/// plan*: the time of its next batch or report, which `schedule` chooses.
+/// plan*: the time of its next batch or report, which `scheduleNextSend` chooses.
 ///
 /// Optionally, the nodes also run anti-entropy, a `VectorExchange`: periodic comparisons with
 /// random peers.
@@ -37,7 +37,7 @@ extension HubNode {
     ) {
         let hasValidNumbers = controlMessage.numbers.allSatisfy((0..<Self.numberLimit).contains)
         let isAntiEntropy =
-            exchangesVectors && VectorMessage.Verb(rawValue: controlMessage.verb) != nil
+            hasVectorAntiEntropy && VectorMessage.Verb(rawValue: controlMessage.verb) != nil
 
         if hasValidNumbers, isAntiEntropy,
             let message = VectorMessage(controlMessage, carrying: values, nodeCount: nodeCount)
@@ -64,7 +64,7 @@ extension HubNode {
             learn(entries, from: source, relays: isHub, on: &host)
         }
         vectorExchange?.answer(message, from: source, log: log, on: &host)
-        if isHub { schedule(on: &host) }
+        if isHub { scheduleNextSend(on: &host) }
     }
 
     private mutating func receive(
@@ -86,12 +86,12 @@ extension HubNode {
             receiveHello(from: source, on: &host)
         case .welcome:
             // The sender has heard of this node's restart.
-            announcement.acknowledge(by: source)
+            restartAnnouncement.acknowledge(by: source)
         case nil:
             // This version does not know the type of the message.
             break
         }
-        schedule(on: &host)
+        scheduleNextSend(on: &host)
     }
 
     /// Stores the entries that are new. With `relays`, they also go into the next batch or report.
@@ -102,7 +102,7 @@ extension HubNode {
         for entry in entries where log.insert(entry) {
             _ = host.learn(entry.value, from: source)
             vectorExchange?.record(entry)
-            if relays { pending.append(entry) }
+            if relays { queuedEntries.append(entry) }
         }
     }
 
@@ -124,14 +124,14 @@ extension HubNode {
 
         // The entries that the previous hub has not acknowledged go to the new hub.
         requeueUnacknowledged()
-        discardSendingPlan()
-        isComparing = false
-        stopWaiting(on: &host)
+        forgetNextSendTime()
+        isAwaitingVectorAnswer = false
+        cancelTimeoutAndTakeover(on: &host)
     }
 
     /// Queues the unacknowledged entries to be sent again, ahead of the pending entries.
     private mutating func requeueUnacknowledged() {
-        pending = unacknowledged + pending
+        queuedEntries = unacknowledged + queuedEntries
         unacknowledged = []
     }
 
@@ -153,7 +153,7 @@ extension HubNode {
 
         // An answer has the same fields as a report. It includes this node's own vector if the
         // sender has entries that this node lacks.
-        let ownRequest = log.request(for: vector)
+        let ownRequest = log.vectorIfLackingEntries(for: vector)
         let answer = HubMessage.Report(number: report.number, request: ownRequest)
         host.send(message(.answer(answer), carrying: missing), to: source)
     }
@@ -172,24 +172,24 @@ extension HubNode {
         // batch without entries triggers one (`checkAgreement`), but a busy hub sends no such batch
         // until it falls idle.
         unacknowledged = []
-        isComparing = false
+        isAwaitingVectorAnswer = false
 
         // Closing the gaps means that this node stops asking for the missed batches. The hub's
         // answer has their entries, but a spoke's answer may not. So a spoke's answer closes the
         // gaps only with anti-entropy, whose later exchanges bring the rest.
         let isFromHub = source == leadership.hub
-        if isFromHub || exchangesVectors { gaps.close() }
+        if isFromHub || hasVectorAntiEntropy { gaps.close() }
 
         // The hub's answer cancels the time-out and resets the count of failed reports, which ends
         // the detours. A spoke's answer does neither: the hub may still be out of reach.
-        if isFromHub { stopWaiting(on: &host) }
+        if isFromHub { cancelTimeoutAndTakeover(on: &host) }
 
-        // Report all entries that the sender lacks. They can replace `pending`, because `log` has
+        // Report all entries that the sender lacks. They can replace `queuedEntries`, because `log` has
         // the pending entries too.
         //
         // The byte limit does not apply here. It guards against sending values again and again to a
         // peer that cannot receive them, and this peer has just received a report.
-        if let vector = answer.request { pending = log.entries(missingFrom: vector) }
+        if let vector = answer.request { queuedEntries = log.entries(missingFrom: vector) }
     }
 
     // MARK: Batches
@@ -214,24 +214,24 @@ extension HubNode {
         // timed to meet its next batch.
         latestBatchArrival = host.now
         isHubIdle = isHeartbeat
-        isAwaitingTurn = false
+        isWaitingToTakeOver = false
 
         // Stop the time-out if nothing is outstanding. Restart it if the entry that has waited
         // longest is no longer waiting.
-        if unacknowledged.isEmpty && !isComparing {
-            stopWaiting(on: &host)
+        if unacknowledged.isEmpty && !isAwaitingVectorAnswer {
+            cancelTimeoutAndTakeover(on: &host)
         } else if unacknowledged.first != oldestUnacknowledgedBefore {
             startTimeout(on: &host)
         }
 
         // A report is timed to reach the hub just before a batch leaves. The times of the batches
-        // may have shifted, so forget the planned time of the next report; `schedule` picks again.
-        discardSendingPlan()
+        // may have shifted, so forget the planned time of the next report; `scheduleNextSend` picks again.
+        forgetNextSendTime()
     }
 
     /// Stops reporting the `entries` of a batch.
     private mutating func acknowledge(_ entries: [SequencedValue]) {
-        guard !unacknowledged.isEmpty || !pending.isEmpty else { return }
+        guard !unacknowledged.isEmpty || !queuedEntries.isEmpty else { return }
 
         // A vector stores ranges of sequence numbers, so it holds exactly the given entries.
         let relayed = VersionVector(of: entries)
@@ -239,7 +239,7 @@ extension HubNode {
 
         // Anti-entropy can take an entry to the hub before this node has reported it. The hub
         // relays an entry only once, so no batch would acknowledge a later report of that entry.
-        if exchangesVectors { pending.removeAll(where: relayed.contains) }
+        if hasVectorAntiEntropy { queuedEntries.removeAll(where: relayed.contains) }
     }
 
     /// Updates `roundTrip` from the receipt for this node's latest report. Returns false if
@@ -275,9 +275,9 @@ extension HubNode {
     private mutating func requeueIfReportIsOverdue(at now: Instant) {
         guard let latestReportTime else { return }
 
-        // `roundTrip` is an estimate. A slack of 40 ms (`margin` is a fixed 20 ms) keeps a slightly
+        // `roundTrip` is an estimate. A slack of 40 ms (`timingMargin` is a fixed 20 ms) keeps a slightly
         // slower report from seeming lost.
-        let slack = Self.margin * 2
+        let slack = Self.timingMargin * 2
         let hadTimeToArrive = now > latestReportTime + roundTrip + slack
         if hadTimeToArrive { requeueUnacknowledged() }
     }
@@ -288,6 +288,6 @@ extension HubNode {
     private mutating func checkAgreement(withHubFingerprint fingerprint: Int) {
         let agreesWithHub = fingerprint == log.vector.fingerprint
         if agreesWithHub { unacknowledged = [] }
-        gaps.isUncertain = !agreesWithHub
+        gaps.mayHaveUnknownGaps = !agreesWithHub
     }
 }

@@ -5,12 +5,12 @@
 /// stopped too, it takes over as the hub. The candidates take turns in the order of their IDs: if
 /// the hub n3 is silent, n4 takes over at once, n5 waits one turn, and n6 waits two.
 ///
-/// An entry (a value with its origin) is `pending` until it is reported, and then `unacknowledged`.
+/// An entry (a value with its origin) is `queuedEntries` until it is reported, and then `unacknowledged`.
 ///
 /// A report can also ask for a *comparison* of version vectors, which summarize each node's
 /// entries. That works both ways: the hub answers with the entries that the node lacks, and
 /// requests those that it lacks itself. A node asks for a comparison if it has `gaps`, which are
-/// batches that it has missed. Setting `gaps.isUncertain` makes it ask even though it knows of no
+/// batches that it has missed. Setting `gaps.mayHaveUnknownGaps` makes it ask even though it knows of no
 /// missed batch.
 extension HubNode {
     // MARK: Failover
@@ -18,14 +18,14 @@ extension HubNode {
     /// The time within which a report should be acknowledged: the longest wait for a batch, a round
     /// trip, and some slack. More slack means fewer needless retries, but a slower failover.
     var reportTimeout: TimeSpan {
-        let slack: TimeSpan = interval / 4 + .milliseconds(100)
-        return interval + roundTrip + slack
+        let slack: TimeSpan = batchInterval / 4 + .milliseconds(100)
+        return batchInterval + roundTrip + slack
     }
 
     /// Cancels the time-out and any planned takeover, and forgets the failed reports.
-    mutating func stopWaiting(on host: inout some NodeHost) {
+    mutating func cancelTimeoutAndTakeover(on host: inout some NodeHost) {
         failedReportCount = 0
-        isAwaitingTurn = false
+        isWaitingToTakeOver = false
         isTimeoutRunning = false
         host.set(Timer.timeout, at: nil)
     }
@@ -46,7 +46,7 @@ extension HubNode {
     /// Retries the unacknowledged entries or, if the hub is silent, begins the failover.
     mutating func handleTimeout(on host: inout some NodeHost) {
         isTimeoutRunning = false
-        let awaitsHub = !unacknowledged.isEmpty || isComparing
+        let awaitsHub = !unacknowledged.isEmpty || isAwaitingVectorAnswer
         guard !isHub, awaitsHub else { return }
 
         guard isHubSilent(at: host.now) else { return retryReport(on: &host) }
@@ -56,7 +56,7 @@ extension HubNode {
         let rank = (id.index - leadership.hub.index + nodeCount) % nodeCount
 
         // Rank 1 need not wait. For a node that was awaiting its turn, this time-out is that turn.
-        if isAwaitingTurn || rank == 1 {
+        if isWaitingToTakeOver || rank == 1 {
             takeOver(on: &host)
         } else {
             awaitTurn(atRank: rank, on: &host)
@@ -67,16 +67,16 @@ extension HubNode {
     private mutating func retryReport(on host: inout some NodeHost) {
         // If the report asked for a comparison, stop waiting for the answer, so that the next
         // report can ask again (see `wantsToCompare`).
-        isComparing = false
+        isAwaitingVectorAnswer = false
         failedReportCount += 1
 
         // After repeated failures, `sendReport` sends each report on a detour through another node.
-        // Once all nodes have been tried, a node with anti-entropy (`exchangesVectors`) gives up
+        // Once all nodes have been tried, a node with anti-entropy (`hasVectorAntiEntropy`) gives up
         // reporting these entries, and leaves them to its exchanges with random peers.
-        let givesUp = exchangesVectors && failedReportCount > nodeCount
-        if !givesUp { pending = unacknowledged + pending }
+        let givesUp = hasVectorAntiEntropy && failedReportCount > nodeCount
+        if !givesUp { queuedEntries = unacknowledged + queuedEntries }
         unacknowledged = []
-        schedule(on: &host)
+        scheduleNextSend(on: &host)
     }
 
     /// Makes this node the hub of the next term. Its first batch tells the other nodes.
@@ -85,22 +85,22 @@ extension HubNode {
 
         // `followIfHigher` has made the gaps uncertain, for a comparison with the new hub. But that
         // is this node itself.
-        gaps.isUncertain = false
-        isAwaitingTurn = false
+        gaps.mayHaveUnknownGaps = false
+        isWaitingToTakeOver = false
 
         sendBatch(on: &host)
-        schedule(on: &host)
+        scheduleNextSend(on: &host)
     }
 
     /// Sets the time-out to this node's turn, so that the candidates before it can take over first.
     private mutating func awaitTurn(atRank rank: Int, on host: inout some NodeHost) {
-        isAwaitingTurn = true
+        isWaitingToTakeOver = true
         // Without this flag, the next report would restart the timer, and so move the turn.
         isTimeoutRunning = true
 
         // A turn must be long enough for the first batch of the preceding candidate to arrive here,
         // which takes half a round trip.
-        let slack = Self.margin * 2
+        let slack = Self.timingMargin * 2
         let turn = roundTrip / 2 + slack
         host.set(Timer.timeout, at: host.now + turn * Int64(rank - 1))
     }
@@ -110,19 +110,19 @@ extension HubNode {
     /// Begins to tell all nodes of this node's restart. Unless a batch has arrived since then, the
     /// node also asks the hub for the values that it lacks.
     mutating func announceRestart(on host: inout some NodeHost) {
-        announcement.begin(at: id, nodeCount: nodeCount)
+        restartAnnouncement.begin(at: id, nodeCount: nodeCount)
         sendHellos(on: &host)
 
         // Uncertain gaps make the next report ask for a comparison.
         let hasHeardFromHub = latestBatchArrival != nil
-        if !hasHeardFromHub { gaps.isUncertain = true }
-        schedule(on: &host)
+        if !hasHeardFromHub { gaps.mayHaveUnknownGaps = true }
+        scheduleNextSend(on: &host)
     }
 
     /// Announces the restart (`hello`) to some of the nodes that have not replied `welcome` yet,
     /// and sets the timer to repeat that.
     mutating func sendHellos(on host: inout some NodeHost) {
-        let receivers = announcement.nextReceivers()
+        let receivers = restartAnnouncement.nextReceivers()
         for node in receivers { host.send(message(.hello), to: node) }
         if !receivers.isEmpty { host.set(Timer.announcement, at: host.now + reportTimeout * 2) }
     }
@@ -133,6 +133,6 @@ extension HubNode {
 
         // A restarted hub has lost its entries. In a comparison, it sees from this node's vector
         // what it lacks, and requests that.
-        if source == leadership.hub { gaps.isUncertain = true }
+        if source == leadership.hub { gaps.mayHaveUnknownGaps = true }
     }
 }

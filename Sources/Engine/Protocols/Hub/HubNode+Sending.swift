@@ -1,7 +1,7 @@
 /// The batches of the hub, the reports of the other nodes (the spokes), and the timing of both.
 ///
-/// A spoke reports its `pending` entries, which are values with their origin and sequence number,
-/// to the hub. A busy hub relays them to all nodes in one batch per `interval`, with a receipt for
+/// A spoke reports its `queuedEntries` entries, which are values with their origin and sequence number,
+/// to the hub. A busy hub relays them to all nodes in one batch per `batchInterval`, with a receipt for
 /// each report. An idle hub sends heartbeats: batches without values. `isHubIdle` says that the
 /// latest batch was a heartbeat: at the hub the latest that it sent, at a spoke the latest
 /// received.
@@ -13,29 +13,29 @@ extension HubNode {
     // MARK: When to send
 
     /// Schedules the next message, unless an earlier send is already scheduled.
-    mutating func schedule(on host: inout some NodeHost) {
+    mutating func scheduleNextSend(on host: inout some NodeHost) {
         let next =
             isHub ? batchTime(host.now) : reportTime(host.now, headStart: host.headStart)
         guard let time = next else { return }
-        if let sendingTime, sendingTime <= time { return }
-        sendingTime = time
+        if let nextSendTime, nextSendTime <= time { return }
+        nextSendTime = time
         host.set(Timer.sending, at: time)
     }
 
-    /// Lets the next `schedule` choose any time, even one that is later than the present plan.
-    mutating func discardSendingPlan() { sendingTime = nil }
+    /// Lets the next `scheduleNextSend` choose any time, even one that is later than the present plan.
+    mutating func forgetNextSendTime() { nextSendTime = nil }
 
     /// Returns when the hub should send its next batch or, if nothing is pending, a heartbeat.
     private func batchTime(_ now: Instant) -> Instant {
         let previous = latestBatchTime ?? now
-        if pending.isEmpty { return previous + heartbeatInterval }
-        if pending.count >= Self.largestBatch { return now }
+        if queuedEntries.isEmpty { return previous + heartbeatInterval }
+        if queuedEntries.count >= Self.earlySendEntryCount { return now }
 
         // Wait a moment for further reports. If the previous batch had values, also wait until a
         // whole interval has passed since that batch.
-        let earliest = now + min(Self.margin, interval)
+        let earliest = now + min(Self.timingMargin, batchInterval)
         let wasIdle = latestBatchTime == nil || isHubIdle
-        return wasIdle ? earliest : max(earliest, previous + interval)
+        return wasIdle ? earliest : max(earliest, previous + batchInterval)
     }
 
     /// Returns when to send a report so that it arrives just before a batch; nil if none is needed.
@@ -50,27 +50,28 @@ extension HubNode {
     /// `headStart` lengthens the lead for a real process, whose timer may fire so late that the
     /// report would miss its batch. It is zero in the simulation.
     private func reportTime(_ now: Instant, headStart: TimeSpan) -> Instant? {
-        guard !pending.isEmpty || wantsToCompare else { return nil }
-        if pending.count >= Self.largestBatch { return now }
+        guard !queuedEntries.isEmpty || wantsToCompare else { return nil }
+        if queuedEntries.count >= Self.earlySendEntryCount { return now }
 
         // Keep a distance from the previous report.
-        let minSpacing = isHubIdle ? Self.margin : max(interval / 2, Self.margin)
+        let minSpacing = isHubIdle ? Self.timingMargin : max(batchInterval / 2, Self.timingMargin)
         let earliest = latestReportTime.map { max(now, $0 + minSpacing) } ?? now
 
         // The next batch cannot be predicted before the first batch, at an idle hub, or without an
         // interval. In those cases, and if the next batch is overdue, report as early as possible.
-        guard let latestBatchArrival, !isHubIdle, interval > .zero else { return earliest }
-        let isBatchOverdue = now >= latestBatchArrival + interval + roundTrip
+        guard let latestBatchArrival, !isHubIdle, batchInterval > .zero else { return earliest }
+        let isBatchOverdue = now >= latestBatchArrival + batchInterval + roundTrip
         if isBatchOverdue { return earliest }
 
         // If the report left at `earliest`, a batch with it could be back at `soonestReturn`.
-        let lead = roundTrip + Self.margin + headStart
+        let lead = roundTrip + Self.timingMargin + headStart
         let soonestReturn = earliest + lead
 
         // Delay the report until that moment falls on the arrival of a batch. If batches arrive at
         // 0, 500 and 1000 ms, a return at 520 ms is 20 ms past a batch, so the delay is 480 ms.
-        let pastBatch = (soonestReturn - latestBatchArrival).microseconds % interval.microseconds
-        let delay: TimeSpan = pastBatch > 0 ? interval - .microseconds(pastBatch) : .zero
+        let pastBatch =
+            (soonestReturn - latestBatchArrival).microseconds % batchInterval.microseconds
+        let delay: TimeSpan = pastBatch > 0 ? batchInterval - .microseconds(pastBatch) : .zero
         return earliest + delay
     }
 
@@ -78,33 +79,33 @@ extension HubNode {
     /// missed a batch or a report has timed out.
     private var wantsToCompare: Bool {
         // One comparison at a time. An answer, a time-out or a change of hub clears this flag.
-        if isComparing { return false }
+        if isAwaitingVectorAnswer { return false }
 
         if !gaps.areClosed { return true }
 
         // The remaining reason is a report that has timed out. The time-out normally puts its
-        // entries back into `pending`, and the retry compares as well.
+        // entries back into `queuedEntries`, and the retry compares as well.
         guard failedReportCount > 0 else { return false }
 
         // If no entries are pending, the retry would do nothing but compare. That is needless while
         // anti-entropy compares vectors with random peers anyway.
-        let hasAntiEntropy = exchangesVectors
-        return !pending.isEmpty || !hasAntiEntropy
+        let hasAntiEntropy = hasVectorAntiEntropy
+        return !queuedEntries.isEmpty || !hasAntiEntropy
     }
 
     // MARK: Sending
 
     /// Sends the message that is due, and schedules the next.
     mutating func sendBatchOrReport(on host: inout some NodeHost) {
-        discardSendingPlan()
+        forgetNextSendTime()
         if isHub { sendBatch(on: &host) } else { sendReport(on: &host) }
-        schedule(on: &host)
+        scheduleNextSend(on: &host)
     }
 
     /// Sends the pending entries and the receipts to all other nodes.
     mutating func sendBatch(on host: inout some NodeHost) {
         let now = host.now
-        isHubIdle = pending.isEmpty
+        isHubIdle = queuedEntries.isEmpty
 
         // A heartbeat carries a hash of the hub's vector, by which a spoke checks that it has the
         // same entries. While values are flowing, the vectors differ even without a loss, so the
@@ -116,12 +117,12 @@ extension HubNode {
                 HubMessage.Receipt(source: source, reportNumber: number, wait: now - arrival)
             })
 
-        let content = message(.batch(batch), carrying: pending)
+        let content = message(.batch(batch), carrying: queuedEntries)
         for node in (0..<nodeCount).lazy.map(NodeID.init) where node != id {
             host.send(content, to: node)
         }
 
-        pending = []
+        queuedEntries = []
         reportsAwaitingReceipt = []
         batchCount += 1
         latestBatchTime = now
@@ -130,16 +131,16 @@ extension HubNode {
     /// Sends the pending entries towards the hub, and starts the time-out unless it is running.
     private mutating func sendReport(on host: inout some NodeHost) {
         let compares = wantsToCompare
-        guard !pending.isEmpty || compares else { return }
+        guard !queuedEntries.isEmpty || compares else { return }
 
         let report = HubMessage.Report(
             number: Self.number(ofReportAt: host.now), request: compares ? log.vector : nil)
-        host.send(message(.report(report), carrying: pending), to: reportReceiver)
+        host.send(message(.report(report), carrying: queuedEntries), to: reportReceiver)
 
-        unacknowledged += pending
-        pending = []
+        unacknowledged += queuedEntries
+        queuedEntries = []
         latestReportTime = host.now
-        isComparing = isComparing || compares
+        isAwaitingVectorAnswer = isAwaitingVectorAnswer || compares
         if !isTimeoutRunning { startTimeout(on: &host) }
     }
 

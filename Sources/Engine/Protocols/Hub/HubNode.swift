@@ -10,8 +10,8 @@
 /// In a cluster of n nodes, each batch costs the hub n-1 messages.
 ///
 /// An entry is a value with its origin and sequence number. At a spoke, a client's entry is first
-/// `pending`, and then `unacknowledged` from its report until it comes back in a batch. If the
-/// report seems lost, the entry is `pending` again.
+/// `queuedEntries`, and then `unacknowledged` from its report until it comes back in a batch. If the
+/// report seems lost, the entry is `queuedEntries` again.
 ///
 /// There are three kinds of recovery:
 ///
@@ -30,7 +30,7 @@ struct HubNode: DisseminationStrategy {
     let id: NodeID
     let nodeCount: Int
     /// The time between two batches of the hub.
-    private(set) var interval = TimeSpan.zero
+    private(set) var batchInterval = TimeSpan.zero
     /// All entries that the node knows.
     var log = OriginLog()
     /// The hub that the node follows, which may be the node itself.
@@ -38,11 +38,11 @@ struct HubNode: DisseminationStrategy {
     /// The time at which the node began to follow this hub.
     var followingSince = Instant.zero
     /// The entries for the next batch or report.
-    var pending: [SequencedValue] = []
+    var queuedEntries: [SequencedValue] = []
     /// The planned time of the next batch or report; nil if there is no plan.
-    var sendingTime: Instant?
+    var nextSendTime: Instant?
     /// The nodes that have yet to acknowledge this node's restart.
-    var announcement = RestartAnnouncement()
+    var restartAnnouncement = RestartAnnouncement()
     /// Nil unless anti-entropy compares version vectors.
     var vectorExchange: VectorExchange?
     /// True if the latest batch, sent or received, was an empty heartbeat.
@@ -72,23 +72,23 @@ struct HubNode: DisseminationStrategy {
     /// The batches of the hub that the node has missed.
     var gaps = BatchGaps()
     /// True if the node has asked the hub to compare vectors, and awaits the reply.
-    var isComparing = false
+    var isAwaitingVectorAnswer = false
     /// True while `Timer.timeout` is set.
     var isTimeoutRunning = false
     /// True if the hub is silent, and this node will take over unless another node does first.
-    var isAwaitingTurn = false
+    var isWaitingToTakeOver = false
 
     // MARK: Constants
 
     /// The time for which a hub waits for other reports after the first one. Spokes also use it as
     /// a safety margin in their timing.
-    static let margin = TimeSpan.milliseconds(20)
+    static let timingMargin = TimeSpan.milliseconds(20)
     /// The guess for `roundTrip` at the start, and after a change of hub.
     static let initialRoundTrip = TimeSpan.milliseconds(250)
     /// The number of pending entries that triggers an early send.
-    static let largestBatch = 4_096
+    static let earlySendEntryCount = 4_096
     /// The time between two heartbeats: batches without values.
-    var heartbeatInterval: TimeSpan { max(.seconds(3), interval * 2) }
+    var heartbeatInterval: TimeSpan { max(.seconds(3), batchInterval * 2) }
 
     enum Timer {
         /// The next batch or report is due.
@@ -111,7 +111,7 @@ struct HubNode: DisseminationStrategy {
     }
 
     private mutating func adoptSettings(of broadcastProtocol: BroadcastProtocol) {
-        interval = broadcastProtocol.batching.interval ?? .zero
+        batchInterval = broadcastProtocol.batching.interval ?? .zero
 
         // An existing `vectorExchange` is kept, together with what it knows about the peers.
         let usesVectors = broadcastProtocol.antiEntropy?.usesVectors ?? false
@@ -124,7 +124,7 @@ struct HubNode: DisseminationStrategy {
 
     var isHub: Bool { leadership.hub == id }
 
-    var exchangesVectors: Bool { vectorExchange != nil }
+    var hasVectorAntiEntropy: Bool { vectorExchange != nil }
 
     /// Describes the node for inspection. This is not a report to the hub.
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
@@ -137,7 +137,7 @@ struct HubNode: DisseminationStrategy {
 
     mutating func start(on host: inout some NodeHost) {
         followingSince = host.now
-        schedule(on: &host)
+        scheduleNextSend(on: &host)
     }
 
     mutating func change(
@@ -147,15 +147,15 @@ struct HubNode: DisseminationStrategy {
         adoptSettings(of: broadcastProtocol)
 
         // The interval may have changed, so plan the next message afresh.
-        discardSendingPlan()
-        schedule(on: &host)
+        forgetNextSendTime()
+        scheduleNextSend(on: &host)
         return true
     }
 
-    var unsent: [ValueID] { (unacknowledged + pending).map(\.value) }
+    var unsent: [ValueID] { (unacknowledged + queuedEntries).map(\.value) }
 
     var estimatedBytes: Int {
-        log.estimatedBytes + pending.bufferBytes + unacknowledged.bufferBytes
+        log.estimatedBytes + queuedEntries.bufferBytes + unacknowledged.bufferBytes
             + (vectorExchange?.estimatedBytes ?? 0)
     }
 
@@ -163,10 +163,10 @@ struct HubNode: DisseminationStrategy {
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         // A value that the node stored before a restart has a fixed sequence number.
         let storedNumber = host.sequenceNumber(ofStored: value)
-        let entry = log.write(value, at: id, now: host.now, storedNumber: storedNumber)
+        let entry = log.addOwnValue(value, at: id, now: host.now, storedNumber: storedNumber)
         vectorExchange?.record(entry)
-        pending.append(entry)
-        schedule(on: &host)
+        queuedEntries.append(entry)
+        scheduleNextSend(on: &host)
     }
 
     /// Handles one of the three `Timer`s.
@@ -176,7 +176,7 @@ struct HubNode: DisseminationStrategy {
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         if timer == Timer.timeout {
             handleTimeout(on: &host)
-        } else if timer == Timer.announcement, announcement.hasBegun {
+        } else if timer == Timer.announcement, restartAnnouncement.hasBegun {
             sendHellos(on: &host)
         } else {
             // This is `Timer.sending`, or a timer of the previous protocol.
@@ -187,8 +187,8 @@ struct HubNode: DisseminationStrategy {
     /// Begins a round of anti-entropy. Returns false if the node does not compare version vectors,
     /// so that the generic exchange runs instead.
     mutating func exchange(with peers: [NodeID], on host: inout some NodeHost) -> Bool {
-        vectorExchange?.begin(with: peers, log: log, on: &host)
-        return exchangesVectors
+        vectorExchange?.beginRound(with: peers, log: log, on: &host)
+        return hasVectorAntiEntropy
     }
 }
 
@@ -196,10 +196,10 @@ extension DisseminationRule {
     /// The rule of `HubNode`.
     package static let hub = DisseminationRule(
         traits: ProtocolTraits(
-            name: "hub", routing: .own(.star), strategyType: { _ in HubNode.self },
-            sending: .init(knowsAllNodes: true, schedulesBatches: { _ in true }),
+            name: "hub", routing: .fixedTopology(.star), strategyType: { _ in HubNode.self },
+            sending: .init(knowsAllNodes: true, strategyTimesBatches: { _ in true }),
             recovery: .init(
-                isBuiltIn: true, carriesOrigins: true, pushesToSilentPeers: true,
+                hasBuiltInFullRepair: true, carriesOrigins: true, pushesToSilentPeers: true,
                 announcesRestarts: true),
             reporting: .init(monitor: HubMonitor()),
             wording: .init(

@@ -39,14 +39,14 @@ struct RepairBudget: Sendable {
     /// * When the peer begins a comparison itself, its vector is a request, and all entries count
     ///   as offered. That holds even if the answer is refused: earlier answers then seem not to
     ///   have arrived, so pushes over that link should stay small.
-    var offeredCount = 0
+    var offeredEntryCount = 0
     /// The bytes of the values in answers that the peer has not confirmed.
     private var unconfirmedBytes = 0
     /// The entries of the answer that has exhausted the budget; nil while it is not exhausted.
     private var exhaustingAnswer: VersionVector?
     /// The number of comparisons that the peer has missed since it last replied or asked.
     private var missedCount = 0
-    /// The index of the offered entry that a push repeats next, modulo `offeredCount`; nil before
+    /// The index of the offered entry that a push repeats next, modulo `offeredEntryCount`; nil before
     /// the first repetition.
     private var nextRepeatIndex: Int?
     /// The bytes that pushes may still repeat; negative if the last value has overdrawn it.
@@ -100,7 +100,7 @@ struct RepairBudget: Sendable {
 
         // Tell `timeout` that the latest comparison, the only one that it follows, is overdue. If a
         // reply still comes, the peer is merely slow, and gets twice the time from then on.
-        if isLatest { timeout.expire() }
+        if isLatest { timeout.markReplyOverdue() }
     }
 
     /// Records the peer's reply to a comparison. It shows that this node's messages reach the peer,
@@ -126,7 +126,7 @@ struct RepairBudget: Sendable {
     ///
     ///     arrivals:  [ offered before                 | never offered            ]
     ///                  a push repeats about 1 kB      ▲ a push takes about 16 kB
-    ///                  of these, in rotation     offeredCount
+    ///                  of these, in rotation     offeredEntryCount
     ///
     /// `firstIndex` is where the rotation begins, if no push has repeated an entry yet. The caller
     /// derives it from the node's ID, so that nodes that push to the same peer repeat different
@@ -162,8 +162,8 @@ struct RepairBudget: Sendable {
         repeatCredit = min(0, repeatCredit) + newCredit
 
         var repeats: [SequencedValue] = []
-        while repeatCredit > 0, repeats.count < offeredCount {
-            let index = (nextRepeatIndex ?? firstIndex) % offeredCount
+        while repeatCredit > 0, repeats.count < offeredEntryCount {
+            let index = (nextRepeatIndex ?? firstIndex) % offeredEntryCount
             let bytes = host.size(of: arrivals[index].value)
             guard mayPush(bytes) else { break }
 
@@ -180,13 +180,13 @@ struct RepairBudget: Sendable {
         on host: inout some NodeHost
     ) {
         var newBytes = 0
-        while newBytes < Self.newBytesPerPush, offeredCount < arrivals.count {
-            let bytes = host.size(of: arrivals[offeredCount].value)
+        while newBytes < Self.newBytesPerPush, offeredEntryCount < arrivals.count {
+            let bytes = host.size(of: arrivals[offeredEntryCount].value)
             guard mayPush(bytes) else { break }
 
-            entries.append(arrivals[offeredCount])
+            entries.append(arrivals[offeredEntryCount])
             newBytes += bytes
-            offeredCount += 1
+            offeredEntryCount += 1
         }
     }
 
@@ -195,7 +195,8 @@ struct RepairBudget: Sendable {
     func isHoldingBackLargeValue(of arrivals: [SequencedValue], on host: inout some NodeHost)
         -> Bool
     {
-        offeredCount < arrivals.count && !mayPush(host.size(of: arrivals[offeredCount].value))
+        offeredEntryCount < arrivals.count
+            && !mayPush(host.size(of: arrivals[offeredEntryCount].value))
     }
 
     /// Returns true if a value of this size may be pushed now.

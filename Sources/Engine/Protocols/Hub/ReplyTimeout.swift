@@ -16,7 +16,7 @@
 /// does its time-out double, because a new comparison replaces the overdue one at once.
 ///
 /// The exchange calls `expectReply` when it sends a comparison, and `recordReply` when a reply
-/// arrives. It calls `expire` at the start of a round, if the latest comparison has had its time.
+/// arrives. It calls `markReplyOverdue` at the start of a round, if the latest comparison has had its time.
 struct ReplyTimeout: Sendable {
     /// The state of the reply to the latest comparison.
     private enum ReplyState: Equatable {
@@ -55,7 +55,7 @@ struct ReplyTimeout: Sendable {
     mutating func expectReply(in round: Int) { replyState = .awaited(sinceRound: round) }
 
     /// Records that the latest comparison has timed out.
-    mutating func expire() { replyState = .overdue }
+    mutating func markReplyOverdue() { replyState = .overdue }
 
     /// Records a reply, and adapts the time-out to its delay.
     mutating func recordReply(in round: Int) {

@@ -22,7 +22,7 @@
 ///   *large* value, one above 16 kB, is pushed only after 8 misses in a row.
 ///
 /// A push has to guess which entries the peer lacks. So the budget divides the node's entries in
-/// two. The oldest `offeredCount` entries are *offered*: the peer has had a chance to get them. A
+/// two. The oldest `offeredEntryCount` entries are *offered*: the peer has had a chance to get them. A
 /// push repeats about 1 kB of those, in rotation, and adds up to about 16 kB of the newer entries.
 /// Three events set the count:
 ///
@@ -72,7 +72,8 @@ struct VectorExchange: Sendable {
 
     /// Begins a round: pushes to the peers that have stayed silent, and starts an exchange with
     /// `partners`.
-    mutating func begin(with partners: [NodeID], log: OriginLog, on host: inout some NodeHost) {
+    mutating func beginRound(with partners: [NodeID], log: OriginLog, on host: inout some NodeHost)
+    {
         round += 1
         refusedPeers = NodeSet()
 
@@ -146,10 +147,11 @@ struct VectorExchange: Sendable {
         // * If it is not, the `tell` below has all entries that the peer lacks.
         // * If it is, the `tell` has no entries, because earlier answers seem not to have arrived.
         //   Pushes may not arrive either, and counting the entries as offered keeps them small.
-        self[budgetOf: peer].offeredCount = arrivals.count
+        self[budgetOf: peer].offeredEntryCount = arrivals.count
 
         let missing = serveRequest(vector, of: peer, log: log, on: &host)
-        host.send(repair: .tell(missing, request: log.request(for: vector)), to: peer)
+        host.send(
+            repair: .tell(missing, request: log.vectorIfLackingEntries(for: vector)), to: peer)
     }
 
     /// Ends all outstanding comparisons with `peer`, which has sent a `tell`.
@@ -162,7 +164,7 @@ struct VectorExchange: Sendable {
         // lowest count. If the `tell` was really a push, the peer may lack some of the 40. It then
         // gets them from a later exchange, or from the rotation.
         guard let oldest = outstanding.first(where: { $0.peer == peer }) else { return }
-        self[budgetOf: peer].offeredCount = oldest.entryCount
+        self[budgetOf: peer].offeredEntryCount = oldest.entryCount
         outstanding.removeAll { $0.peer == peer }
     }
 
@@ -198,7 +200,7 @@ struct VectorExchange: Sendable {
         // With 100 offered entries and 4 nodes, they begin at 0, 25, 50 and 75, and so together
         // bring the peer all entries sooner. Only the budget knows whether its rotation has begun,
         // so it gets `firstIndex` with every push, and ignores it from then on.
-        let firstIndex = self[budgetOf: peer].offeredCount * id.index / nodeCount
+        let firstIndex = self[budgetOf: peer].offeredEntryCount * id.index / nodeCount
         let entries = self[budgetOf: peer].nextPush(of: arrivals, firstIndex: firstIndex, on: &host)
         if !entries.isEmpty { host.send(repair: .tell(entries), to: peer) }
     }

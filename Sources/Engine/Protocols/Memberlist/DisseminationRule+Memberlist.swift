@@ -16,21 +16,25 @@ extension DisseminationRule {
     {
         // A value must leave room for headers in a packet, which holds 1,400 bytes over UDP, and
         // 10 MiB over TCP.
-        let valueLimit = ProtocolTraits.ValueLimit(inDatagram: 1_300, inStream: 10_000_000)
+        let valueLimit = ProtocolTraits.ValueSizeLimit(inDatagram: 1_300, inStream: 10_000_000)
         let traits = ProtocolTraits(
             name: "memberlist", routing: .random,
             // The type of the nodes. `$0` is the whole `BroadcastProtocol`.
-            strategyType: { $0.rule.probes == true ? SWIMNode.self : MemberlistNode.self },
+            strategyType: {
+                $0.rule.runsFailureDetector == true ? SWIMNode.self : MemberlistNode.self
+            },
             sending: .init(
                 // Any node may be chosen as a peer. Random gossip can miss a node even without
                 // faults, and leaves that node to push/pull. Values wait for a timer, and go out in
                 // batches.
-                knowsAllNodes: true, missesNodes: true, alwaysBatches: true,
+                knowsAllNodes: true, mayMissNodesWithoutFaults: true, alwaysBatches: true,
                 // True if the node type runs that timer itself, as `SWIMNode` does.
                 // `MemberlistNode` uses the standard batch timer. `$0` is the `DisseminationRule`.
-                schedulesBatches: { $0.probes == true }),
-            recovery: .init(exchangeScale: { MemberlistNode.exchangeScale(nodeCount: $0) }),
-            messages: .init(valueLimit: valueLimit),
+                strategyTimesBatches: { $0.runsFailureDetector == true }),
+            recovery: .init(exchangeIntervalFactor: {
+                MemberlistNode.exchangeIntervalFactor(nodeCount: $0)
+            }),
+            messages: .init(valueSizeLimit: valueLimit),
             tuning: memberlistTuning,
             reporting: .init(monitor: MemberlistMonitor()), wording: memberlistWording)
         let settings = [
@@ -59,26 +63,26 @@ extension DisseminationRule {
             }
         })
 
-    /// The words for the protocol. `settingNames` maps our options to the library's names.
+    /// The words for the protocol. `librarySettingNames` maps our options to the library's names.
     private static let memberlistWording = ProtocolTraits.Wording(
         summary: "to a few random nodes, several times, as Consul does",
-        settingNames: [
+        librarySettingNames: [
             "batch-interval": "gossip_interval", "dissemination-fanout": "gossip_nodes",
             "retransmit-mult": "retransmit_mult", "gossip-interval": "push_pull_interval",
         ],
         verbName: { SWIMMessage.Verb(rawValue: $0)?.displayName },
-        settingsPhrase: { ", multiplier \($0.multiplier ?? 0)" },
+        settingsPhrase: { ", multiplier \($0.retransmitMultiplier ?? 0)" },
         message: SWIMMessage.words(for:))
 
     /// The retransmit multiplier: a node sends each value this many times per decimal digit of the
     /// node count. Nil for any other rule.
-    package var multiplier: Int? {
+    package var retransmitMultiplier: Int? {
         get { self[Self.retransmitMultKey] }
         set { self[Self.retransmitMultKey] = newValue }
     }
 
     /// True if nodes probe each other to detect failures; nil for any other rule.
-    package var probes: Bool? {
+    package var runsFailureDetector: Bool? {
         get { self[Self.probesKey] }
         set { self[Self.probesKey] = newValue }
     }
@@ -91,7 +95,7 @@ extension DisseminationRule {
     /// - Values do not travel in the push/pull, but in a separate exchange with any node.
     /// - A dead node still gets gossip for one interval of the push/pull.
     /// - Loss affects the messages of a TCP stream, but not the opening of the stream.
-    package var isLegacy: Bool? {
+    package var usesLegacyMemberlist: Bool? {
         get { self[Self.legacyKey] }
         set { self[Self.legacyKey] = newValue }
     }
@@ -105,8 +109,8 @@ extension BroadcastProtocol {
     /// that it lacks, so its `probes` is still nil.
     package var withoutProbes: BroadcastProtocol {
         var plain = self
-        plain.rule.probes = false
-        plain.rule.isLegacy = false
+        plain.rule.runsFailureDetector = false
+        plain.rule.usesLegacyMemberlist = false
         return plain
     }
 }
@@ -114,8 +118,8 @@ extension BroadcastProtocol {
 extension Scenario {
     /// True if the rule is memberlist, with or without a failure detector. No other rule has the
     /// setting `probes`.
-    package var keepsMemberLists: Bool { broadcastProtocol.rule.probes != nil }
+    package var usesMemberlist: Bool { broadcastProtocol.rule.runsFailureDetector != nil }
 
     /// True if the nodes run a failure detector (SWIM).
-    package var detectsFailures: Bool { broadcastProtocol.rule.probes == true }
+    package var detectsFailures: Bool { broadcastProtocol.rule.runsFailureDetector == true }
 }

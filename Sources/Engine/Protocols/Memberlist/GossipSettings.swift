@@ -15,21 +15,21 @@ struct GossipSettings: Hashable, Sendable {
     /// That requires the anti-entropy settings to match what the library does: push/pull with one
     /// peer, at fixed intervals. With other settings, values travel in a separate exchange that has
     /// its own timer.
-    let exchangesValues: Bool
+    let pushPullCarriesValues: Bool
 
     /// Takes the settings from `broadcastProtocol`, with memberlist's defaults for the rest.
     init(_ broadcastProtocol: BroadcastProtocol) {
         interval = broadcastProtocol.batching.interval ?? .milliseconds(200)
         fanout = broadcastProtocol.rule.fanout ?? 3
-        multiplier = broadcastProtocol.rule.multiplier ?? 4
+        multiplier = broadcastProtocol.rule.retransmitMultiplier ?? 4
         exchangeInterval = broadcastProtocol.antiEntropy?.interval ?? .seconds(30)
-        isLegacy = broadcastProtocol.rule.isLegacy == true
+        isLegacy = broadcastProtocol.rule.usesLegacyMemberlist == true
 
         let antiEntropy = broadcastProtocol.antiEntropy
         let matchesLibrary =
             antiEntropy?.mode == .pushPull && antiEntropy?.fanout == 1
             && antiEntropy?.clock == .periodic
-        exchangesValues = !isLegacy && matchesLibrary
+        pushPullCarriesValues = !isLegacy && matchesLibrary
     }
 
     /// Returns the number of packets in which a node sends a value, or news about a member.

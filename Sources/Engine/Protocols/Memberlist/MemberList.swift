@@ -30,7 +30,7 @@ struct MemberList: Sendable {
     /// A suspicion. Unless the node refutes it in time, the node is declared dead.
     private struct Suspicion: Sendable {
         let node: NodeID
-        /// The number of suspicions that began before this one, by which `overdue` sorts.
+        /// The number of suspicions that began before this one, by which `expiredSuspects` sorts.
         let number: Int
         let start: Instant
         let minTimeout: TimeSpan
@@ -55,7 +55,7 @@ struct MemberList: Sendable {
     /// The entry of every node that has had no update.
     private let defaultEntry: Entry
     /// The nodes that have had an update, sorted by ID.
-    private(set) var changed: [(node: NodeID, entry: Entry)] = []
+    private(set) var updatedEntries: [(node: NodeID, entry: Entry)] = []
     /// A suspicion for each entry that is `suspect`, sorted by node ID.
     private var suspicions: [Suspicion] = []
     /// The number of suspicions that have ever begun.
@@ -75,28 +75,28 @@ struct MemberList: Sendable {
     private(set) subscript(node: NodeID) -> Entry {
         get {
             let index = index(of: node)
-            return index < changed.count && changed[index].node == node
-                ? changed[index].entry : defaultEntry
+            return index < updatedEntries.count && updatedEntries[index].node == node
+                ? updatedEntries[index].entry : defaultEntry
         }
         set {
             let index = index(of: node)
-            if index < changed.count && changed[index].node == node {
-                changed[index].entry = newValue
+            if index < updatedEntries.count && updatedEntries[index].node == node {
+                updatedEntries[index].entry = newValue
             } else {
-                changed.insert((node, newValue), at: index)
+                updatedEntries.insert((node, newValue), at: index)
             }
         }
     }
 
-    /// Returns the index of `node` in `changed`, or its insertion point, by binary search.
+    /// Returns the index of `node` in `updatedEntries`, or its insertion point, by binary search.
     private func index(of node: NodeID) -> Int {
-        // If `changed` had every node, the index would be the node's ID. Each lower ID that is
+        // If `updatedEntries` had every node, the index would be the node's ID. Each lower ID that is
         // absent moves the index down by one. For example, if 3 IDs are absent in all, the index of
         // n5 is between 2 and 5. Only that range is searched.
-        let absentCount = nodeCount - changed.count
+        let absentCount = nodeCount - updatedEntries.count
         let low = max(0, node.index - absentCount)
-        let high = min(node.index, changed.count)
-        return (low..<high).partitioningIndex { changed[$0].node.index >= node.index }
+        let high = min(node.index, updatedEntries.count)
+        return (low..<high).partitioningIndex { updatedEntries[$0].node.index >= node.index }
     }
 
     /// Returns the index of `node` in `suspicions`, or its insertion point, by binary search.
@@ -107,13 +107,13 @@ struct MemberList: Sendable {
     /// The approximate size in memory.
     var estimatedBytes: Int {
         let bytesPerArrayOfSources = 64
-        return changed.bufferBytes + suspicions.bufferBytes
+        return updatedEntries.bufferBytes + suspicions.bufferBytes
             + bytesPerArrayOfSources * suspicions.count
     }
 
     /// Returns the nodes whose suspicion has timed out without a refutation, oldest suspicion
     /// first.
-    func overdue(at now: Instant) -> [NodeID] {
+    func expiredSuspects(at now: Instant) -> [NodeID] {
         guard nextDeadline <= now else { return [] }
         return suspicions.filter { $0.deadline <= now }.sorted { $0.number < $1.number }.map(\.node)
     }
@@ -138,10 +138,10 @@ struct MemberList: Sendable {
 
     /// Forgets the nodes that have been dead for longer than `limit`.
     mutating func forget(at now: Instant, after limit: TimeSpan) {
-        for index in changed.indices where changed[index].entry.isKnown {
-            let entry = changed[index].entry
+        for index in updatedEntries.indices where updatedEntries[index].entry.isKnown {
+            let entry = updatedEntries[index].entry
             guard entry.status == .dead, now - entry.since > limit else { continue }
-            changed[index].entry.isKnown = false
+            updatedEntries[index].entry.isKnown = false
             count -= 1
         }
     }

@@ -7,10 +7,11 @@ struct MemberlistMonitor: ProtocolMonitor {
         guard let detection = cluster.detection else { return ProtocolState() }
 
         let headline = ProtocolState.Headline(
-            "time to detection of \(detection.name)", detection.lastVerdict.inSeconds.fixed(1), "s",
+            "time to detection of \(detection.name)",
+            detection.timeUntilAllDeclaredDead.inSeconds.fixed(1), "s",
             notes: [
                 "until all had declared it dead",
-                "first suspected after \(detection.firstSuspicion.inSeconds.fixed(1)) s",
+                "first suspected after \(detection.timeToFirstSuspicion.inSeconds.fixed(1)) s",
             ])
         return ProtocolState(headline: headline)
     }

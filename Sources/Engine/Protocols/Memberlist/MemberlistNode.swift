@@ -33,7 +33,7 @@ struct MemberlistNode: DisseminationStrategy {
 
     /// Returns the factor that stretches the push/pull interval. It grows by one each time the
     /// cluster doubles beyond 32 nodes: 1 up to 32 nodes, 2 up to 64, 3 up to 128.
-    static func exchangeScale(nodeCount: Int) -> Int {
+    static func exchangeIntervalFactor(nodeCount: Int) -> Int {
         var scale = 1
         var largestCluster = 32
         while largestCluster < nodeCount {
@@ -73,7 +73,7 @@ struct MemberlistNode: DisseminationStrategy {
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool {
-        let isMemberlistWithoutProbes = broadcastProtocol.rule.probes == false
+        let isMemberlistWithoutProbes = broadcastProtocol.rule.runsFailureDetector == false
         guard isMemberlistWithoutProbes else { return false }
         settings = GossipSettings(broadcastProtocol)
         queue.retransmitLimit = settings.retransmitLimit(nodeCount: nodeCount)
@@ -95,13 +95,13 @@ struct MemberlistNode: DisseminationStrategy {
         let emptyBatch = Message.Content(kind: .dissemination, payload: .batch([]))
         let room = host.packetSize - emptyBatch.wireSize(from: id, to: NodeID(nodeCount - 1))
         for peer in peers {
-            let values = queue.next(room: room, size: host.valueSize)
+            let values = queue.takeForPacket(room: room, size: host.valueSize)
             if values.isEmpty { break }
             host.send(Message.Content(kind: .dissemination, payload: .batch(values)), to: peer)
         }
 
         // Drop the values that have reached the retransmit limit.
-        queue.removeSent()
+        queue.removeFullyTransmitted()
     }
 }
 

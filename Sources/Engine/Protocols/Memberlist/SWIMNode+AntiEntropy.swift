@@ -7,16 +7,16 @@ extension SWIMNode {
     /// Returns true if the standard anti-entropy should skip this round.
     ///
     /// Other protocols send their own messages to `peers` here. A SWIM node need not: it swaps
-    /// member lists on a timer of its own (`beginExchange`), and with `exchangesValues` those
+    /// member lists on a timer of its own (`beginExchange`), and with `pushPullCarriesValues` those
     /// messages carry all values too.
     func exchange(with peers: [NodeID], on host: inout some NodeHost) -> Bool {
-        gossip.exchangesValues
+        gossipSettings.pushPullCarriesValues
     }
 
     /// Returns true if the standard anti-entropy may choose `peer`.
     func mayExchange(with peer: NodeID) -> Bool {
         // The legacy model swapped values with any node, even a dead one. It is kept so that old
         // runs replay exactly.
-        gossip.isLegacy || list[peer].status == .alive
+        gossipSettings.isLegacy || memberList[peer].status == .alive
     }
 }

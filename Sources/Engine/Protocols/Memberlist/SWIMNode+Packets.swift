@@ -111,15 +111,16 @@ extension SWIMNode {
     /// Returns the updates and values to piggyback on a packet, and counts them as sent. Updates
     /// take priority over values.
     mutating func nextPiggyback(on host: inout some NodeHost) -> Piggyback {
-        let updates = updateQueue.next(
-            room: Self.piggybackRoom, limit: gossip.retransmitLimit(nodeCount: list.count))
+        let updates = updateQueue.takeForPacket(
+            room: Self.piggybackRoom,
+            limit: gossipSettings.retransmitLimit(nodeCount: memberList.count))
 
         // If each packet has its own TCP connection, it may be larger than a UDP datagram. That
         // extra room is only for values, which also get the room that the updates have left.
         let extraRoom = host.packetSize - MemberlistNode.datagramSize
         let valueRoom = extraRoom + Self.piggybackRoom - updates.size
-        let values = valueQueue.next(room: valueRoom, size: host.valueSize)
-        valueQueue.removeSent()
+        let values = valueQueue.takeForPacket(room: valueRoom, size: host.valueSize)
+        valueQueue.removeFullyTransmitted()
         return Piggyback(updates: updates, values: values)
     }
 
@@ -127,7 +128,7 @@ extension SWIMNode {
 
     /// Returns true if some node was declared dead so recently that `sendGossip` may choose it.
     func gossipsToDead(at now: Instant) -> Bool {
-        list.changed.contains {
+        memberList.updatedEntries.contains {
             $0.entry.status == .dead && now - $0.entry.since <= gossipToDeadTime
         }
     }
@@ -139,7 +140,7 @@ extension SWIMNode {
 
         let now = host.now
         let gossipToDeadTime = gossipToDeadTime
-        let peers = randomMembers(count: gossip.fanout) { _, entry in
+        let peers = randomMembers(count: gossipSettings.fanout) { _, entry in
             entry.status != .dead || now - entry.since <= gossipToDeadTime
         }
 
@@ -171,7 +172,7 @@ extension SWIMNode {
         for _ in 0..<Self.maxDrawsPerNode * nodeCount {
             if chosen.count >= count { break }
             let node = NodeID(random.integer(below: nodeCount))
-            let entry = list[node]
+            let entry = memberList[node]
             if node != id && entry.isKnown && isWanted(node, entry) && !chosen.contains(node) {
                 chosen.append(node)
             }

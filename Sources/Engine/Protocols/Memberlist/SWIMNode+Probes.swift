@@ -10,18 +10,18 @@
 /// node's `healthScore`, which is 0 at best. A higher score gives the next targets more time.
 ///
 /// A *stalled* node is paused while its timers keep running. It cannot send, so its probe waits at
-/// the step that is due until the node resumes. `gossip.isLegacy` selects an older model of the
+/// the step that is due until the node resumes. `gossipSettings.isLegacy` selects an older model of the
 /// protocol, for replaying old runs.
 extension SWIMNode {
     /// The time for which dead nodes still receive gossip. After that, they can be forgotten.
     var gossipToDeadTime: TimeSpan {
-        gossip.isLegacy ? gossip.exchangeInterval : settings.gossipToDeadTime
+        gossipSettings.isLegacy ? gossipSettings.exchangeInterval : settings.gossipToDeadTime
     }
 
     /// Begins a pass over all members in a new random order, and forgets the long dead.
-    mutating func beginRound(at now: Instant) {
-        list.forget(at: now, after: gossipToDeadTime)
-        order = ProbeOrder(nodeCount: nodeCount, key: random.next())
+    mutating func beginProbeRound(at now: Instant) {
+        memberList.forget(at: now, after: gossipToDeadTime)
+        probeOrder = ProbeOrder(nodeCount: nodeCount, key: random.next())
         nextProbeIndex = 0
     }
 
@@ -30,10 +30,10 @@ extension SWIMNode {
         // The bound ends the search if all other members are dead. It allows for the rest of this
         // round and a whole new round.
         for _ in 0...2 * nodeCount {
-            if nextProbeIndex >= nodeCount { beginRound(at: host.now) }
-            let node = order[nextProbeIndex]
+            if nextProbeIndex >= nodeCount { beginProbeRound(at: host.now) }
+            let node = probeOrder[nextProbeIndex]
             nextProbeIndex += 1
-            let entry = list[node]
+            let entry = memberList[node]
             if node == id || entry.status == .dead { continue }
 
             lastSequenceNumber += 1
@@ -89,8 +89,8 @@ extension SWIMNode {
 
         // Also ping over TCP. That adds nothing if every packet already uses TCP, as in dskit,
         // so only the legacy model does it then.
-        let triesTCPPing = gossip.isLegacy || !host.opensConnections
-        if triesTCPPing { probe?.connection.start(at: host.now) }
+        let triesTCPPing = gossipSettings.isLegacy || !host.opensConnections
+        if triesTCPPing { probe?.connectionAttempts.start(at: host.now) }
         attemptDueConnections(on: &host)
     }
 

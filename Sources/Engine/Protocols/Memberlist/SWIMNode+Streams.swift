@@ -7,7 +7,7 @@
 ///   time, the node also tries to connect to it over TCP.
 ///
 /// Packet loss can make an attempt to connect fail, but an open connection delivers everything.
-/// `gossip.isLegacy` selects an older model, which is kept for replaying old runs.
+/// `gossipSettings.isLegacy` selects an older model, which is kept for replaying old runs.
 extension SWIMNode {
     /// The incarnation that marks, in a push/pull, a dead node that the sender has forgotten. (An
     /// incarnation is a number that a node raises to refute a suspicion. Real ones start at 1.)
@@ -15,7 +15,8 @@ extension SWIMNode {
 
     /// The time between two exchanges, which is longer in a large cluster.
     var exchangeInterval: TimeSpan {
-        gossip.exchangeInterval * Int64(MemberlistNode.exchangeScale(nodeCount: list.count))
+        gossipSettings.exchangeInterval
+            * Int64(MemberlistNode.exchangeIntervalFactor(nodeCount: memberList.count))
     }
 
     /// Begins a push/pull with a random live member.
@@ -25,7 +26,7 @@ extension SWIMNode {
         guard let peer = peers.first else { return }
 
         pendingExchange = PendingPushPull(
-            peer: peer, connection: ConnectionAttempts(next: host.now))
+            peer: peer, connectionAttempts: ConnectionAttempts(nextAttemptTime: host.now))
         attemptDueConnections(on: &host)
     }
 
@@ -35,27 +36,28 @@ extension SWIMNode {
     /// This is how HashiCorp's Serf rejoins. Other users of memberlist send more than we simulate:
     /// Alertmanager tries all dead peers, and Mimir and Loki try all their seed nodes.
     mutating func beginRejoin(on host: inout some NodeHost) {
-        let dead = list.changed.filter { $0.entry.status == .dead }
-        guard !isStalled, !gossip.isLegacy, !dead.isEmpty else { return }
+        let dead = memberList.updatedEntries.filter { $0.entry.status == .dead }
+        guard !isStalled, !gossipSettings.isLegacy, !dead.isEmpty else { return }
 
         // Suspects count as alive here.
         let aliveCount = nodeCount - dead.count
         guard random.integer(below: aliveCount) < dead.count else { return }
 
         let peer = dead[random.integer(below: dead.count)].node
-        pendingRejoin = PendingPushPull(peer: peer, connection: ConnectionAttempts(next: host.now))
+        pendingRejoin = PendingPushPull(
+            peer: peer, connectionAttempts: ConnectionAttempts(nextAttemptTime: host.now))
         attemptDueConnections(on: &host)
     }
 
     /// Makes the connection attempts that are due. Connecting to a probed node counts as an
     /// acknowledgement.
     mutating func attemptDueConnections(on host: inout some NodeHost) {
-        if let current = probe, current.connection.next <= host.now {
+        if let current = probe, current.connectionAttempts.nextAttemptTime <= host.now {
             if connect(to: current.target, on: &host) {
                 probe?.isAcknowledged = true
-                probe?.connection.next = .distantFuture
+                probe?.connectionAttempts.nextAttemptTime = .distantFuture
             } else {
-                probe?.connection.fail()
+                probe?.connectionAttempts.recordFailure()
             }
         }
 
@@ -69,9 +71,11 @@ extension SWIMNode {
     private func attemptIfDue(
         _ pending: PendingPushPull?, on host: inout some NodeHost
     ) -> PendingPushPull? {
-        guard var due = pending, due.connection.next <= host.now else { return pending }
+        guard var due = pending, due.connectionAttempts.nextAttemptTime <= host.now else {
+            return pending
+        }
         guard connect(to: due.peer, on: &host) else {
-            due.connection.fail()
+            due.connectionAttempts.recordFailure()
             return due
         }
         sendState(.pushPull, to: due.peer, on: &host)
@@ -82,29 +86,34 @@ extension SWIMNode {
     private func connect(to peer: NodeID, on host: inout some NodeHost) -> Bool {
         guard host.canReach(peer) else { return false }
         // The legacy model never loses a handshake.
-        return gossip.isLegacy || !host.losesHandshake(with: peer)
+        return gossipSettings.isLegacy || !host.losesHandshake(with: peer)
     }
 
-    /// Sends one half of a push/pull: the list of members and, with `exchangesValues`, all values.
+    /// Sends one half of a push/pull: the list of members and, with `pushPullCarriesValues`, all values.
     /// `message` is `.pushPull` for the first half, and `.pushPullReply` for the second.
     func sendState(_ message: SWIMMessage, to peer: NodeID, on host: inout some NodeHost) {
         // These are the two kinds of anti-entropy: a request asks for a reply, a repair needs none.
         let kind: Message.Kind = message == .pushPull ? .request : .repair
         let content = Message.Content(
-            kind: kind, payload: gossip.exchangesValues ? .all(host.values) : .batch([]),
+            kind: kind,
+            payload: gossipSettings.pushPullCarriesValues ? .all(host.values) : .batch([]),
             controlMessages: [message.encoded(with: memberStates)])
 
         // The legacy model sends an ordinary message, which can be lost.
-        if gossip.isLegacy { host.send(content, to: peer) } else { host.stream(content, to: peer) }
+        if gossipSettings.isLegacy {
+            host.send(content, to: peer)
+        } else {
+            host.stream(content, to: peer)
+        }
     }
 
     /// The member list as a push/pull carries it: this node, and the nodes about which it has
-    /// accepted an update (`list.changed`). The omitted nodes have been alive from the start.
+    /// accepted an update (`memberList.updatedEntries`). The omitted nodes have been alive from the start.
     ///
     /// A forgotten node must not be omitted, or the peer would take it for alive (see `merge`). It
     /// gets a placeholder with `forgottenIncarnation`, which the peer skips.
     private var memberStates: [MembershipUpdate] {
-        let others = list.changed.map { node, entry in
+        let others = memberList.updatedEntries.map { node, entry in
             let isForgotten = !entry.isKnown
             return MembershipUpdate(
                 status: isForgotten ? .alive : entry.status, node: node,
@@ -126,7 +135,8 @@ extension SWIMNode {
 
         // The peer omits the nodes that it has always seen as alive. If this node has forgotten
         // such a node, the omission brings it back, with its initial incarnation.
-        let forgotten = Array(list.changed.lazy.filter { !$0.entry.isKnown }.map(\.node))
+        let forgotten = Array(
+            memberList.updatedEntries.lazy.filter { !$0.entry.isKnown }.map(\.node))
         if forgotten.isEmpty { return }
         let mentioned = NodeSet(memberStates.map(\.node))
         for node in forgotten where !mentioned.contains(node) {

@@ -6,8 +6,8 @@
 ///
 /// A *probe* pings one member to see if it is alive. An *exchange* is a swap of whole member lists
 /// (a push/pull) with a live node, and a *rejoin* is the same with a dead node. Each of the three
-/// can need a TCP `connection` to the other node: the probe uses it for an additional ping. A
-/// failed attempt to connect is retried, and `connection.next` is the time of the next attempt.
+/// can need a TCP `connectionAttempts` to the other node: the probe uses it for an additional ping. A
+/// failed attempt to connect is retried, and `connectionAttempts.next` is the time of the next attempt.
 ///
 /// A deadline of `.distantFuture` means that nothing is planned.
 extension SWIMNode {
@@ -19,13 +19,20 @@ extension SWIMNode {
     /// Its other deadlines still fire.
     mutating func setTimer(on host: inout some NodeHost) {
         var next = min(
-            nextProbeTime, nextGossipTime, nextExchangeTime, nextRejoinTime, list.nextDeadline)
+            nextProbeTime, nextGossipTime, nextExchangeTime, nextRejoinTime, memberList.nextDeadline
+        )
         if let probe {
             next = min(next, probe.indirectProbeTime)
-            if !isStalled { next = min(next, probe.deadline, probe.connection.next) }
+            if !isStalled {
+                next = min(next, probe.deadline, probe.connectionAttempts.nextAttemptTime)
+            }
         }
-        if !isStalled, let pendingExchange { next = min(next, pendingExchange.connection.next) }
-        if !isStalled, let pendingRejoin { next = min(next, pendingRejoin.connection.next) }
+        if !isStalled, let pendingExchange {
+            next = min(next, pendingExchange.connectionAttempts.nextAttemptTime)
+        }
+        if !isStalled, let pendingRejoin {
+            next = min(next, pendingRejoin.connectionAttempts.nextAttemptTime)
+        }
         for request in pingRequests { next = min(next, request.deadline) }
 
         if next == nextWakeUp { return }
@@ -41,8 +48,8 @@ extension SWIMNode {
         nextWakeUp = .distantFuture
 
         // 1. Declare each suspect dead that has not refuted the suspicion in time.
-        for node in list.overdue(at: now) {
-            apply(makeUpdate(.dead, of: node, list[node].incarnation), on: &host)
+        for node in memberList.expiredSuspects(at: now) {
+            apply(makeUpdate(.dead, of: node, memberList[node].incarnation), on: &host)
         }
 
         // 2. If another node asked for a ping that got no answer in time, tell it so with a nack.
@@ -67,7 +74,9 @@ extension SWIMNode {
         //    nothing, but saves the round in `stalledGossip` for `resume`. Later rounds are
         //    skipped.
         if nextGossipTime <= now {
-            while nextGossipTime <= now { nextGossipTime = nextGossipTime + gossip.interval }
+            while nextGossipTime <= now {
+                nextGossipTime = nextGossipTime + gossipSettings.interval
+            }
             let hasSavedGossip = stalledGossip != nil
             if !hasSavedGossip { sendGossip(on: &host) }
         }
@@ -144,7 +153,7 @@ extension SWIMNode {
         for index in pingRequests.indices {
             pingRequests[index].deadline = pingRequests[index].deadline + gap
         }
-        list.postpone(by: gap)
+        memberList.postpone(by: gap)
 
         setTimer(on: &host)
     }

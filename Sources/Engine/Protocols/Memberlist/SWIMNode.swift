@@ -27,9 +27,9 @@ struct SWIMNode: DisseminationStrategy {
     /// The settings of the failure detector, which `start` takes from the host.
     var settings = MembershipSettings()
     /// The settings of the gossip and of the push/pull.
-    var gossip: GossipSettings
+    var gossipSettings: GossipSettings
     /// This node's view of the other nodes.
-    var list: MemberList
+    var memberList: MemberList
     /// The membership updates that wait to be gossiped.
     var updateQueue = UpdateQueue()
     /// The values that wait to be gossiped.
@@ -50,8 +50,8 @@ struct SWIMNode: DisseminationStrategy {
     /// The latest sequence number of a ping, whether for this node's probe or for another node's.
     var lastSequenceNumber = 0
     /// The order in which the members are probed in this round, which is one pass over all members.
-    var order: ProbeOrder
-    /// The position in `order` of the next member to probe.
+    var probeOrder: ProbeOrder
+    /// The position in `probeOrder` of the next member to probe.
     var nextProbeIndex = 0
     /// The indirect probes that this node is making for other nodes.
     var pingRequests: [PingRequest] = []
@@ -122,7 +122,7 @@ struct SWIMNode: DisseminationStrategy {
         /// accepting the TCP connection. The probe then ends later, as a success.
         var isAcknowledged = false
         /// The attempts of the TCP ping.
-        var connection = ConnectionAttempts()
+        var connectionAttempts = ConnectionAttempts()
     }
 
     /// The attempts to open a connection. As in TCP, they come at once, and 1, 3 and 7 s later.
@@ -130,17 +130,17 @@ struct SWIMNode: DisseminationStrategy {
         private static let maxRetries = 3
 
         /// The time of the next attempt; the distant future if none is planned.
-        var next = Instant.distantFuture
+        var nextAttemptTime = Instant.distantFuture
         var failureCount = 0
 
-        mutating func start(at now: Instant) { next = now }
+        mutating func start(at now: Instant) { nextAttemptTime = now }
 
         /// Plans a retry after 1, 2 or 4 s, or gives up.
-        mutating func fail() {
+        mutating func recordFailure() {
             if failureCount < Self.maxRetries {
-                next = next + .seconds(1 << Int64(failureCount))
+                nextAttemptTime = nextAttemptTime + .seconds(1 << Int64(failureCount))
             } else {
-                next = .distantFuture
+                nextAttemptTime = .distantFuture
             }
             failureCount += 1
         }
@@ -160,12 +160,12 @@ struct SWIMNode: DisseminationStrategy {
     /// A push/pull whose connection has not opened yet.
     struct PendingPushPull: Sendable {
         let peer: NodeID
-        var connection = ConnectionAttempts()
+        var connectionAttempts = ConnectionAttempts()
     }
 
     /// The single host timer that wakes the node for all its deadlines. Unlike other timers, it
     /// keeps firing during a stall.
-    static let timer = unpausedTimer
+    static let timer = timerThatRunsWhilePaused
 
     // MARK: Life cycle
 
@@ -176,12 +176,13 @@ struct SWIMNode: DisseminationStrategy {
         self.id = id
         self.nodeCount = nodeCount
         self.random = RandomStream(state: random.next())
-        gossip = GossipSettings(broadcastProtocol)
-        valueQueue = ValueQueue(retransmitLimit: gossip.retransmitLimit(nodeCount: nodeCount))
+        gossipSettings = GossipSettings(broadcastProtocol)
+        valueQueue = ValueQueue(
+            retransmitLimit: gossipSettings.retransmitLimit(nodeCount: nodeCount))
 
         // These are placeholders until `start`, which gets the time and the settings from the host.
-        list = MemberList(nodeCount: nodeCount, settings: settings, at: .zero)
-        order = ProbeOrder(nodeCount: nodeCount, key: 0)
+        memberList = MemberList(nodeCount: nodeCount, settings: settings, at: .zero)
+        probeOrder = ProbeOrder(nodeCount: nodeCount, key: 0)
     }
 
     /// Starts the timers at random phases. A node that starts later than the run, as after a
@@ -190,12 +191,12 @@ struct SWIMNode: DisseminationStrategy {
         let now = host.now
         let joinsRunningCluster = now > .zero
         settings = host.membership
-        list = MemberList(nodeCount: nodeCount, settings: settings, at: now)
-        beginRound(at: now)
+        memberList = MemberList(nodeCount: nodeCount, settings: settings, at: now)
+        beginProbeRound(at: now)
         nextProbeIndex = random.integer(below: nodeCount)
 
         nextProbeTime = now + random.span(below: settings.probeInterval)
-        nextGossipTime = now + random.span(below: gossip.interval)
+        nextGossipTime = now + random.span(below: gossipSettings.interval)
         nextExchangeTime = joinsRunningCluster ? now : now + random.span(below: exchangeInterval)
         if let interval = settings.rejoinInterval {
             // Draw from a copy of the generator. Otherwise merely enabling rejoins would shift all
@@ -205,7 +206,7 @@ struct SWIMNode: DisseminationStrategy {
         }
 
         // If the push/pull carries only members, the values need a request of their own.
-        if joinsRunningCluster && !gossip.exchangesValues {
+        if joinsRunningCluster && !gossipSettings.pushPullCarriesValues {
             for peer in random.peers(count: 1, of: id, nodeCount: nodeCount) {
                 host.send(Message.Content(kind: .request, payload: .all(host.values)), to: peer)
             }
@@ -217,14 +218,14 @@ struct SWIMNode: DisseminationStrategy {
     mutating func change(to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost)
         -> Bool
     {
-        let detectsFailures = broadcastProtocol.rule.probes == true
+        let detectsFailures = broadcastProtocol.rule.runsFailureDetector == true
         guard detectsFailures else { return false }
 
-        let previous = gossip
-        gossip = GossipSettings(broadcastProtocol)
-        valueQueue.retransmitLimit = gossip.retransmitLimit(nodeCount: nodeCount)
-        if previous.interval != gossip.interval {
-            nextGossipTime = host.now + random.span(below: gossip.interval)
+        let previous = gossipSettings
+        gossipSettings = GossipSettings(broadcastProtocol)
+        valueQueue.retransmitLimit = gossipSettings.retransmitLimit(nodeCount: nodeCount)
+        if previous.interval != gossipSettings.interval {
+            nextGossipTime = host.now + random.span(below: gossipSettings.interval)
             setTimer(on: &host)
         }
         return true
@@ -242,10 +243,10 @@ struct SWIMNode: DisseminationStrategy {
 
     /// The length of the lists that the node searches for each message, by which a run estimates
     /// its work.
-    var backlog: Int { unsent.count + list.changed.count }
+    var backlog: Int { unsent.count + memberList.updatedEntries.count }
 
     var estimatedBytes: Int {
-        MemoryLayout<Self>.size + list.estimatedBytes + updateQueue.estimatedBytes
+        MemoryLayout<Self>.size + memberList.estimatedBytes + updateQueue.estimatedBytes
             + valueQueue.estimatedBytes
     }
 
@@ -270,7 +271,7 @@ struct SWIMNode: DisseminationStrategy {
     mutating func apply(_ update: MembershipUpdate, on host: inout some NodeHost) {
         if update.node == id { return refuteIfNeeded(update) }
 
-        guard case .accepted(let hasStatusChanged) = list.apply(update, at: host.now) else {
+        guard case .accepted(let hasStatusChanged) = memberList.apply(update, at: host.now) else {
             return
         }
         updateQueue.insert(update)

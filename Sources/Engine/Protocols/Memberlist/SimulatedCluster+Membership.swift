@@ -7,7 +7,7 @@ extension SimulatedCluster {
     /// Returns the member list of `node`; nil if it is down or has no failure detector.
     func memberView(of node: NodeID) -> MemberView? {
         guard simulation.outages.states[node.index] != .down else { return nil }
-        return nodes.all[node.index].member.map(MemberView.init)
+        return nodes.all[node.index].failureDetector.map(MemberView.init)
     }
 
     /// Returns the rumour to show, by the first rule that applies:
@@ -27,7 +27,7 @@ extension SimulatedCluster {
         }
 
         let active = log.alarms.filter { rumor in
-            let hasChangedLately = simulation.now - rumor.latest <= memory
+            let hasChangedLately = simulation.now - rumor.lastChangedAt <= memory
             return hasChangedLately || rumor.count(.suspect, states) > 0
         }
         return active.last { $0.node == favorite } ?? active.first
@@ -49,13 +49,13 @@ extension SimulatedCluster {
 
             // `rumor.start` is the start of the outage that caused the rumour or, if no such outage
             // is known, the time of the first suspicion. Detection times need a known outage.
-            guard let firstSuspicion = rumor.alarm else { continue }
+            guard let firstSuspicion = rumor.firstSuspectedAt else { continue }
             let followsKnownOutage = firstSuspicion > rumor.start
             guard followsKnownOutage else { continue }
 
             return MonitoredCluster.Detection(
-                name: names[rumor.node], firstSuspicion: firstSuspicion - rumor.start,
-                lastVerdict: lastVerdict - rumor.start)
+                name: names[rumor.node], timeToFirstSuspicion: firstSuspicion - rumor.start,
+                timeUntilAllDeclaredDead: lastVerdict - rumor.start)
         }
         return nil
     }
@@ -64,8 +64,9 @@ extension SimulatedCluster {
     var declaredDeadCount: Int {
         var declaredDead = NodeSet()
         for (node, state) in zip(nodes.all, simulation.outages.states) where state != .down {
-            // `changed` omits only nodes that have always counted as alive.
-            for (other, entry) in node.member?.list.changed ?? [] where entry.status == .dead {
+            // `updatedEntries` omits only nodes that have always counted as alive.
+            for (other, entry) in node.failureDetector?.memberList.updatedEntries ?? []
+            where entry.status == .dead {
                 declaredDead.insert(other)
             }
         }
@@ -84,14 +85,14 @@ extension SimulatedCluster {
                 rows.append(nil)
                 continue
             }
-            guard let detector = node.member else {
+            guard let detector = node.failureDetector else {
                 // A live node without a failure detector suspects no node.
                 rows.append(MembershipMatrix.Row())
                 continue
             }
 
             var row = MembershipMatrix.Row()
-            for (other, entry) in detector.list.changed {
+            for (other, entry) in detector.memberList.updatedEntries {
                 if entry.status == .suspect { row.suspects.insert(other) }
                 if entry.status == .dead { row.dead.insert(other) }
             }
@@ -112,7 +113,7 @@ extension SimulatedCluster {
     /// The packets that the failure detectors of all nodes have sent, and their bytes.
     var probeTraffic: (packets: Int, bytes: Int) {
         var total = (packets: 0, bytes: 0)
-        for traffic in nodes.all.compactMap(\.member?.traffic) {
+        for traffic in nodes.all.compactMap(\.failureDetector?.traffic) {
             total.packets += traffic.packets
             total.bytes += traffic.bytes
         }
@@ -122,13 +123,13 @@ extension SimulatedCluster {
 
 extension HostedNode {
     /// The node's failure detector; nil if it has none.
-    var member: SWIMNode? { strategy(as: SWIMNode.self) }
+    var failureDetector: SWIMNode? { strategy(as: SWIMNode.self) }
 }
 
 extension MemberView {
     fileprivate init(_ member: SWIMNode) {
-        count = member.list.count
-        entries = member.list.changed.map { node, entry in
+        memberCount = member.memberList.count
+        entries = member.memberList.updatedEntries.map { node, entry in
             Entry(
                 node: node, status: entry.status, isForgotten: !entry.isKnown, since: entry.since)
         }

@@ -51,7 +51,7 @@ struct UpdateQueue: Sendable {
 
     /// Returns the updates for a packet with `room` bytes: least-sent first, then longest, then
     /// newest. An update leaves the queue when it has been sent `limit` times.
-    mutating func next(room: Int, limit: Int) -> [MembershipUpdate] {
+    mutating func takeForPacket(room: Int, limit: Int) -> [MembershipUpdate] {
         if isEmpty { return [] }
 
         // 1. Take as many updates from the end of each row as still fit.

@@ -1,7 +1,7 @@
 /// The values that a node of the memberlist protocol has yet to gossip. Each value is sent in
 /// `retransmitLimit` packets.
 ///
-/// The node calls `next` for each packet, and `removeSent` after one or several packets. Until
+/// The node calls `next` for each packet, and `removeFullyTransmitted` after one or several packets. Until
 /// then, the queue may hold values that have reached the limit, which `next` skips.
 ///
 /// A value is identified by a number. In a packet it takes one byte for each digit of that number,
@@ -35,7 +35,7 @@ struct ValueQueue: Sendable {
     /// Returns the values for a packet with `room` bytes, given a payload of `size` bytes per
     /// value, and counts them as sent. They come oldest first if there is surely room for all, and
     /// otherwise in order of priority.
-    mutating func next(room: Int, size: Int) -> [ValueID] {
+    mutating func takeForPacket(room: Int, size: Int) -> [ValueID] {
         if items.isEmpty { return [] }
 
         let maxBytesPerValue = Self.maxDigitCount + Self.separatorBytes + size
@@ -80,5 +80,5 @@ struct ValueQueue: Sendable {
     }
 
     /// Removes the values that have reached the retransmit limit.
-    mutating func removeSent() { items.removeAll { $0.sentCount >= retransmitLimit } }
+    mutating func removeFullyTransmitted() { items.removeAll { $0.sentCount >= retransmitLimit } }
 }

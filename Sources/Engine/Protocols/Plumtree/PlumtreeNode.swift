@@ -164,7 +164,7 @@ struct PlumtreeNode: DisseminationStrategy {
         guard canNumbersBeRoots else { return learnAndTake(values, from: source, on: &host) }
 
         let roots = controlMessage.numbers.map { NodeID($0) }
-        let namedWithRoots = zip(controlMessage.named, roots.dropFirst(values.count))
+        let namedWithRoots = zip(controlMessage.namedValues, roots.dropFirst(values.count))
         switch controlMessage.verb {
         case Verb.push:
             receivePushed(zip(values, roots).map(RootedValue.init), from: source, on: &host)
@@ -292,7 +292,7 @@ extension DisseminationRule {
     /// Returns the description of the protocol, by which a scenario selects `PlumtreeNode`.
     package static func plumtree(graftTimeout: TimeSpan = .seconds(1)) -> DisseminationRule {
         let traits = ProtocolTraits(
-            name: "plumtree", routing: .given, strategyType: { _ in PlumtreeNode.self },
+            name: "plumtree", routing: .scenarioTopology, strategyType: { _ in PlumtreeNode.self },
             reporting: .init(monitor: PlumtreeMonitor()),
             wording: .init(summary: "along a tree, and announced on all other links"))
         return DisseminationRule(

@@ -17,13 +17,13 @@ struct PushSumMass: Hashable, Sendable {
     }
 
     /// True if half of the mass can be sent, because a message (`PushSumShare`) can encode its
-    /// `scale`. That fails once lost messages have left the node with a tiny weight.
-    var isDivisible: Bool { PushSumShare.scales.contains(scale) }
+    /// `fractionBitCount`. That fails once lost messages have left the node with a tiny weight.
+    var isDivisible: Bool { PushSumShare.allowedFractionBitCounts.contains(fractionBitCount) }
 
     /// The number of binary places with which a message encodes half of this mass as whole numbers.
     /// The smaller the weight is, the more places it gets, so that it keeps its precision. Half of
     /// the weight 1 is sent as 2^30 with 31 places, and half of 1/4 as 2^30 with 33 places.
-    var scale: Int { Self.encodedWeightBits - Int(weight.exponent) }
+    var fractionBitCount: Int { Self.encodedWeightBits - Int(weight.exponent) }
 
     /// The approximate number of significant bits of the weight in a message.
     private static let encodedWeightBits = 31

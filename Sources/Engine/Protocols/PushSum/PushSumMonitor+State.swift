@@ -2,7 +2,7 @@ import Text
 
 /// Push-sum on the dashboard: each node's estimate, and the course of all estimates.
 ///
-/// The nodes estimate the mean of their inputs, and `Averaging` compares the estimates with the
+/// The nodes estimate the mean of their inputs, and `PushSumSnapshot` compares the estimates with the
 /// true mean. They are *right* if all are within 0.1 % of it, and *settled* if they agree closely.
 /// Each node computes its estimate from a *mass* (a sum and a weight), parts of which it sends to
 /// others, so lost or duplicated messages shift the result.
@@ -12,7 +12,7 @@ import Text
 /// that fits is shown.
 extension PushSumMonitor {
     /// The relative errors at which an estimate's shade moves one step further from 0.
-    private static let shadeThresholds = [Averaging.tolerance, 0.01, 0.1, 0.3]
+    private static let shadeThresholds = [PushSumSnapshot.tolerance, 0.01, 0.1, 0.3]
 
     /// Returns the shade (colour) of an estimate on the map, from -4 for more than 30 % below
     /// `mean` to 4 for as much above it. It is 0 within 0.1 % of the mean.
@@ -22,7 +22,7 @@ extension PushSumMonitor {
     }
 
     func state(of cluster: MonitoredCluster) -> ProtocolState {
-        let averaging = Averaging(cluster, messages: cluster.messagesInFlight())
+        let averaging = PushSumSnapshot(cluster, messages: cluster.messagesInFlight())
         let round = roundCount(in: cluster)
         let mapCaption = caption(about: averaging, in: round)
         var marking = marking(of: averaging)
@@ -33,7 +33,9 @@ extension PushSumMonitor {
             charts: [estimatesChart(of: averaging), errorChart(of: averaging)])
     }
 
-    private func headline(about averaging: Averaging, in round: Int, mapCaption: Marking.Caption)
+    private func headline(
+        about averaging: PushSumSnapshot, in round: Int, mapCaption: Marking.Caption
+    )
         -> ProtocolState.Headline
     {
         guard let latest = averaging.latest else {
@@ -41,8 +43,8 @@ extension PushSumMonitor {
         }
 
         var note = "of an estimate of the mean"
-        if latest.isRight, let convergedAfter {
-            note = "within 0.1 % after \(convergedAfter.of("round"))"
+        if latest.isWithinTolerance, let roundsToConverge {
+            note = "within 0.1 % after \(roundsToConverge.of("round"))"
         }
         let error = ProtocolState.Headline.percent(latest.error)
         var headline = ProtocolState.Headline(
@@ -54,7 +56,7 @@ extension PushSumMonitor {
         if captionStatesResult { return headline }
 
         let start = "round \(round): "
-        let mean = "true mean \(averaging.mean.fixed(2))"
+        let mean = "true mean \(averaging.trueMean.fixed(2))"
         headline.captions = [
             "\(start)largest error \(error) %, \(mean)", "\(start)error \(error) %, \(mean)",
             "\(start)error \(error) %",
@@ -63,12 +65,12 @@ extension PushSumMonitor {
     }
 
     /// Returns the live nodes, grouped by the shades of their estimates.
-    private func marking(of averaging: Averaging) -> Marking {
+    private func marking(of averaging: PushSumSnapshot) -> Marking {
         // There is one group for each shade, starting with the lowest: -4 is at index 0.
         var groups = Marking.scaleGroups
         for (index, estimate) in averaging.estimates.enumerated() {
             guard let estimate else { continue }
-            let shade = Self.shade(of: estimate, mean: averaging.mean)
+            let shade = Self.shade(of: estimate, mean: averaging.trueMean)
             groups[shade - NodeMark.shades.lowerBound].nodes.insert(NodeID(index))
         }
         return Marking(
@@ -77,13 +79,13 @@ extension PushSumMonitor {
     }
 
     /// Returns the map's caption for the first case that applies.
-    private func caption(about averaging: Averaging, in round: Int) -> Marking.Caption {
+    private func caption(about averaging: PushSumSnapshot, in round: Int) -> Marking.Caption {
         guard let latest = averaging.latest else { return .noNode }
-        let mean = averaging.mean.fixed(2)
+        let mean = averaging.trueMean.fixed(2)
 
         // 1. The estimates have converged.
-        if latest.isRight {
-            let rounds = convergedAfter.map { " after \($0.of("round"))" } ?? ""
+        if latest.isWithinTolerance {
+            let rounds = roundsToConverge.map { " after \($0.of("round"))" } ?? ""
             let text = "within 0.1 % of \(mean)"
             return Marking.Caption(
                 versions: ["all estimates are \(text)\(rounds)", text + rounds, text],
@@ -100,12 +102,13 @@ extension PushSumMonitor {
             return Marking.Caption(versions: versions, tone: .warning)
         }
 
-        // 3. Lost or added mass has moved the `limit`, the value that the estimates approach. While
+        // 3. Lost or added mass has moved the `eventualEstimate`, the value that the estimates approach. While
         // nodes are down, the messages to them keep losing mass, so the limit is not known yet.
-        if averaging.downCount == 0, averaging.isMassChanged, let limit = averaging.limit,
-            abs(limit - averaging.mean) > Averaging.tolerance * averaging.mean
+        if averaging.downCount == 0, averaging.isMassChanged,
+            let limit = averaging.eventualEstimate,
+            abs(limit - averaging.trueMean) > PushSumSnapshot.tolerance * averaging.trueMean
         {
-            let cause = averaging.lost.weight >= 0 ? "lost mass" : "added mass"
+            let cause = averaging.lostMass.weight >= 0 ? "lost mass" : "added mass"
             let result = "\(limit.fixed(2)), not \(mean)"
             let versions = [
                 "\(cause) shifts the result to \(result)", "\(cause): the result is \(result)",
@@ -127,22 +130,22 @@ extension PushSumMonitor {
     private static let noNodeNotes = [ProtocolChart.Note(label: "no node is running")]
 
     /// Returns a chart of the range of the estimates in each round.
-    private func estimatesChart(of averaging: Averaging) -> ProtocolChart {
+    private func estimatesChart(of averaging: PushSumSnapshot) -> ProtocolChart {
         var notes = Self.noNodeNotes
         if let latest = averaging.latest {
             notes = [
-                ProtocolChart.Note(label: "true mean", value: averaging.mean.fixed(2)),
+                ProtocolChart.Note(label: "true mean", value: averaging.trueMean.fixed(2)),
                 ProtocolChart.Note(value: latest.rangeText),
             ]
         }
         return ProtocolChart(
             name: "estimates", subtitle: "lowest to highest", axis: .linear,
-            target: history.last?.mean ?? averaging.mean, samples: samples(\.estimates),
+            target: history.last?.trueMean ?? averaging.trueMean, samples: samples(\.estimates),
             notes: notes)
     }
 
     /// Returns a chart of the largest error in each round, with a note on lost mass.
-    private func errorChart(of averaging: Averaging) -> ProtocolChart {
+    private func errorChart(of averaging: PushSumSnapshot) -> ProtocolChart {
         var notes = Self.noNodeNotes
         if let latest = averaging.latest {
             notes = [
@@ -152,28 +155,29 @@ extension PushSumMonitor {
         }
         return ProtocolChart(
             name: "error", subtitle: "of the worst estimate", axis: .logarithmicShare,
-            target: Averaging.tolerance, samples: samples { 0...$0.error },
+            target: PushSumSnapshot.tolerance, samples: samples { 0...$0.error },
             notes: notes)
     }
 
-    private func massNote(about averaging: Averaging) -> ProtocolChart.Note {
+    private func massNote(about averaging: PushSumSnapshot) -> ProtocolChart.Note {
         guard averaging.isMassChanged else { return ProtocolChart.Note(label: "no mass lost") }
-        let lost = averaging.lost.weight
+        let lost = averaging.lostMass.weight
         let change = "weight \(abs(lost).fixed(2)) \(lost >= 0 ? "lost" : "added")"
         return ProtocolChart.Note(value: change, isWarning: true)
     }
 
     /// Returns a chart's sample for each round in `history`; `range` gives its vertical extent.
     private func samples(
-        _ range: (Averaging.Sample) -> ClosedRange<Double>
+        _ range: (PushSumSnapshot.EstimateRange) -> ClosedRange<Double>
     ) -> [ProtocolChart.Sample] {
         history.map {
-            ProtocolChart.Sample(instant: $0.instant, range: range($0), isOnTarget: $0.isRight)
+            ProtocolChart.Sample(
+                instant: $0.instant, range: range($0), isOnTarget: $0.isWithinTolerance)
         }
     }
 }
 
-extension Averaging.Sample {
+extension PushSumSnapshot.EstimateRange {
     fileprivate var rangeText: String {
         "\(estimates.lowerBound.fixed(2)) to \(estimates.upperBound.fixed(2))"
     }

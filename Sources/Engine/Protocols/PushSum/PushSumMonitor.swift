@@ -4,7 +4,7 @@ import Text
 ///
 /// In push-sum (`PushSumNode`), each node estimates the mean of all inputs from its mass: a sum and
 /// a weight. Lost or duplicated mass shifts the value on which the estimates settle. The monitor
-/// takes its numbers from an `Averaging`, decides when a run is over, and writes the report. Its
+/// takes its numbers from an `PushSumSnapshot`, decides when a run is over, and writes the report. Its
 /// output for the dashboard is in `PushSumMonitor+State`.
 ///
 /// The estimates are *right* if all are within 0.1 % of the true mean. They are *settled* if they
@@ -27,17 +27,17 @@ struct PushSumMonitor: ProtocolMonitor {
     /// The time at which push-sum started or an input last changed.
     private var startTime = Instant.zero
     /// The number of rounds from then until every estimate was within the tolerance; nil before.
-    private(set) var convergedAfter: Int?
+    private(set) var roundsToConverge: Int?
     /// A sample of each of the latest rounds, oldest first; empty unless a dashboard shows the run.
-    private(set) var history: [Averaging.Sample] = []
+    private(set) var history: [PushSumSnapshot.EstimateRange] = []
 
     /// Starts counting the rounds until convergence again.
     mutating func restart(at now: Instant) {
         startTime = now
-        convergedAfter = nil
+        roundsToConverge = nil
     }
 
-    /// Records the round in `history` and `convergedAfter`. Returns the reason to end the run, by
+    /// Records the round in `history` and `roundsToConverge`. Returns the reason to end the run, by
     /// the first rule that applies; nil to go on.
     ///
     /// 1. All estimates are right: `converged`.
@@ -47,7 +47,7 @@ struct PushSumMonitor: ProtocolMonitor {
     ///    not ever agree, so rule 2 alone might not end the run.
     mutating func endRound(of cluster: MonitoredCluster) -> RunEnding? {
         // The rules need only the estimates, on which the mass in flight has no effect yet.
-        let averaging = Averaging(cluster, messages: [])
+        let averaging = PushSumSnapshot(cluster, messages: [])
         guard let sample = averaging.latest else { return nil }
 
         if cluster.isWatched {
@@ -55,15 +55,15 @@ struct PushSumMonitor: ProtocolMonitor {
             history.append(sample)
         }
 
-        if sample.isRight {
-            convergedAfter = convergedAfter ?? roundCount(in: cluster)
+        if sample.isWithinTolerance {
+            roundsToConverge = roundsToConverge ?? roundCount(in: cluster)
             return .converged
         }
         if sample.isSettled { return .shifted }
 
-        // `finalParts` are the groups of live nodes that can exchange messages from now on. They
+        // `permanentComponents` are the groups of live nodes that can exchange messages from now on. They
         // are nil, for example, before the first fault and while a fault is due to end.
-        guard let parts = cluster.finalParts(),
+        guard let parts = cluster.permanentComponents(),
             parts.allSatisfy({ averaging.isSettled($0, of: cluster) })
         else { return nil }
         return parts.count > 1 ? .unreachable : .shifted
@@ -74,9 +74,9 @@ struct PushSumMonitor: ProtocolMonitor {
         Int(cluster.now.round(of: cluster.roundLength) - startTime.round(of: cluster.roundLength))
     }
 
-    func metrics(of averaging: Averaging) -> ProtocolMetricValues {
+    func metrics(of averaging: PushSumSnapshot) -> ProtocolMetricValues {
         [
-            Self.mean: averaging.mean, Self.estimate: averaging.limit,
+            Self.mean: averaging.trueMean, Self.estimate: averaging.eventualEstimate,
             Self.error: averaging.latest?.error,
         ]
     }
@@ -84,28 +84,28 @@ struct PushSumMonitor: ProtocolMonitor {
     // MARK: Reports
 
     func report(on cluster: MonitoredCluster) -> ProtocolReport {
-        let averaging = Averaging(cluster, messages: cluster.messagesInFlight())
+        let averaging = PushSumSnapshot(cluster, messages: cluster.messagesInFlight())
         let latest = averaging.latest
-        let partCount = cluster.finalParts()?.count ?? 1
-        let isConverged = latest?.isRight ?? false
+        let partCount = cluster.permanentComponents()?.count ?? 1
+        let isConverged = latest?.isWithinTolerance ?? false
         let isChanging = latest.map { !$0.isSettled } ?? false
         let verdict = latest.map { self.verdict(on: $0, of: averaging, partCount: partCount) }
         return ProtocolReport(
             metrics: metrics(of: averaging), lines: lines(about: averaging, isSplit: partCount > 1),
-            members: jsonMembers(about: averaging),
+            jsonFields: jsonMembers(about: averaging),
             progress: ProtocolReport.Progress(
                 goal: Self.goal, isMet: isConverged,
-                verdict: verdict ?? "no node is running", rounds: convergedAfter,
+                verdict: verdict ?? "no node is running", rounds: roundsToConverge,
                 isChanging: isChanging))
     }
 
     /// Returns the result in one clause, such as `estimates are up to … off`.
     private func verdict(
-        on latest: Averaging.Sample, of averaging: Averaging, partCount: Int
+        on latest: PushSumSnapshot.EstimateRange, of averaging: PushSumSnapshot, partCount: Int
     ) -> String {
         let hasDownNodes = averaging.downCount > 0
         let meanName = hasDownNodes ? "the live nodes' mean" : "the true mean"
-        if latest.isRight { return "\(Self.goal.condition) of \(meanName)" }
+        if latest.isWithinTolerance { return "\(Self.goal.condition) of \(meanName)" }
 
         let error = latest.error.percentText
         if partCount > 1 {
@@ -114,14 +114,14 @@ struct PushSumMonitor: ProtocolMonitor {
         }
         if hasDownNodes, latest.isSettled {
             return "the live nodes settle at \(latest.middle.fixed(2)), which is \(error) off "
-                + "their mean, \(averaging.mean.fixed(2))"
+                + "their mean, \(averaging.trueMean.fixed(2))"
         }
         return "estimates are up to \(error) off"
     }
 
     /// Returns the lines of the text report. `isSplit` is true if faults have divided the cluster.
-    private func lines(about averaging: Averaging, isSplit: Bool) -> [ProtocolField] {
-        var meanText = averaging.mean.fixed(4)
+    private func lines(about averaging: PushSumSnapshot, isSplit: Bool) -> [ProtocolField] {
+        var meanText = averaging.trueMean.fixed(4)
         let hasEstimates = averaging.latest != nil
         if averaging.downCount > 0, hasEstimates {
             let nodeCount = averaging.estimates.count
@@ -141,10 +141,10 @@ struct PushSumMonitor: ProtocolMonitor {
     }
 
     /// Returns how much mass was lost or added, and the result to which that leads.
-    private func massText(of averaging: Averaging, isSplit: Bool) -> String {
+    private func massText(of averaging: PushSumSnapshot, isSplit: Bool) -> String {
         guard averaging.isMassChanged else { return "conserved: nothing was lost or duplicated" }
 
-        let lost = averaging.lost
+        let lost = averaging.lostMass
         let isLoss = lost.weight >= 0
         let change = isLoss ? "lost" : "added by duplicates or restarts"
         let sum = isLoss ? lost.sum : -lost.sum
@@ -155,28 +155,28 @@ struct PushSumMonitor: ProtocolMonitor {
             + "\(sum.fixed(3)) \(change)"
 
         // A split cluster has no single result, because each part has a result of its own.
-        if !isSplit, let limit = averaging.limit {
-            let error = abs(limit - averaging.mean) / averaging.mean
+        if !isSplit, let limit = averaging.eventualEstimate {
+            let error = abs(limit - averaging.trueMean) / averaging.trueMean
             text += ", which shifts the result to \(limit.fixed(4)) (\(error.percentText) off)"
         }
         return text
     }
 
     /// Returns the members of the JSON report.
-    private func jsonMembers(about averaging: Averaging) -> [ProtocolField] {
+    private func jsonMembers(about averaging: PushSumSnapshot) -> [ProtocolField] {
         let latest = averaging.latest
         // Report mere rounding errors as no loss.
-        let lost = averaging.isMassChanged ? averaging.lost : PushSumMass(sum: 0, weight: 0)
+        let lost = averaging.isMassChanged ? averaging.lostMass : PushSumMass(sum: 0, weight: 0)
         return [
-            ProtocolField("true-mean", .number(averaging.mean)),
+            ProtocolField("true-mean", .number(averaging.trueMean)),
             ProtocolField("lowest-estimate", .number(latest?.estimates.lowerBound)),
             ProtocolField("highest-estimate", .number(latest?.estimates.upperBound)),
             ProtocolField("max-relative-error", .number(latest?.error)),
-            ProtocolField("converged?", .flag(latest?.isRight == true)),
-            ProtocolField("rounds", .number(convergedAfter.map(Double.init))),
+            ProtocolField("converged?", .flag(latest?.isWithinTolerance == true)),
+            ProtocolField("rounds", .number(roundsToConverge.map(Double.init))),
             ProtocolField("lost-sum", .number(lost.sum)),
             ProtocolField("lost-weight", .number(lost.weight)),
-            ProtocolField("limit", .number(averaging.limit)),
+            ProtocolField("limit", .number(averaging.eventualEstimate)),
         ]
     }
 }

@@ -93,7 +93,7 @@ extension DisseminationRule {
         let traits = ProtocolTraits(
             name: "push-sum", routing: .random, strategyType: { _ in PushSumNode.self },
             goal: PushSumMonitor.goal,
-            recovery: .init(isBuiltIn: true),
+            recovery: .init(hasBuiltInFullRepair: true),
             messages: .init(verbs: [PushSumShare.verb]),
             reporting: .init(
                 metrics: [PushSumMonitor.mean, PushSumMonitor.estimate, PushSumMonitor.error],

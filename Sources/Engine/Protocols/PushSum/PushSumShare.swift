@@ -7,7 +7,7 @@ struct PushSumShare: Hashable, Sendable {
     static let verb = MessageVerb("share", .computation)
     /// The allowed scales. A smaller weight needs a larger scale, so the upper limit stops a node
     /// from halving its weight further, well before a `Double` underflows near 2^-1022.
-    static let scales = -64...900
+    static let allowedFractionBitCounts = -64...900
 
     private let sum: Int
     private let weight: Int
@@ -17,14 +17,14 @@ struct PushSumShare: Hashable, Sendable {
     /// number is too large to encode.
     init?(halfOf mass: PushSumMass) {
         // The factor 2^(scale - 1) both halves a number and converts it to fixed point.
-        let factor = Double(sign: .plus, exponent: mass.scale - 1, significand: 1)
+        let factor = Double(sign: .plus, exponent: mass.fractionBitCount - 1, significand: 1)
         guard mass.isDivisible, let sum = Int(exactly: (mass.sum * factor).rounded()),
             let weight = Int(exactly: (mass.weight * factor).rounded())
         else { return nil }
 
         self.sum = sum
         self.weight = weight
-        scale = mass.scale
+        scale = mass.fractionBitCount
     }
 
     /// Decodes a share; nil if the message is malformed, or belongs to another protocol.
@@ -33,7 +33,7 @@ struct PushSumShare: Hashable, Sendable {
         guard message.verb == Self.verb.name,
             let sum = numbers.popFirst(),
             let weight = numbers.popFirst(), weight > 0,
-            let scale = numbers.popFirst(), Self.scales.contains(scale),
+            let scale = numbers.popFirst(), Self.allowedFractionBitCounts.contains(scale),
             numbers.isEmpty
         else { return nil }
 

@@ -57,7 +57,7 @@ struct RumorMonitor: ProtocolMonitor {
             groups: [
                 Marking.Group(mark: Self.infectiveMark, nodes: infective),
                 Marking.Group(mark: Self.removedMark, nodes: removed),
-            ], unmarked: "susceptible",
+            ], unmarkedMeaning: "susceptible",
             caption: caption(
                 about: spread, infectiveCount: infective.count, liveCount: liveCount, in: cluster))
     }
@@ -75,7 +75,7 @@ struct RumorMonitor: ProtocolMonitor {
         let residue = ProtocolState.Headline.percent(
             Double(missing) / Double(liveCount * finished.count))
         // If the protocol also repairs losses, a node that was missed may get the rumour later.
-        let verb = cluster.broadcastProtocol.repairsLosses ? "still lack" : "never heard"
+        let verb = cluster.broadcastProtocol.hasFullLossRepair ? "still lack" : "never heard"
 
         if finished.count > 1 {
             var headline = ProtocolState.Headline(

@@ -105,7 +105,7 @@ struct RumorNode: DisseminationStrategy {
     /// Raises the counter of each rumour that the peer knew, and resets the others. A rumour whose
     /// counter reaches the limit is no longer spread.
     private mutating func updateCounters(with feedback: ControlMessage) {
-        for (value, flag) in zip(feedback.named, feedback.numbers) {
+        for (value, flag) in zip(feedback.namedValues, feedback.numbers) {
             guard let index = hot.firstIndex(where: { $0.value == value }) else { continue }
             let wasKnown = flag != 0
             hot[index].counter = wasKnown ? hot[index].counter + 1 : 0

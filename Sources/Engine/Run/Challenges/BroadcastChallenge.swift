@@ -31,7 +31,7 @@ package struct BroadcastChallenge: Hashable, Sendable {
     /// Returns the challenges in which a run of `scenario` is judged: the challenge that the user
     /// has `chosen`. Without a choice, they are 3d and 3e if the scenario has their cluster and
     /// load, and otherwise none.
-    package static func judging(_ scenario: Scenario, chosen: BroadcastChallenge?)
+    package static func applicable(_ scenario: Scenario, chosen: BroadcastChallenge?)
         -> [BroadcastChallenge]
     {
         if let chosen { return [chosen] }

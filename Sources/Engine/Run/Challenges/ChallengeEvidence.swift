@@ -13,9 +13,9 @@ package struct ChallengeEvidence {
     /// The changes and faults that have occurred.
     let disturbances: Disturbances
     /// Returns the value of a metric; nil if it was not measured.
-    let measure: (Metric) -> Double?
+    let metricValue: (Metric) -> Double?
     /// The delays of the machine that ran real nodes; nil in a simulation, or if they are unknown.
-    package var lateness: Lateness?
+    package var lateness: MachineLateness?
     /// The time that a value spends on links between the two most distant nodes; nil if it is
     /// unknown. Even on an idle machine, that value could not arrive sooner.
     package var longestPathTime: TimeSpan?
@@ -35,7 +35,7 @@ package struct ChallengeEvidence {
         self.disturbances = disturbances
         // After a change of settings, the metrics of the whole run mix the old and the new setting.
         // They then count as not measured.
-        self.measure = { disturbances.hasChanges ? nil : measure($0) }
+        self.metricValue = { disturbances.hasChanges ? nil : measure($0) }
 
         if let isValid {
             if !isValid { failures = [.invalid] }
@@ -83,9 +83,9 @@ package struct ChallengeEvidence {
             //
             // The `?? 0` hides no other gap. The only other metric with a limit is the messages per
             // operation, which has a value from the clients' first operation on.
-            measure = { $0.value(in: statistics) ?? 0 }
+            metricValue = { $0.value(in: statistics) ?? 0 }
         } else {
-            measure = { _ in nil }
+            metricValue = { _ in nil }
         }
 
         // Before the end, a missing value is a failure only once it has stopped spreading.

@@ -18,7 +18,7 @@ package struct ChallengeResult: Hashable, Sendable {
     /// There is one exception. Partitions come at random, so under some seeds no partition
     /// separates the nodes for long enough. A run that is not judged for this reason alone is
     /// ignored if another run has passed.
-    package var verdict: ChallengeVerdict {
+    package var overallVerdict: ChallengeVerdict {
         if let failed = verdicts.first(where: { !$0.failures.isEmpty }) { return failed }
 
         let notJudged = verdicts.first { verdict in

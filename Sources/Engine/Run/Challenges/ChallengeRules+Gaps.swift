@@ -13,22 +13,23 @@ extension ChallengeRules {
     func gapsInLoad(of scenario: Scenario) -> [Gap] {
         var gaps: [Gap] = []
         let workload = scenario.workload
-        if !suffices(scenario.nodeCount, for: required.nodeCount) {
-            gaps.append(.nodeCount(scenario.nodeCount, required: required.nodeCount))
+        if !suffices(scenario.nodeCount, for: requiredScenario.nodeCount) {
+            gaps.append(.nodeCount(scenario.nodeCount, required: requiredScenario.nodeCount))
         }
 
         if scenario.endsAtConvergence {
             gaps.append(.option("until-converged"))
         } else if workload.isPaced {
             // The clients follow a schedule instead of the rate. Name the option that has set it.
-            gaps.append(.option(workload.rest != nil ? "rest" : "value-interval"))
-        } else if !suffices(workload.rate, for: required.workload.rate) {
-            gaps.append(.rate(workload.rate, required: required.workload.rate))
+            gaps.append(.option(workload.pauseAfterSpread != nil ? "rest" : "value-interval"))
+        } else if !suffices(workload.rate, for: requiredScenario.workload.rate) {
+            gaps.append(.rate(workload.rate, required: requiredScenario.workload.rate))
         }
 
         // Without a `clientCount`, there is one client per node.
         let requiredClientsPerNode =
-            (required.workload.clientCount ?? required.nodeCount) / required.nodeCount
+            (requiredScenario.workload.clientCount ?? requiredScenario.nodeCount)
+            / requiredScenario.nodeCount
         let clientCount = workload.clientCount ?? scenario.nodeCount
         if !suffices(clientCount, for: requiredClientsPerNode * scenario.nodeCount) {
             gaps.append(.option("concurrency"))
@@ -36,9 +37,11 @@ extension ChallengeRules {
 
         // Only a challenge with limits prescribes the latency of the links.
         let network = scenario.network
-        if hasLimits, network.latency != required.network.latency || !network.hasEqualLinks {
+        if hasLimits,
+            network.latency != requiredScenario.network.latency || !network.hasSingleMeanLatency
+        {
             let hasOtherDistribution =
-                network.latency.distribution != required.network.latency.distribution
+                network.latency.distribution != requiredScenario.network.latency.distribution
             gaps.append(.option(hasOtherDistribution ? "latency-dist" : "latency"))
         }
         return gaps
@@ -49,16 +52,18 @@ extension ChallengeRules {
     func gapsInTime(of scenario: Scenario) -> [Gap] {
         var gaps: [Gap] = []
         let duration = scenario.workload.timeLimit.map { $0 - scenario.workload.warmUp }
-        if let limit = required.workload.timeLimit, !suffices(duration ?? .zero, for: limit) {
+        if let limit = requiredScenario.workload.timeLimit, !suffices(duration ?? .zero, for: limit)
+        {
             gaps.append(.duration(duration, required: limit))
         }
 
         // Unlike the other settings, the recovery period is a harder test if it is shorter.
         let isRecoveryAcceptable =
             hasLimits
-            ? scenario.recovery == required.recovery : scenario.recovery <= required.recovery
+            ? scenario.recovery == requiredScenario.recovery
+            : scenario.recovery <= requiredScenario.recovery
         if !isRecoveryAcceptable {
-            gaps.append(.recovery(scenario.recovery, required: required.recovery))
+            gaps.append(.recovery(scenario.recovery, required: requiredScenario.recovery))
         }
         return gaps
     }
@@ -73,7 +78,7 @@ extension ChallengeRules {
             return hasFaults ? [.faults] : []
         }
 
-        let isRequired = required.nemesis.families.contains(.partition)
+        let isRequired = requiredScenario.nemesis.families.contains(.partition)
         let isTested =
             scenario.nemesis.families.contains(.partition)
             && run.disturbances.longestSeparation >= Self.minSeparation

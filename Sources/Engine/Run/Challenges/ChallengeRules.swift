@@ -15,12 +15,12 @@ package struct ChallengeRules: Sendable {
     package static let minSeparation = TimeSpan.seconds(1)
 
     /// The run that the challenge's command describes.
-    let required: Scenario
+    let requiredScenario: Scenario
     private let limits: ChallengeLimits?
     var hasLimits: Bool { limits != nil }
 
     package init(_ scenario: Scenario, limits: ChallengeLimits?) {
-        required = scenario
+        requiredScenario = scenario
         self.limits = limits
     }
 
@@ -38,7 +38,7 @@ package struct ChallengeRules: Sendable {
     ///     the run is unfinished                              yes
     package func verdict(on run: ChallengeEvidence) -> ChallengeVerdict {
         let setupGaps: [Gap] = gapsInLoad(of: run.scenario) + gapsInFaults(of: run)
-        let changeGaps: [Gap] = run.disturbances.hasChanges ? [.changed] : []
+        let changeGaps: [Gap] = run.disturbances.hasChanges ? [.settingsChanged] : []
         let timeGaps = gapsInTime(of: run.scenario)
 
         var failures = run.failures
@@ -76,7 +76,7 @@ package struct ChallengeRules: Sendable {
         // depend on how long the run is planned to go on, so it is compared whatever the times are.
         let isCostComparable = hasRequiredTimes || run.gaps.contains(.unfinished)
         func comparableValue(of metric: Metric) -> Double? {
-            isCostComparable || metric.isTime ? run.measure(metric) : nil
+            isCostComparable || metric.isTime ? run.metricValue(metric) : nil
         }
         let excesses = limits.excesses(measuring: comparableValue)
         let certainMisses = excesses.filter { !run.busyMachineMayExplain($0) }
@@ -96,7 +96,7 @@ package struct ChallengeRules: Sendable {
 
         // A cost that was measured but not compared is not `.unmeasured`. Such a run already has a
         // gap for its times.
-        let lacksMetric = limits.bounds.contains { run.measure($0.metric) == nil }
+        let lacksMetric = limits.bounds.contains { run.metricValue($0.metric) == nil }
         if lacksMetric { gaps.append(.unmeasured) }
         return (certainMisses.map { .excess($0) }, gaps)
     }
@@ -104,15 +104,16 @@ package struct ChallengeRules: Sendable {
     /// Returns the metrics that have kept their limits, but perhaps only thanks to a busy machine.
     ///
     /// Lost time can also lower a metric. For example, nodes that are held up miss ticks of their
-    /// timers, so more values share a batch, and fewer messages are sent. `lateness.hidden`
+    /// timers, so more values share a batch, and fewer messages are sent. `lateness.possibleUnderstatement`
     /// estimates this gain for each metric. A metric is doubtful if it misses its limit once the
     /// gain is added back.
     private func doubtfulMetrics(
-        under limits: ChallengeLimits, lateness: Lateness, measuring value: (Metric) -> Double?
+        under limits: ChallengeLimits, lateness: MachineLateness,
+        measuring value: (Metric) -> Double?
     ) -> [Metric] {
         let missed = limits.excesses(measuring: value).map(\.metric)
         let worstCase = limits.excesses(measuring: { metric in
-            value(metric).map { $0 + lateness.hidden.amount(of: metric) }
+            value(metric).map { $0 + lateness.possibleUnderstatement.amount(of: metric) }
         })
         return worstCase.map(\.metric).filter { !missed.contains($0) }
     }

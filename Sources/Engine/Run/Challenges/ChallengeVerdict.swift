@@ -1,7 +1,7 @@
 /// The result of a run in one of the Gossip Glomers challenges, as `ChallengeRules` decides it.
 ///
 /// Real nodes, unlike simulated ones, are measured on a machine that may be busy with other work.
-/// `Lateness` is the time that they lost that way, which can leave a limit undecided.
+/// `MachineLateness` is the time that they lost that way, which can leave a limit undecided.
 package enum ChallengeVerdict: Hashable, Sendable {
     /// Every condition was checked, and met.
     case passed
@@ -34,16 +34,16 @@ package enum ChallengeVerdict: Hashable, Sendable {
         /// The command-line option with this name, such as `latency`, differs from the challenge's.
         case option(String)
         /// Settings were changed during the run.
-        case changed
+        case settingsChanged
         /// The run has faults, and the limits are for runs without any.
         case faults
         /// The challenge requires random partitions, but none has separated nodes for long enough.
         case noPartitions
         /// These limits were missed, but the machine was late by enough to explain that.
-        case busyMachine(Lateness, [ChallengeLimits.Excess])
+        case busyMachine(MachineLateness, [ChallengeLimits.Excess])
         /// The limits of these metrics were kept, but the machine was late by enough to hide a
         /// miss.
-        case doubtfulPass(Lateness, [Metric])
+        case doubtfulPass(MachineLateness, [Metric])
         /// A metric with a limit has no value.
         case unmeasured
         /// The run has not reached its end.

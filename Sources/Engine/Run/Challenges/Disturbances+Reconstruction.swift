@@ -10,7 +10,7 @@ extension Disturbances {
         // Faults depend neither on requests nor on the protocol, so idle nodes show them.
         var idle = scenario
         idle.workload.rate = 0
-        idle.broadcastProtocol = BroadcastProtocol(.gossipOnly)
+        idle.broadcastProtocol = BroadcastProtocol(.antiEntropyOnly)
 
         // A scripted change of settings must still be recorded, but could make the nodes busy
         // again. So each is replaced by a harmless change, which sets the rate to 0.

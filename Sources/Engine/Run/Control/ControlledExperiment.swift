@@ -57,7 +57,7 @@ package struct ControlledExperiment: Sendable {
         guard !run.hasRealNodes, scenario.script == nil else { return false }
 
         // Each request goes to the same node on both sides, so they need the same nodes.
-        let hasSameNodes = scenario.nodeCount == change.previous.nodeCount
+        let hasSameNodes = scenario.nodeCount == change.previousScenario.nodeCount
         return hasSameNodes && scenario.nodeCount <= maxNodeCount
     }
 
@@ -94,7 +94,7 @@ package struct ControlledExperiment: Sendable {
         // it spreads. The changed side then still lacks deliveries, which the result lists as
         // pending.
         var shownSampleCount = finished.sampleCount
-        if shownSampleCount == 0, let first = runs.samples.first {
+        if shownSampleCount == 0, let first = runs.valueGroups.first {
             // `add` skips the values that begin after `now`, which may be all of them.
             result.add(first, at: now)
             let hasBegun = !result.values.isEmpty
@@ -103,11 +103,11 @@ package struct ControlledExperiment: Sendable {
 
         // The runs halt for good at their limit of values or work, or if the protocol fails. Once
         // the result has their last sample, it is *full*: it will take no more values.
-        let hasLastSample = finished.sampleCount == runs.samples.count
-        result.isFull = runs.isHalted && hasLastSample
+        let hasLastSample = finished.sampleCount == runs.valueGroups.count
+        result.takesNoMoreValues = runs.isHalted && hasLastSample
 
-        result.isBehind = isBehind(now, countsMessages: countsMessages)
-        result.hasOmissions = runs.firstOmission.map { $0 <= now } ?? false
+        result.isStillSimulating = isBehind(now, countsMessages: countsMessages)
+        result.hasOmittedValues = runs.firstOmissionTime.map { $0 <= now } ?? false
         if countsMessages { result.costs = costs(shownSampleCount: shownSampleCount) }
         return result
     }
@@ -121,10 +121,10 @@ package struct ControlledExperiment: Sendable {
     /// `moment`.
     private func needsSteps(forValuesUpTo moment: Instant) -> Bool {
         guard !runs.isHalted else { return false }
-        return runs.commandCount < commands.count || runs.sampledUntil <= moment
+        return runs.appliedCommandCount < commands.count || runs.collectedUntil <= moment
     }
 
-    private var needsStepsForForecast: Bool { !runs.isHalted && !runs.forecast.isComplete }
+    private var needsStepsForForecast: Bool { !runs.isHalted && !runs.costForecast.isComplete }
 
     // MARK: Adding up samples
 
@@ -147,11 +147,11 @@ package struct ControlledExperiment: Sendable {
         }
         var sum = tally.take() ?? Tally(result: emptyResult(in: run))
 
-        for sample in runs.samples[sum.sampleCount...] {
-            guard sample.end <= now else { break }
+        for sample in runs.valueGroups[sum.sampleCount...] {
+            guard sample.lastDeliveryTime <= now else { break }
             sum.result.add(sample, at: now)
             sum.sampleCount += 1
-            sum.lastDelivery = max(sum.lastDelivery, sample.end)
+            sum.lastDelivery = max(sum.lastDelivery, sample.lastDeliveryTime)
         }
         tally = sum
         return sum
@@ -161,7 +161,7 @@ package struct ControlledExperiment: Sendable {
     /// `firstValue`: the number of the first compared value, or 0 until that value has begun.
     private func emptyResult(in run: WatchedRun) -> ControlledResult {
         var firstValue = 0
-        if let first = runs.samples.first, first.start <= run.now {
+        if let first = runs.valueGroups.first, first.start <= run.now {
             firstValue = first.records.changed[0].value.index
         }
         return ControlledResult(of: change, in: run.currentScenario, firstValue: firstValue)
@@ -175,11 +175,11 @@ package struct ControlledExperiment: Sendable {
         let hasPassedChange = !needsSteps(forValuesUpTo: change.start)
         guard hasPassedChange, !needsStepsForForecast else { return nil }
 
-        // Both counts start at the first sample. A sample's `totals` are running totals, so only
+        // Both counts start at the first sample. A sample's `cumulativeCosts` are running totals, so only
         // the last of the counted samples is needed.
-        let count = max(shownSampleCount, runs.forecast.sampleCount)
+        let count = max(shownSampleCount, runs.costForecast.groupCount)
         guard count > 0 else { return nil }
-        let totals = runs.samples[count - 1].totals
+        let totals = runs.valueGroups[count - 1].cumulativeCosts
 
         // In a fast stream of values, the traffic takes a while to build up. So `PairedRun` leaves
         // the first samples of a stream out of the totals, which may therefore still be empty.

@@ -12,23 +12,23 @@
 /// The value has then *stopped* if it cannot move again, and *stalled* if it still might.
 package struct ControlledResult: Hashable, Sendable {
     /// The figures of one side.
-    package struct Figures: Hashable, Sendable {
+    package struct SideResult: Hashable, Sendable {
         /// The settings and the latencies.
         package fileprivate(set) var period: RunPeriod
         /// The deliveries that have not happened, in three groups:
         ///
         ///     pending    the value is still spreading
-        ///     heldUp     the value has stalled
+        ///     blocked     the value has stalled
         ///     missing    the value has stopped
         package fileprivate(set) var backlog = Backlog()
         /// True if some value that has made its last delivery reached a node by way of
         /// anti-entropy, rather than by the protocol's own forwarding alone.
-        package fileprivate(set) var hasShortcut = false
+        package fileprivate(set) var hasGossipShortcut = false
         /// True if the slowest value has reached its last node by way of anti-entropy.
         package fileprivate(set) var isSlowestByGossip = false
     }
 
-    @Indirect package private(set) var sides: Pair<Figures>
+    @Indirect package private(set) var sides: Pair<SideResult>
     /// The values that are compared.
     package private(set) var values = ValueSet()
     /// The nodes at which they began.
@@ -44,17 +44,17 @@ package struct ControlledResult: Hashable, Sendable {
     /// yet; nil until they are counted, or if the caller has not asked for them.
     package internal(set) var costs: Pair<SpreadingCost>?
     /// True if a value was left out, because it has met a fault.
-    package internal(set) var hasOmissions = false
+    package internal(set) var hasOmittedValues = false
     /// True if later values will not be compared, for example because the experiment has reached
     /// its limit of values.
-    package internal(set) var isFull = false
+    package internal(set) var takesNoMoreValues = false
     /// True if the simulation of the two sides needs more steps to complete this result.
-    package internal(set) var isBehind = false
+    package internal(set) var isStillSimulating = false
 
     /// Creates a result without values. Their numbers will begin at `firstValue`.
     init(of change: SettingChange, in scenario: Scenario, firstValue: Int) {
         sides = change.difference(in: scenario).scenarios.map { scenario in
-            Figures(
+            SideResult(
                 period: RunPeriod(
                     of: scenario, start: change.start, firstValue: firstValue, isExact: true))
         }
@@ -76,7 +76,7 @@ package struct ControlledResult: Hashable, Sendable {
 
     /// Adds the values of `sample` that have begun by `now`. The baseline gets all their
     /// deliveries, and the changed side those that the live run has had by `now`.
-    mutating func add(_ sample: PairedRun.Sample, at now: Instant) {
+    mutating func add(_ sample: PairedRun.ValueGroup, at now: Instant) {
         let nodeCount = sides.changed.period.scenario.nodeCount
         for (baseline, changed) in zip(sample.records.baseline, sample.records.changed)
         where changed.requestedAt <= now {
@@ -92,17 +92,17 @@ package struct ControlledResult: Hashable, Sendable {
     }
 }
 
-extension ControlledResult.Figures {
+extension ControlledResult.SideResult {
     /// Adds the deliveries of one value up to `now`. The others go to the backlog.
     fileprivate mutating func add(_ record: ValueRecord, until now: Instant) {
         let start = record.acceptedAt ?? record.requestedAt
         // The side has run ahead, so the record has the value's whole course. The value is shown
-        // with its final outcome from its last delivery on, which is at `progressAt`.
-        let isOver = record.progressAt <= now
+        // with its final outcome from its last delivery on, which is at `lastDeliveryAt`.
+        let isOver = record.lastDeliveryAt <= now
 
         let latencies = isOver ? record.latencies : record.latencies.filter { start + $0 <= now }
         for latency in latencies { period.recordDeliveries(1, after: latency) }
-        if isOver, !record.reachedByGossip.isEmpty { hasShortcut = true }
+        if isOver, !record.reachedByGossip.isEmpty { hasGossipShortcut = true }
 
         let lackingCount = record.receiverCount - latencies.count
         guard isOver else {
@@ -132,14 +132,14 @@ extension ControlledResult.Figures {
     }
 }
 
-/// A backlog sorts the deliveries that have not happened into `pending`, `heldUp` and `missing`.
+/// A backlog sorts the deliveries that have not happened into `pending`, `blocked` and `missing`.
 /// Each method adds one value that `count` nodes lack to the group in its name.
 ///
 /// `Backlog.add` chooses the group from its arguments:
 ///
 ///     hasStopped   delayedCount   group
 ///     false        0              pending
-///     false        count          heldUp
+///     false        count          blocked
 ///     true         ignored        missing
 ///
 /// Its `detourCount` is for deliveries that go around a fault, and so is 0 here.

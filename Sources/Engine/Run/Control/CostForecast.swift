@@ -3,7 +3,7 @@
 ///
 /// The few values that the user has seen since the change would give an erratic count. So
 /// `PairedRun` simulates ahead of the user's clock, and groups the finished values into samples.
-/// The *forecast* is the first `sampleCount` of them. It grows until it has enough values, or until
+/// The *forecast* is the first `groupCount` of them. It grows until it has enough values, or until
 /// it has used up its allowance of *work*, the events and messages that were simulated.
 struct CostForecast: Sendable {
     /// At 50 values per second, these span 5 seconds: one whole interval of the usual anti-entropy.
@@ -11,8 +11,8 @@ struct CostForecast: Sendable {
     private static let workAllowance = 40_000
 
     /// The number of samples in the forecast, counted from the first.
-    var sampleCount = 0
-    /// True if `sampleCount` stays as it is, unless the user gives further commands.
+    var groupCount = 0
+    /// True if `groupCount` stays as it is, unless the user gives further commands.
     var isComplete = false
     /// The total work at which the allowance was last renewed.
     private var workAtRenewal = 0

@@ -1,16 +1,16 @@
 /// The two sides of a `ControlledExperiment`, which measures the effect of a changed setting. The
 /// *changed* side is a copy of the live run that the user watches, and the *baseline* keeps the old
 /// setting. They are simulated side by side in small steps, and after each *slice* of simulated
-/// time, the values that have finished on both sides become `samples`.
+/// time, the values that have finished on both sides become `valueGroups`.
 ///
 /// Both get the same commands, except for the change. From the change on, the baseline has no
 /// clients of its own: it gets each request of the changed side, at the same time and the same
 /// node. The result does not depend on how the steps are spread over frames.
 ///
 ///     ────────┬──────────────┬──────────────┬───────────┬────▶ simulated time
-///        sampledUntil   baseline's now  changed's now  horizon
+///        collectedUntil   baseline's now  changed's now  horizon
 ///
-/// * The `samples` have all values that began before `sampledUntil`, except those that were
+/// * The `valueGroups` have all values that began before `collectedUntil`, except those that were
 ///   omitted. The screen can therefore show any earlier moment.
 /// * The baseline never passes the changed side, or it would miss a request.
 /// * Neither side passes `horizon`, so a command after `horizon` leaves the whole pair valid. That
@@ -19,7 +19,7 @@
 /// A value is *omitted* from the samples if it meets a fault, such as a partition, because its
 /// latency then says little about the setting.
 ///
-/// This file advances the two sides. `PairedRun+Samples.swift` collects their finished values.
+/// This file advances the two sides. `PairedRun+ValueGroups.swift` collects their finished values.
 struct PairedRun: Sendable {
     /// The simulated time between two looks for finished values.
     private static let slice = TimeSpan.milliseconds(100)
@@ -29,27 +29,27 @@ struct PairedRun: Sendable {
 
     let change: SettingChange
     // The sides are not in a `Pair`, or an unoptimized build would copy both clusters to read one.
-    @Indirect var baseline: ExperimentArm
-    @Indirect var changed: ExperimentArm
+    @Indirect var baseline: ExperimentSide
+    @Indirect var changed: ExperimentSide
     /// The number of the history's commands that have been applied.
-    private(set) var commandCount: Int
+    private(set) var appliedCommandCount: Int
     /// The end of the present slice. Nothing later has been simulated.
     private(set) var horizon: Instant
 
     /// The finished values that have met no fault, oldest first.
-    var samples: [Sample] = []
-    /// The number of values in `samples`.
+    var valueGroups: [ValueGroup] = []
+    /// The number of values in `valueGroups`.
     var valueCount = 0
-    /// The start of the first value that was omitted from `samples`; nil if none was.
-    var firstOmission: Instant?
+    /// The start of the first value that was omitted from `valueGroups`; nil if none was.
+    var firstOmissionTime: Instant?
     /// The time before which every value is in a sample or omitted. It is the start of the oldest
     /// value that is still open or, without such a value, the end of the latest slice.
-    var sampledUntil = Instant.zero
+    var collectedUntil = Instant.zero
     /// The first samples, from which the screen predicts the messages per value on each side. The
     /// sides are simulated ahead to fill it, until it has enough values or they have used up its
     /// *allowance* of `work`. The allowance is a hundredth of `limit.work`. Using it up ends only
     /// this simulating ahead, whereas reaching the `limit` halts the sides for good.
-    var forecast = CostForecast()
+    var costForecast = CostForecast()
 
     /// True if the runs will go no further: they have reached the `limit`, or a protocol file (a
     /// protocol that the user has written in Python) has failed.
@@ -62,7 +62,7 @@ struct PairedRun: Sendable {
         self.change = change
         let scenario = history.run.scenario
         // The commands that made the change, as a range of indices into the history's commands.
-        let commandIndices = change.commands
+        let commandIndices = change.commandIndices
         let checkpoint = history.checkpoint(beforeCommand: commandIndices.lowerBound)
         let isNewRun = commandIndices.isEmpty
         // Copies of a protocol file's node would all share one object in the Python process.
@@ -72,21 +72,21 @@ struct PairedRun: Sendable {
         if isNewRun {
             // Some settings cannot change during a run. Changing one has started a new run, without
             // a command, so `scenario` has the new setting and the baseline must undo it.
-            baseline = ExperimentArm(change.difference(in: scenario).scenarios.baseline)
-            changed = ExperimentArm(scenario)
-            commandCount = 0
+            baseline = ExperimentSide(change.difference(in: scenario).scenarios.baseline)
+            changed = ExperimentSide(scenario)
+            appliedCommandCount = 0
         } else if canCopyNodes, let watched = checkpoint.run.cluster as? SimulatedCluster {
             // Both sides continue from the checkpoint. The change will come as a command.
-            let arm = ExperimentArm(continuing: watched)
+            let arm = ExperimentSide(continuing: watched)
             baseline = arm
             changed = arm
-            commandCount = checkpoint.commandCount
+            appliedCommandCount = checkpoint.commandCount
             start = watched.now
         } else {
             // Both sides repeat the run from its start. The change will come as a command.
-            baseline = ExperimentArm(scenario)
-            changed = ExperimentArm(scenario)
-            commandCount = 0
+            baseline = ExperimentSide(scenario)
+            changed = ExperimentSide(scenario)
+            appliedCommandCount = 0
         }
 
         // Round `start` up to a whole number of slices, at least one. The slices then end at the
@@ -108,7 +108,8 @@ struct PairedRun: Sendable {
     /// its target yet.
     private mutating func advance(through commands: [RunHistory.Entry]) {
         let nextCommand =
-            commandCount < commands.count ? commands[commandCount].moment.instant : .distantFuture
+            appliedCommandCount < commands.count
+            ? commands[appliedCommandCount].moment.instant : .distantFuture
         let end = min(nextCommand, horizon)
 
         // 1. Hand over the oldest request, once the baseline has reached its time.
@@ -127,7 +128,7 @@ struct PairedRun: Sendable {
 
         // 4. Both are at `end`, which is the time of a command or the end of the slice.
         if nextCommand == end {
-            apply(commands[commandCount].liveCommand)
+            apply(commands[appliedCommandCount].liveCommand)
         } else {
             endSlice()
         }
@@ -148,8 +149,8 @@ struct PairedRun: Sendable {
     /// Applies the next command of the history. Before the change, both sides get it unaltered. The
     /// last command of the change starts the recording.
     private mutating func apply(_ command: LiveCommand) {
-        let isBeforeChange = commandCount < change.commands.lowerBound
-        commandCount += 1
+        let isBeforeChange = appliedCommandCount < change.commandIndices.lowerBound
+        appliedCommandCount += 1
         changed.apply(command)
         if isBeforeChange {
             baseline.apply(command)
@@ -157,10 +158,10 @@ struct PairedRun: Sendable {
         }
 
         // The command may start a value right now, as a broadcast does. The forecast may need that
-        // value, and `sampledUntil` must not be later than its start. The end of the slice works
+        // value, and `collectedUntil` must not be later than its start. The end of the slice works
         // both out again.
-        forecast.isComplete = false
-        sampledUntil = min(sampledUntil, changed.cluster.now)
+        costForecast.isComplete = false
+        collectedUntil = min(collectedUntil, changed.cluster.now)
 
         // A broadcast reaches the baseline as a request, like those of the clients. It ends no
         // fault, and is never one of the change's commands, so nothing below applies to it.
@@ -170,9 +171,9 @@ struct PairedRun: Sendable {
         // Suppose that this command ends a long partition. The values of the partition were
         // omitted, but simulating them has used up the allowance of work. The forecast would then
         // take none of the values that follow. So renew the allowance.
-        forecast.renewWorkAllowance(at: work)
+        costForecast.renewWorkAllowance(at: work)
 
-        let isLastOfChange = commandCount == change.commands.upperBound
+        let isLastOfChange = appliedCommandCount == change.commandIndices.upperBound
         if isLastOfChange {
             // Give the nodes of both sides the same random numbers and align their batch timers, so
             // that the sides do not differ by chance, for example in their gossip peers.
@@ -217,7 +218,7 @@ struct PairedRun: Sendable {
 
     /// Starts the comparison. From now on, the baseline gets its requests from the changed side.
     private mutating func beginRecording() {
-        baseline.cluster.dismissClients()
+        baseline.cluster.stopClientRequests()
         changed.recorder.isRecording = true
         baseline.recorder.isRecording = true
         workAtChange = work
@@ -229,7 +230,8 @@ struct PairedRun: Sendable {
     private mutating func endSlice() {
         let now = horizon
         horizon = now + Self.slice
-        guard changed.cluster.simulation.failure == nil, baseline.cluster.simulation.failure == nil
+        guard changed.cluster.simulation.protocolFailure == nil,
+            baseline.cluster.simulation.protocolFailure == nil
         else {
             isHalted = true
             return
@@ -238,6 +240,6 @@ struct PairedRun: Sendable {
 
         // The baseline's requests only repeat those of the changed side, so nobody takes them.
         baseline.recorder.requests = []
-        collectSamples(at: now)
+        collectFinishedGroups(at: now)
     }
 }

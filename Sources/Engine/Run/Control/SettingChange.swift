@@ -2,18 +2,18 @@
 /// `ControlledExperiment` measures its effect, by repeating the run without it.
 package struct SettingChange: Hashable, Sendable {
     /// The scenario before the change.
-    @Indirect package private(set) var previous: Scenario
+    @Indirect package private(set) var previousScenario: Scenario
     /// The time of the change.
     package let start: Instant
     /// The indices in `RunHistory.entries` of the commands that made the change. Some settings,
     /// such as TCP, cannot change during a run. Changing one starts a new run, and this range is
     /// then empty.
-    package let commands: Range<Int>
+    package let commandIndices: Range<Int>
 
     package init(from previous: Scenario, at start: Instant = .zero, commands: Range<Int> = 0..<0) {
-        self.previous = previous
+        self.previousScenario = previous
         self.start = start
-        self.commands = commands
+        self.commandIndices = commands
     }
 
     /// Returns the two scenarios to compare: `present`, and `present` with the change undone.
@@ -21,6 +21,6 @@ package struct SettingChange: Hashable, Sendable {
     /// `previous` itself would be an unfair baseline. Since the change, the user may also have
     /// changed the load or switched anti-entropy on, and both sides must share that.
     package func difference(in present: Scenario) -> ScenarioDifference {
-        ScenarioDifference(from: previous, to: present)
+        ScenarioDifference(from: previousScenario, to: present)
     }
 }

@@ -40,7 +40,7 @@ struct ValueRecord: Hashable, Sendable {
     var cost = SpreadingCost(valueCount: 1)
 
     /// The time at which it reached its latest node; the time of the request if no node has it.
-    var progressAt: Instant { (acceptedAt ?? requestedAt) + (latencies.last ?? .zero) }
+    var lastDeliveryAt: Instant { (acceptedAt ?? requestedAt) + (latencies.last ?? .zero) }
 
     /// Returns true if giving the value up has turned out to be wrong: it was given up by `now`,
     /// and yet has moved on in the run that the user watches. `states` are those of that run's

@@ -20,7 +20,7 @@ struct ValueRecorder: Sendable {
         var hasFault = false
         /// The anti-entropy that runs beside the dissemination; nil if there is none, or if values
         /// spread by anti-entropy alone.
-        var gossip: AntiEntropy?
+        var antiEntropy: AntiEntropy?
         /// True if the clients send a *stream*: values at a short fixed interval.
         var isStream = false
     }
@@ -56,10 +56,10 @@ struct ValueRecorder: Sendable {
             checker.learn(value, at: node)
             learn(value, at: node, from: source, instant: instant)
         case .invoked(let operation):
-            checker.invoke(operation, at: instant)
+            checker.recordRequest(operation, at: instant)
             if isRecording { invoke(operation, at: instant) }
-        case .completed(let operation): checker.complete(operation, at: instant)
-        case .timedOut, .failed: checker.skip()  // the checker only counts such an event
+        case .completed(let operation): checker.recordReply(operation, at: instant)
+        case .timedOut, .failed: checker.skipHistoryEvent()  // the checker only counts such an event
         case .cut, .impaired, .nodes: disturbSpreadingValues()
         case .entered(let phase): haveClientsStopped = phase != .operating
         case .dropped, .duplicated, .believed, .changed: break
@@ -159,7 +159,7 @@ struct ValueRecorder: Sendable {
     private mutating func isGossip(_ content: Message.Content) -> Bool {
         // `kind` tells only dissemination from all the rest, which is sorted out below.
         if case .dissemination = content.kind { return false }
-        guard let gossip = conditions.gossip else { return false }
+        guard let gossip = conditions.antiEntropy else { return false }
 
         // A control message is a verb of the protocol with its arguments. The standard anti-entropy
         // sends plain values and digests, without one.

@@ -23,7 +23,7 @@ extension Condition {
     /// `advise` measures such a goal in runs of the failure detector alone.
     package var isAboutFailureDetection: Bool {
         quantities.flatMap(\.operands).allSatisfy {
-            [.detection, .falseDeaths].contains($0.metric) && $0.instant == nil
+            [.detectionTime, .falseDeaths].contains($0.metric) && $0.instant == nil
         }
     }
 
@@ -106,7 +106,7 @@ extension Quantity {
         let values = outcomes.compactMap { judgedValue(in: $0) }
         guard values.count == outcomes.count else { return MeanEstimate(of: []) }
 
-        if metric == .detection { return MeanEstimate(detectionTimes: values) }
+        if metric == .detectionTime { return MeanEstimate(detectionTimes: values) }
         if metric.isTime { return MeanEstimate(medianOf: values) }
         return MeanEstimate(meanAllowingInfinity: values)
     }
@@ -116,8 +116,8 @@ extension Quantity {
     private func judgedValue(in run: RunOutcome) -> Double? {
         func readOperand(_ operand: Quantity) -> Double? {
             // A run whose values miss some nodes must not look fast. For such an invalid run,
-            // `judged` picks a variant of a latency in which a missing delivery is infinitely late.
-            run.value(of: run.judged(operand))
+            // `quantityForGoal` picks a variant of a latency in which a missing delivery is infinitely late.
+            run.value(of: run.quantityForGoal(operand))
         }
         // The method `Quantity.value(from:)` reads each operand with this closure, and combines
         // them.

@@ -40,13 +40,13 @@ package struct Condition: Hashable, Sendable {
     package let bound: Bound
     /// The number of the line in the file that states the condition; 0 if it comes from the command
     /// line.
-    package let line: Int
+    package let lineNumber: Int
 
     package init(_ quantity: Quantity, _ relation: Relation, _ bound: Bound, line: Int = 0) {
         self.quantity = quantity
         self.relation = relation
         self.bound = bound
-        self.line = line
+        self.lineNumber = line
     }
 
     /// The quantities on both sides, which must be measured to check the condition.

@@ -21,60 +21,61 @@ extension Metric {
     /// All metrics, in the order of the guide.
     package static let all: [Metric] =
         [
-            ofTime, coverageColumns, ofDeliveries, ofTraffic, ofOutcomes, ofKinds, ofReach,
+            ofTime, coverageColumns, deliveryMetrics, ofTraffic, ofOutcomes, messageKindMetrics,
+            reachMetrics,
             ofProtocols,
-            ofDetector, ofGraph, ofMoves,
+            detectorMetrics, graphMetrics, puzzleMoveMetrics,
         ].flatMap { (metrics: [Metric]) in metrics }
 
     /// The metrics that a sweep keeps of each run: those of its JSON report.
-    static let stored: [Metric] = all.filter { !$0.path.isEmpty }
+    static let storedInOutcomes: [Metric] = all.filter { !$0.jsonPath.isEmpty }
 
     /// The metrics in every series, race and CSV file. Their order is part of those formats.
-    package static let columns: [Metric] =
+    package static let basicColumns: [Metric] =
         [.messagesPerOperation, .messagesPerBroadcast, .messagesPerSecond, .bytesPerOperation]
-        + Quantiles<Int>.shares.map(latency) + Quantiles<Int>.shares.map(stable)
+        + Quantiles<Int>.shares.map(latency) + Quantiles<Int>.shares.map(stableLatency)
         + [.lost, .incomplete]
 
     /// The further metrics that series, races and CSV files have since version 0.8.0.
-    package static let deliveryColumns: [Metric] = ofDeliveries + [duplicatesPerNode]
+    package static let deliveryColumns: [Metric] = deliveryMetrics + [duplicatesPerNode]
 
     // MARK: Times
 
     /// The quantiles that have rows, without the minimum.
-    static let sharesAboveMinimum = Array(Quantiles<Int>.shares.dropFirst())
+    static let quantilesAboveMinimum = Array(Quantiles<Int>.shares.dropFirst())
 
     static let maxLatency = latency(1)
-    static let medianStableLatency = stable(0.5)
-    static let maxStableLatency = stable(1)
+    static let medianStableLatency = stableLatency(0.5)
+    static let maxStableLatency = stableLatency(1)
 
     private static let ofTime: [Metric] =
-        sharesAboveMinimum.map(untilAll) + sharesAboveMinimum.map(untilNearlyAll)
-        + Quantiles<Int>.shares.map(latency) + Quantiles<Int>.shares.map(stable) + [rounds]
+        quantilesAboveMinimum.map(timeToAllNodes) + quantilesAboveMinimum.map(timeToNearlyAllNodes)
+        + Quantiles<Int>.shares.map(latency) + Quantiles<Int>.shares.map(stableLatency) + [rounds]
 
     /// Returns the quantile `share`, over all values, of the time until all nodes have a value.
     ///
-    /// A report has these times twice. Its `waits` cover all values, with `never` for a value that
+    /// A report has these times twice. Its `timesToAllNodes` cover all values, with `never` for a value that
     /// has missed a node, whereas its `latencies` leave such a value out.
-    package static func untilAll(_ share: Double) -> Metric {
+    package static func timeToAllNodes(_ share: Double) -> Metric {
         Metric(
             share.quantileName, .milliseconds, "\(share.quantileName) time to all nodes",
             path: ["propagation", "until-all-nodes", share.quantileKey],
             "The time until all live nodes have a value, over all values; `never` for those that "
                 + "have not got that far.",
-            .report { $0.propagation.waits[share].millisecondsOrNever })
+            .report { $0.propagation.timesToAllNodes[share].millisecondsOrNever })
     }
 
-    /// Like `untilAll`, but for 99 % of the nodes.
-    package static func untilNearlyAll(_ share: Double) -> Metric {
+    /// Like `timeToAllNodes`, but for 99 % of the nodes.
+    package static func timeToNearlyAllNodes(_ share: Double) -> Metric {
         Metric(
             "near-\(share.quantileName)", .milliseconds,
             "\(share.quantileName) time to 99 % of the nodes",
             path: ["propagation", "until-99-percent-of-nodes", share.quantileKey],
             "The time until 99 % of the live nodes have a value, over all values.",
-            .report { $0.propagation.nearlyAllLatencies[share].millisecondsOrNever })
+            .report { $0.propagation.timesToNearlyAllNodes[share].millisecondsOrNever })
     }
 
-    /// Like `untilAll`, but only over the values that have reached all nodes.
+    /// Like `timeToAllNodes`, but only over the values that have reached all nodes.
     package static func latency(_ share: Double) -> Metric {
         let isMaximum = share == 1
         return Metric(
@@ -86,7 +87,7 @@ extension Metric {
     }
 
     /// Returns the quantile `share` of Maelstrom's stable latencies.
-    package static func stable(_ share: Double) -> Metric {
+    package static func stableLatency(_ share: Double) -> Metric {
         Metric(
             "stable-\(share.quantileName)", .milliseconds, "stable \(share.quantileName)",
             path: ["workload", "stable-latencies", share.quantileKey],
@@ -162,7 +163,7 @@ extension Metric {
     /// both, and both rows have its path.
     package static let messagesPerValue = Metric(
         "msgs/value", .number, "messages per value", of: .valueCosts,
-        path: messagesPerBroadcast.path,
+        path: messagesPerBroadcast.jsonPath,
         "The messages per value. Once some value has arrived, it leaves out the values that are "
             + "still spreading, and their messages. "
             + "A value that a fault holds up is not spreading. "
@@ -183,7 +184,7 @@ extension Metric {
     // MARK: Reach
 
     // In a sample, `holders` has the set of nodes that hold each value, oldest value first.
-    static let ofReach: [Metric] = [
+    static let reachMetrics: [Metric] = [
         Metric(
             "values", .count, "values", "The values that nodes have accepted from clients.",
             .sample { Double($0.holders.count) }),

@@ -8,49 +8,49 @@ extension Metric {
 
     // `membership` has the nodes' present beliefs, and `run.detector` their record over the run.
     // Both are nil without a failure detector.
-    static let ofDetector: [Metric] = [
+    static let detectorMetrics: [Metric] = [
         Metric(
             "suspected", .count, "suspected nodes", of: .detector,
             "The nodes that some node suspects.",
-            .sample { $0.membership.map { Double($0.doubts.suspects.count) } }),
+            .sample { $0.membership.map { Double($0.unionOfRows.suspects.count) } }),
         Metric(
             "dead", .count, "nodes declared dead", of: .detector,
             "The nodes that some node holds dead.",
-            .sample { $0.membership.map { Double($0.doubts.dead.count) } }),
+            .sample { $0.membership.map { Double($0.unionOfRows.dead.count) } }),
         Metric(
             "sides", .count, "sides", of: .detector, "The sides of a split brain; 1 without one.",
-            .sample { $0.membership.map { Double(max(1, $0.sides.count)) } }),
+            .sample { $0.membership.map { Double(max(1, $0.splitBrainSides.count)) } }),
         Metric(
             "suspicions", .count, "nodes ever suspected", of: .detector,
             "The nodes that were ever suspected.",
-            .sample { $0.run.detector.map { Double($0.suspects.count) } }),
+            .sample { $0.run.detectorLog.map { Double($0.suspects.count) } }),
         falseDeaths,
         Metric(
             "first-suspicion", .milliseconds, "time to the first suspicion", of: .detector,
             "The time from the first command, or from the start, to the first suspicion.",
-            .sample { $0.run.detector?.firstSuspicion }),
+            .sample { $0.run.detectorLog?.millisecondsToFirstSuspicion }),
         Metric(
             "first-death", .milliseconds, "time to the first death", of: .detector,
             "The time from the first command, or from the start, until a node is first declared "
                 + "dead.",
-            .sample { $0.run.detector?.firstDeath }),
-        detection,
+            .sample { $0.run.detectorLog?.millisecondsToFirstDeath }),
+        detectionTime,
     ]
 
     package static let falseDeaths = Metric(
         "false-deaths", .count, "false deaths", of: .detector,
         "The nodes that were ever declared dead without a crash (false positives).",
-        .sample { $0.run.detector.map { Double($0.falseDeaths.count) } })
+        .sample { $0.run.detectorLog.map { Double($0.falselyDeclaredDead.count) } })
 
-    package static let detection = Metric(
+    package static let detectionTime = Metric(
         "detect", .milliseconds, "detection time", of: .detector,
         "The longest time from a crash until all live nodes know of it.",
-        .sample { $0.run.detector?.detectionTime })
+        .sample { $0.run.detectorLog?.detectionTime })
 
     // MARK: Topology
 
     // `hops` describes the shortest paths, and is nil if the graph is not connected.
-    static let ofGraph: [Metric] = [
+    static let graphMetrics: [Metric] = [
         Metric(
             "nodes", .count, "nodes", of: .graph, "The nodes of the topology.",
             .sample { Double($0.graph.nodeCount) }),
@@ -86,7 +86,7 @@ extension Metric {
 
     // MARK: Puzzles
 
-    static let ofMoves: [Metric] = [
+    static let puzzleMoveMetrics: [Metric] = [
         moves("added-links") { $0.addedLinks }, moves("removed-links") { $0.removedLinks },
         moves("drops") { $0.drops }, moves("crashes") { $0.crashes },
     ]

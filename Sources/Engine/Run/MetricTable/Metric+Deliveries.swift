@@ -6,25 +6,26 @@
 /// needs. A *redundant copy*, or duplicate, is a value that arrives at a node which has it already.
 extension Metric {
     /// The mean latency per delivery, and its quantiles from the minimum to the maximum.
-    static let ofDeliveries: [Metric] = [deliveryMean] + Quantiles<Int>.shares.map(delivery)
+    static let deliveryMetrics: [Metric] =
+        [meanDeliveryLatency] + Quantiles<Int>.shares.map(deliveryLatency)
 
     private static let deliveryDefinition =
         "The latency per delivery: the time from a value's acceptance until a node first has it, "
         + "over all values and the other nodes that they reach. Quantiles are within 0.8 %."
 
-    package static let deliveryMean = Metric(
+    package static let meanDeliveryLatency = Metric(
         "delivery-mean", .milliseconds, "mean delivery latency",
         path: ["propagation", "delivery-latencies", "mean"], deliveryDefinition,
-        .statistics { $0.deliveries.meanMilliseconds })
+        .statistics { $0.deliveryLatencies.meanMilliseconds })
 
     /// Returns the metric for a quantile of the latencies per delivery. `share` is 0.5 for the
     /// median, and 1 for the maximum.
-    package static func delivery(_ share: Double) -> Metric {
+    package static func deliveryLatency(_ share: Double) -> Metric {
         Metric(
             "delivery-\(share.quantileName)", .milliseconds,
             "\(share.quantileName) delivery latency",
             path: ["propagation", "delivery-latencies", share.quantileKey], deliveryDefinition,
-            .statistics { $0.deliveries.quantile(share)?.inMilliseconds })
+            .statistics { $0.deliveryLatencies.quantile(share)?.inMilliseconds })
     }
 
     package static let duplicatesPerNode = Metric(
@@ -72,7 +73,7 @@ extension Metric {
         DisseminationRule.all.flatMap(\.traits.messages.verbs).map { $0.name.lowercased() }
 
     /// The number of messages of each kind, followed by the bytes of each kind.
-    static let ofKinds: [Metric] =
+    static let messageKindMetrics: [Metric] =
         kinds.map { kind in
             Metric(
                 "\(kind)-messages", .count, "\(kind) messages",

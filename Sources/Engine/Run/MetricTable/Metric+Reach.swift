@@ -7,11 +7,11 @@
 ///
 /// This file prevents that with *variants*. A latency's variant counts a missing delivery as
 /// infinitely late. At the end of an invalid run, such as one whose values have missed nodes, a
-/// goal reads the variant in place of the latency (`RunOutcome.judged`). So `latency <= 500` fails
+/// goal reads the variant in place of the latency (`RunOutcome.quantityForGoal`). So `latency <= 500` fails
 /// if too many values have missed a node.
 ///
 /// A goal on a cost, such as the messages per operation, has no variant. If no goal demands any
-/// reach (`boundsReach`), the search keeps only the settings within 1 % of the highest reach.
+/// reach (`demandsReachAsGoal`), the search keeps only the settings within 1 % of the highest reach.
 ///
 /// In this file, `share` means a quantile: 0.5 for the median, and 1 for the maximum.
 extension Metric {
@@ -25,19 +25,19 @@ extension Metric {
     ///
     /// A limitation: this is also true for a goal on a latency at an instant before the run's end.
     /// Such a goal reads no variant, so settings with a low reach can meet it.
-    package var boundsReach: Bool {
-        // `ofReach` has counts of nodes and values, such as `reached`. `coverageColumns` has the
+    package var demandsReachAsGoal: Bool {
+        // `reachMetrics` has counts of nodes and values, such as `reached`. `coverageColumns` has the
         // time, the rounds and the messages until 90 % or 95 % of the live nodes have a value.
-        if Self.ofReach.contains(self) || Self.coverageColumns.contains(self) { return true }
+        if Self.reachMetrics.contains(self) || Self.coverageColumns.contains(self) { return true }
 
         // A goal on such a latency demands reach through the variant.
         let hasVariantWithMisses = Self.variantsWithMisses[self] != nil
         if hasVariantWithMisses { return true }
 
-        // `untilAll` is the time until all live nodes have a value, and `untilNearlyAll` until 99 %
+        // `timeToAllNodes` is the time until all live nodes have a value, and `timeToNearlyAllNodes` until 99 %
         // have it. Both already count a miss as infinitely late. Neither has a minimum.
-        return Self.sharesAboveMinimum.contains { share in
-            self == Self.untilAll(share) || self == Self.untilNearlyAll(share)
+        return Self.quantilesAboveMinimum.contains { share in
+            self == Self.timeToAllNodes(share) || self == Self.timeToNearlyAllNodes(share)
         }
     }
 
@@ -46,7 +46,7 @@ extension Metric {
     ///     latency(share)    the time until all live nodes have a value, if they ever do
     ///     stable(share)     the time until clients' reads keep showing a value
     ///     delivery(share)   the time until one node has a value
-    ///     deliveryMean      the mean of those times
+    ///     meanDeliveryLatency      the mean of those times
     ///     rounds            the gossip rounds until convergence
     fileprivate static let variantsWithMisses: [Metric: Metric] = {
         var variants: [Metric: Metric] = [:]
@@ -58,21 +58,22 @@ extension Metric {
                 .report(value))
         }
 
-        addVariant(of: deliveryMean) { report in
-            report.missedDeliveryCount > 0 ? .infinity : deliveryMean.value(in: report)
+        addVariant(of: meanDeliveryLatency) { report in
+            report.missedDeliveryCount > 0 ? .infinity : meanDeliveryLatency.value(in: report)
         }
         addVariant(of: rounds) { report in
             let isAnyValueIncomplete = report.isNeverComplete(at: 1)
             return isAnyValueIncomplete ? .infinity : rounds.value(in: report)
         }
 
-        for share in sharesAboveMinimum {
-            // `latency` needs no new variant, because `untilAll` is just that.
-            variants[latency(share)] = untilAll(share)
-            addVariant(of: stable(share)) { report in
-                report.isNeverComplete(at: share) ? .infinity : stable(share).value(in: report)
+        for share in quantilesAboveMinimum {
+            // `latency` needs no new variant, because `timeToAllNodes` is just that.
+            variants[latency(share)] = timeToAllNodes(share)
+            addVariant(of: stableLatency(share)) { report in
+                report.isNeverComplete(at: share)
+                    ? .infinity : stableLatency(share).value(in: report)
             }
-            addVariant(of: delivery(share)) { $0.deliveryLatencyWithMisses(at: share) }
+            addVariant(of: deliveryLatency(share)) { $0.deliveryLatencyWithMisses(at: share) }
         }
         return variants
     }()
@@ -82,7 +83,7 @@ extension RunReport {
     /// Returns true if so many values never reached all nodes that the quantile `share` of the
     /// values' latencies falls among them. For the maximum, one such value is enough.
     fileprivate func isNeverComplete(at share: Double) -> Bool {
-        Metric.untilAll(share).value(in: self) == .infinity
+        Metric.timeToAllNodes(share).value(in: self) == .infinity
     }
 
     /// Returns the quantile `share` of the latencies of all due deliveries, in milliseconds. The
@@ -91,17 +92,17 @@ extension RunReport {
     /// With 80 deliveries made and 20 missed, the median is the 50th of 100. That is the quantile
     /// 50 / 80 of those that were made.
     fileprivate func deliveryLatencyWithMisses(at share: Double) -> Double? {
-        let madeCount = Double(deliveries.count)
+        let madeCount = Double(deliveryLatencies.count)
         let rank = share * (madeCount + Double(missedDeliveryCount))
         guard madeCount > 0, rank <= madeCount else { return .infinity }
-        return deliveries.quantile(rank / madeCount)?.inMilliseconds
+        return deliveryLatencies.quantile(rank / madeCount)?.inMilliseconds
     }
 }
 
 extension RunOutcome {
     /// Returns the quantity that a goal reads in place of `operand`. For a latency at the end of an
     /// invalid run, that is the variant with the missing deliveries; otherwise it is `operand`.
-    package func judged(_ operand: Quantity) -> Quantity {
+    package func quantityForGoal(_ operand: Quantity) -> Quantity {
         let isAtEnd = operand.instant == nil
         guard !isValid, isAtEnd, let variant = Metric.variantsWithMisses[operand.metric] else {
             return operand

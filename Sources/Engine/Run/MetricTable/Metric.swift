@@ -45,7 +45,7 @@ package struct Metric: Hashable, Sendable {
     package let definition: String
     package let subject: Subject
     /// The keys that lead to the value in a run's JSON report; empty if it is not there.
-    package let path: [String]
+    package let jsonPath: [String]
     let formula: Formula
 
     init(
@@ -57,7 +57,7 @@ package struct Metric: Hashable, Sendable {
         self.title = title
         self.definition = definition
         self.subject = subject
-        self.path = path
+        self.jsonPath = path
         self.formula = formula
     }
 
@@ -79,7 +79,7 @@ package struct Metric: Hashable, Sendable {
     }
 
     /// The factor that turns a value into the unit of `heading`.
-    package var scale: Double { unit == .share ? 100 : 1 }
+    package var displayFactor: Double { unit == .share ? 100 : 1 }
 
     /// The heading in the tables of `gossip-lab`. A metric per operation goes by its short name,
     /// such as Maelstrom's `msgs/op`, and any other metric by its `heading`.
@@ -115,17 +115,17 @@ package struct Metric: Hashable, Sendable {
 
         // An outcome stores the metrics of the JSON report. Beyond those, it has only the metrics
         // that the protocol itself defines.
-        let isInJSONReport = !path.isEmpty
+        let isInJSONReport = !jsonPath.isEmpty
         if !isInJSONReport { return outcome.protocolMetrics[name] }
 
         guard let index = Self.storedIndices[name] else { return nil }
-        return outcome.values[index]
+        return outcome.storedMetricValues[index]
     }
 
-    /// The index of each stored metric in `RunOutcome.values`, by its name.
+    /// The index of each stored metric in `RunOutcome.storedMetricValues`, by its name.
     private static let storedIndices: [String: Int] = {
         var indices: [String: Int] = [:]
-        for (index, metric) in stored.enumerated() { indices[metric.name] = index }
+        for (index, metric) in storedInOutcomes.enumerated() { indices[metric.name] = index }
         return indices
     }()
 }
@@ -136,7 +136,7 @@ extension ClusterSnapshot {
 
     /// Returns the value of `metric`, a cost such as `msgs/value`; nil until some value has
     /// finished spreading, because the cost is too low before that.
-    package func settled(_ metric: Metric) -> Double? {
+    package func valueOnceSpread(_ metric: Metric) -> Double? {
         let hasAnyValueSpread = statistics.valueCost != nil
         return hasAnyValueSpread ? self[metric] : nil
     }

@@ -8,7 +8,7 @@
 package struct Quantity: Hashable, Sendable {
     package let metric: Metric
     /// The index of the cluster among the *scenes*, the clusters that a lesson runs.
-    package let scene: Int
+    package let sceneIndex: Int
     /// The time at which the metric is read; nil for the end of the run.
     package let instant: Instant?
     /// The quantity as the user wrote it.
@@ -17,7 +17,7 @@ package struct Quantity: Hashable, Sendable {
     package init(_ metric: Metric, scene: Int = 0, at instant: Instant? = nil, text: String? = nil)
     {
         self.metric = metric
-        self.scene = scene
+        self.sceneIndex = scene
         self.instant = instant
         self.text = text ?? metric.name
     }

@@ -66,7 +66,7 @@ extension Experiment {
         // sample the nodes' member lists if the run needs such samples.
         let usualSlice = TimeSpan.milliseconds(100)
         let slice: TimeSpan =
-            run.samplesMembers
+            run.needsMemberSampling
             ? MeteredRun.samplingInterval(at: scenario.workload.rate) : usualSlice
 
         func readingTime(of quantity: Quantity) -> Instant {

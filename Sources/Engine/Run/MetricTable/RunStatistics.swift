@@ -8,7 +8,7 @@ protocol RunStatistics {
     /// The number of nodes, without those that never ran.
     var nodeCount: Int { get }
     /// The times from accepting a value until each other node had it.
-    var deliveries: LatencyHistogram { get }
+    var deliveryLatencies: LatencyHistogram { get }
     /// The cost of the values that have spread; nil if there are none, or if it was not counted.
     var valueCost: ValueCost? { get }
     /// The number of values that some live node lacks. A node is live unless it is down.
@@ -27,7 +27,7 @@ protocol RunStatistics {
 
 extension RunReport: RunStatistics {
     /// The report has already listed the values that some node lacks. For a run that is judged by
-    /// its live nodes alone (`Scenario.judgesLiveNodes`), it has ignored the nodes that are down.
+    /// its live nodes alone (`Scenario.convergesOnLiveNodes`), it has ignored the nodes that are down.
     /// For such a run, this count therefore equals `missingCount`.
     var incompleteAtAnyNodeCount: Int { propagation.incomplete.count }
 
@@ -44,9 +44,9 @@ extension RunFigures: RunStatistics {
     var missingCount: Int { incompleteCount }
 
     var incompleteAtAnyNodeCount: Int {
-        // A node that is down lacks every accepted value. `countIfAnyNodeIsDown` is the number of
+        // A node that is down lacks every accepted value. `missingAtDownNodesCount` is the number of
         // accepted values in that case, and nil if all nodes are live.
-        if let acceptedValueCount = countIfAnyNodeIsDown { return acceptedValueCount }
+        if let acceptedValueCount = missingAtDownNodesCount { return acceptedValueCount }
 
         // All nodes are live, so the two counts agree.
         return missingCount

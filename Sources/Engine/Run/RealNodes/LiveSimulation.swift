@@ -14,7 +14,7 @@
 /// client's *final read*, the run is finished.
 package struct LiveSimulation: Sendable {
     /// An event that is now due at a node.
-    package enum Delivery: Hashable, Sendable {
+    package enum DueInput: Hashable, Sendable {
         /// The message with this number reaches its receiver, a node or a service.
         case message(number: Int, from: NodeID, to: NodeID)
         /// The request of a client reaches its node.
@@ -53,15 +53,15 @@ package struct LiveSimulation: Sendable {
     package var phase: RunPhase { simulation.phase }
 
     /// The active faults, in the order in which they began.
-    package var faults: [Fault] { simulation.faults.map(\.fault) }
+    package var faults: [Fault] { simulation.activeFaults.map(\.fault) }
 
     /// True if `LiveCommand.heal` would end at least one of the `faults`.
-    package var isHealable: Bool { simulation.faults.contains(where: \.isManuallyHealable) }
+    package var isHealable: Bool { simulation.activeFaults.contains(where: \.isManuallyHealable) }
 
-    /// True if clients time out after 5 s. Otherwise, they wait for `giveUp`.
-    package var areClientsTimed: Bool {
-        get { simulation.areClientsTimed }
-        set { simulation.areClientsTimed = newValue }
+    /// True if clients time out after 5 s. Otherwise, they wait for `timeOut`.
+    package var doClientsTimeOut: Bool {
+        get { simulation.schedulesClientTimeouts }
+        set { simulation.schedulesClientTimeouts = newValue }
     }
 
     /// True if about half of the requests follow the previous request within about 2 ms. The mean
@@ -80,7 +80,7 @@ package struct LiveSimulation: Sendable {
     }
 
     /// Moves the clock to `now`, and returns everything that became due, in order.
-    package mutating func advance(to now: Instant) -> [Delivery] {
+    package mutating func advance(to now: Instant) -> [DueInput] {
         // Release the holds that have ended, each at its own time.
         while let end = holds.first?.end, end <= now {
             moveClock(to: end)
@@ -92,8 +92,8 @@ package struct LiveSimulation: Sendable {
         }
 
         moveClock(to: now)
-        defer { nodes.deliveries.removeAll(keepingCapacity: true) }
-        return nodes.deliveries
+        defer { nodes.dueInputs.removeAll(keepingCapacity: true) }
+        return nodes.dueInputs
     }
 
     /// Runs the events up to `now`, whose deliveries collect in `nodes`.
@@ -148,7 +148,7 @@ package struct LiveSimulation: Sendable {
     /// passes on to a leader. Like a client's own request, the message has no latency and crosses
     /// partitions.
     ///
-    /// `advance` returns it as a `Delivery.request` with this `number`. The owner must choose a
+    /// `advance` returns it as a `DueInput.request` with this `number`. The owner must choose a
     /// number that no client's operation has, so that it can tell the two apart.
     package mutating func forward(_ number: Int, to destination: NodeID) {
         // The action is a placeholder: the owner keeps the real body.
@@ -180,7 +180,7 @@ package struct LiveSimulation: Sendable {
     // MARK: Clients and the end of the run
 
     /// Times out `operation`: its client stops waiting for a reply.
-    package mutating func giveUp(_ operation: ClientOperation) { simulation.giveUp(operation) }
+    package mutating func timeOut(_ operation: ClientOperation) { simulation.timeOut(operation) }
 
     /// Returns the number of the client that has this operation open; nil if there is none, and for
     /// the additional clients of `LiveCommand.broadcast`.
@@ -199,7 +199,9 @@ package struct LiveSimulation: Sendable {
     /// Lets every client read once during the recovery, before the final reads. Ignored while a
     /// client waits for a reply.
     package mutating func readEarly() {
-        guard phase == .recovering, simulation.clients.openCount == 0 else { return }
+        guard phase == .recovering, simulation.clients.openRegularOperationCount == 0 else {
+            return
+        }
         // These reads are made in the same way as the final reads, but the phase stays the same.
         for read in simulation.clients.beginFinalReads() { simulation.invoke(read, &nodes) }
     }

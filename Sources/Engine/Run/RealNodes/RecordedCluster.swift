@@ -54,7 +54,7 @@ struct RecordedCluster: WatchedCluster {
         current = recording.scenario
         measurements = Measurements(nodeCount: nodeCount)
         measurements.periods.begin(current)
-        measurements.deliveryLog = DeliveryLog(nodeCount: nodeCount)
+        measurements.lateDeliveryLog = LateDeliveryLog(nodeCount: nodeCount)
         watchLog = WatchLog(nodeCount: nodeCount)
         watchLog.scenario = recording.scenario
         nodeStates = Array(repeating: .running, count: nodeCount)
@@ -142,7 +142,7 @@ struct RecordedCluster: WatchedCluster {
         case .sent(let message):
             if isBetweenNodes(message) {
                 inFlight[message.number] = MessageCopies(message: message)
-                usedLinks.use(message, at: now)
+                usedLinks.recordUse(message, at: now)
             } else {
                 services.recordSending(of: message)
             }
@@ -174,7 +174,7 @@ struct RecordedCluster: WatchedCluster {
     private mutating func updateRoutes() {
         let areRoutesKnown = recording.hasTopology && usedLinks.followsSuggestion
         let routeLinks = areRoutesKnown ? usedLinks.suggested : nil
-        measurements.deliveryLog?.routes = Routes(routeLinks, in: current)
+        measurements.lateDeliveryLog?.routes = Routes(routeLinks, in: current)
     }
 
     /// Returns false for a message from or to a service, whose number follows those of the nodes.
@@ -233,7 +233,7 @@ struct RecordedCluster: WatchedCluster {
     /// event for such a wait, so every message to them that should have arrived by now counts.
     private mutating func noteMessagesThatWaited(for nodes: NodeSet) {
         for copies in inFlight.values where nodes.contains(copies.message.destination) {
-            let due = expectedTransfer(of: copies.message).due
+            let due = expectedTransfer(of: copies.message).arrivesAt
             if due < now { watchLog.messages.noteWaiting(of: copies.message.number, since: due) }
         }
     }
@@ -276,7 +276,8 @@ struct RecordedCluster: WatchedCluster {
 
         let oldestInFlight = inFlight.values.sorted { $0.message.number < $1.message.number }
             .prefix(ClusterSnapshot.mostMessages)
-        snapshot.add(oldestInFlight.map { expectedTransfer(of: $0.message) }, measurements.ledger)
+        snapshot.setMessagesInFlight(
+            oldestInFlight.map { expectedTransfer(of: $0.message) }, measurements.ledger)
         snapshot.omittedMessageCount = inFlight.count - oldestInFlight.count
 
         // The recording has the full list of active faults only for its latest moment. For an
@@ -285,16 +286,16 @@ struct RecordedCluster: WatchedCluster {
         snapshot.faults = isLatest ? recording.faults : impairments
         snapshot.isHealable = isLatest && recording.isHealable
 
-        let shownLinks = usedLinks.shown(at: now)
+        let shownLinks = usedLinks.linksToDraw(at: now)
         snapshot.neighbors = shownLinks.neighbors
         snapshot.observedOverlay = shownLinks.observedOverlay
         snapshot.ignoresTopology = ignoresTopology
         snapshot.names = recording.names
-        snapshot.names.groups = current.network.latencyMap?.division
+        snapshot.names.groups = current.network.latencyMap?.namedGroups
 
         snapshot.arrivedMessages = Array(arrivals.messages)
-        snapshot.services = services.used
-        snapshot.serviceMessages = services.messages(at: now) { expectedTransfer(of: $0).due }
+        snapshot.services = services.usedServices
+        snapshot.serviceMessages = services.messages(at: now) { expectedTransfer(of: $0).arrivesAt }
 
         let showsRepliesInsteadOfValues = !recording.hasValues
         if showsRepliesInsteadOfValues { snapshot.answers = answers }
@@ -312,6 +313,6 @@ struct RecordedCluster: WatchedCluster {
         // An overdue message is taken to have crossed its link, and to wait at its receiver, which
         // may be paused. Cutting the link would then no longer stop it.
         let isStillOnLink = now < due
-        return Transfer(message: message, due: due, canBeCut: isStillOnLink)
+        return Transfer(message: message, arrivesAt: due, canBeCut: isStillOnLink)
     }
 }

@@ -7,7 +7,7 @@ struct RemoteNodes: ClusterNodes {
     /// The number of nodes. Services have the numbers from `count` on.
     let count: Int
     /// The inputs that have become due, in order. `LiveSimulation.advance` takes them.
-    var deliveries: [LiveSimulation.Delivery] = []
+    var dueInputs: [LiveSimulation.DueInput] = []
 
     init(count: Int) {
         self.count = count
@@ -17,7 +17,7 @@ struct RemoteNodes: ClusterNodes {
         _ content: Message.Content, number: Int, from source: NodeID, by node: NodeID,
         on host: inout some NodeHost
     ) {
-        deliveries.append(.message(number: number, from: source, to: node))
+        dueInputs.append(.message(number: number, from: source, to: node))
 
         // A node holds the values that it receives. A service, such as `lin-kv`, holds none.
         let isService = node.index >= count
@@ -26,11 +26,11 @@ struct RemoteNodes: ClusterNodes {
     }
 
     mutating func serve(_ operation: ClientOperation, on host: inout some NodeHost) {
-        deliveries.append(.request(operation))
+        dueInputs.append(.request(operation))
     }
 
     mutating func carryOut(_ change: NodeChange, of nodes: NodeSet, in scenario: Scenario) {
-        deliveries.append(.change(nodes, change))
+        dueInputs.append(.change(nodes, change))
     }
 
     // Real nodes start by themselves, and have their own timers and protocol.

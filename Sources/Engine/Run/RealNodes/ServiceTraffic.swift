@@ -2,7 +2,7 @@
 /// `lin-kv`. `RecordedCluster` follows them for its snapshots.
 struct ServiceTraffic: Sendable {
     /// The services that have been called, by ascending number, each with the nodes that use it.
-    private(set) var used: [UsedService] = []
+    private(set) var usedServices: [UsedService] = []
     /// The messages in flight, by their numbers.
     private var inFlight: [Int: Message] = [:]
     private var arrivals = RecentArrivals()
@@ -16,11 +16,11 @@ struct ServiceTraffic: Sendable {
         let node = min(message.source, message.destination)
 
         // Find the service in the sorted list, or insert it there.
-        let index = used.firstIndex { $0.service >= service } ?? used.count
-        if index == used.count || used[index].service != service {
-            used.insert(UsedService(service, users: NodeSet()), at: index)
+        let index = usedServices.firstIndex { $0.service >= service } ?? usedServices.count
+        if index == usedServices.count || usedServices[index].service != service {
+            usedServices.insert(UsedService(service, users: NodeSet()), at: index)
         }
-        used[index].users.insert(node)
+        usedServices[index].users.insert(node)
     }
 
     /// Records that a message arrived at `instant`; ignored if it was not in flight.

@@ -94,7 +94,7 @@ struct GraphJSONParser {
         if let weight = element.scalarText { builder.setLinkAttribute("weight", to: weight) }
         let inner = element["data", "attributes", "properties", "metadata", "value"]
         for (name, text) in element.scalars + (inner?.scalars ?? [])
-        where !Self.endKeys.contains(where: name.isName) {
+        where !Self.endKeys.contains(where: name.equalsASCII) {
             builder.setLinkAttribute(name, to: text)
         }
     }

@@ -27,7 +27,7 @@ extension ChangeDetector {
 
         // If the nodes also do other work, such as detecting failures, the value is not all there
         // is to watch. A pause would interrupt that work, and a fast-forward would rush past it.
-        if hasOtherWork {
+        if doesMoreThanSpreadValues {
             shown?.readingTime = nil
             shown?.isBeingRepaired = false
         }
@@ -62,7 +62,7 @@ extension ChangeDetector {
             let beganWithChange = shown.start == start
             if beganWithChange {
                 shown.readingTime = Demonstration.partitionReadingTime
-                shown.hasFilledItsSide = shown.value.map(hasStoppedSpreading) ?? false
+                shown.hasSpreadUpToCut = shown.value.map(hasStoppedSpreading) ?? false
             }
             return shown
 
@@ -117,7 +117,7 @@ extension ChangeDetector {
         // `commandCount` is the number of commands up to and including the intervention. If the
         // dashboard has added a broadcast to the intervention, it comes next, and so is not
         // dropped.
-        let commandsSinceChange = commands.dropFirst(survey.lastIntervention.commandCount)
+        let commandsSinceChange = commands.dropFirst(commandSummary.lastIntervention.commandCount)
         for entry in commandsSinceChange.reversed() {
             guard case .broadcast(let origin) = entry.liveCommand, cluster.isByUser(entry) else {
                 continue

@@ -16,7 +16,7 @@ extension ChangeDetector {
     /// Returns the partition or the healing that `intervention` has made. The intervention must be
     /// a command that cuts or heals links. Returns nil if the links are cut without a partition, or
     /// if the command has found nothing to heal.
-    func partitionOrHealing(madeBy intervention: CommandSurvey.Intervention) -> LatestChange? {
+    func partitionOrHealing(madeBy intervention: CommandSummary.Intervention) -> LatestChange? {
         guard let record = run.latestPartition, let cut = run.faultLog.cuts.last else { return nil }
 
         // The count includes the intervention's own command, as the last one.
@@ -64,12 +64,13 @@ extension ChangeDetector {
         // The map marks the *crossing*: the delivery with which the example first got over a link
         // that had been cut.
         let arrivalsOfExample = example.flatMap { run.arrivals(of: $0) }
-        let crossing = arrivalsOfExample.flatMap { cluster.crossing(in: $0) }
+        let crossing = arrivalsOfExample.flatMap { cluster.arrivalAcrossCut(in: $0) }
 
         return LatestChange.Healing(
-            pending: ValueStates(Array(pending)), latestCompletion: record.latestCompletion,
+            unrepairedValues: ValueStates(Array(pending)),
+            latestCompletion: record.latestCompletionAt,
             waitingSince: oldestPending?.acceptedAt, value: example,
-            crossing: crossing)
+            arrivalAcrossCut: crossing)
     }
 
     /// Returns the value with which the map shows the repair.

@@ -7,15 +7,15 @@ import Formats
 ///
 /// This code only describes the moment shown, and runs again for each frame. `Pacing` acts on the
 /// result: it may fast-forward while the demonstration `isBeingRepaired`, and it pauses playback a
-/// `settlingTime` after the demonstration's `agreement`.
+/// `delayBeforeReadingPause` after the demonstration's `convergenceTime`.
 ///
 /// The *old* values are those from before the healing. They are all complete at `repairEnd`. The
-/// *later* values begin between the healing and a *cutoff*, which is `repairEnd + settlingTime`.
-/// The *agreement* is the moment when both kinds have finished spreading. The `settlingTime` then
+/// *later* values begin between the healing and a *cutoff*, which is `repairEnd + delayBeforeReadingPause`.
+/// The *agreement* is the moment when both kinds have finished spreading. The `delayBeforeReadingPause` then
 /// lets their redundant copies arrive, so that the paused map is quiet:
 ///
 ///     ────┬─────────────┬───────────────────┬─────────────────┬────▶ simulated time
-///       start       repairEnd           agreement    agreement + settlingTime
+///       start       repairEnd           agreement    agreement + delayBeforeReadingPause
 ///      (healed)    (old values        (later values   (`isBeingRepaired` ends,
 ///                   are complete)      have spread)    and playback pauses)
 extension ChangeDetector {
@@ -27,16 +27,17 @@ extension ChangeDetector {
             start: start, value: value, readingTime: Demonstration.partitionReadingTime)
 
         // Before `repairEnd`: some node still lacks an old value.
-        let oldValues = healing.pending.incomplete
+        let oldValues = healing.unrepairedValues.incomplete
         guard oldValues.isEmpty else {
             shown.isBeingRepaired = oldValues.contains(where: \.state.isUnderWay)
             return shown
         }
 
-        // The pause must fall into the clients' rest between two values, so `settlingTime` is 4/5
+        // The pause must fall into the clients' rest between two values, so `delayBeforeReadingPause` is 4/5
         // of that rest. If the clients are stopped or take no rest, there is no pause to plan, and
         // the repair is over.
-        guard let repairEnd = healing.latestCompletion, let settlingTime = snapshot.settlingTime
+        guard let repairEnd = healing.latestCompletion,
+            let settlingTime = snapshot.delayBeforeReadingPause
         else {
             return shown
         }
@@ -58,7 +59,7 @@ extension ChangeDetector {
         // After the agreement: only the settling time remains.
         let lastArrivals = laterValues.compactMap { run.arrivals(of: $0)?.arrivals.last?.at }
         let agreement = lastArrivals.reduce(repairEnd, max)
-        shown.agreement = agreement
+        shown.convergenceTime = agreement
         shown.isBeingRepaired = snapshot.now <= agreement + settlingTime
         return shown
     }

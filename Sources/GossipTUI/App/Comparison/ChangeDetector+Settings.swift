@@ -19,14 +19,14 @@ extension ChangeDetector {
         if difference.changesTopology, !snapshot.followsTopology { return nil }
 
         return LatestChange(
-            id: ChangeID(start: setting.start, commandCount: setting.commands.upperBound),
+            id: ChangeID(start: setting.start, commandCount: setting.commandIndices.upperBound),
             kind: kind(of: difference), difference: difference, setting: setting,
-            antiEntropyStart: survey.antiEntropyStart)
+            antiEntropyStart: commandSummary.antiEntropyStart)
     }
 
     /// The latest change of a setting, whether or not it makes a difference.
     private var latestSetting: SettingChange? {
-        guard run.hasRealNodes else { return survey.setting }
+        guard run.hasRealNodes else { return commandSummary.latestSettingChange }
 
         // A recording of real nodes has their changes, but not always the commands that made them.
         guard let recorded = run.latestSettingsChange else { return nil }

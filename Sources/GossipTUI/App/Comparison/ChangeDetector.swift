@@ -34,7 +34,7 @@ struct ChangeDetector {
     let commands: ArraySlice<RunHistory.Entry>
     /// A summary of those commands: the user's last intervention (a new setting, a fault, or the
     /// end of a fault), and the latest change of a setting, which faults may have followed.
-    let survey: CommandSurvey
+    let commandSummary: CommandSummary
 
     var run: WatchedRun { cluster.history.run }
 
@@ -51,9 +51,9 @@ struct ChangeDetector {
         commands = cluster.pastCommands
 
         // Some settings can only be changed by starting a new run, which replaces the old one.
-        // `comparisons.facts` has what the commands cannot tell, such as that old scenario.
-        let scenarioOfReplacedRun = cluster.comparisons.facts.predecessor
-        survey = CommandSurvey(
+        // `comparisonRunner.facts` has what the commands cannot tell, such as that old scenario.
+        let scenarioOfReplacedRun = cluster.comparisonRunner.facts.predecessor
+        commandSummary = CommandSummary(
             commands, in: cluster.history.run.scenario, after: scenarioOfReplacedRun)
     }
 
@@ -76,7 +76,7 @@ struct ChangeDetector {
         let change = latestChange
         let demonstration = demonstration(of: change)
 
-        switch survey.lastIntervention.kind {
+        switch commandSummary.lastIntervention.kind {
         case .settings:
             return (isClosed(change) ? nil : change, demonstration)
 
@@ -94,7 +94,7 @@ struct ChangeDetector {
 
     /// The change that the last intervention has made; nil if there is nothing to compare.
     var latestChange: LatestChange? {
-        let intervention = survey.lastIntervention
+        let intervention = commandSummary.lastIntervention
         switch intervention.kind {
         case .settings: return changeOfSettings
         case .cutOrHealing: return partitionOrHealing(madeBy: intervention)
@@ -105,7 +105,7 @@ struct ChangeDetector {
     /// Returns true if the user has closed the comparison of `change`.
     private func isClosed(_ change: LatestChange?) -> Bool {
         guard let change else { return false }
-        return change.id == cluster.comparisons.facts.closedChange
+        return change.id == cluster.comparisonRunner.facts.closedChange
     }
 
     // MARK: After a fault
@@ -130,7 +130,7 @@ struct ChangeDetector {
     /// Returns true if the comparison of the latest setting should come back. Call this only if the
     /// last intervention has begun or ended a fault.
     private func hasSettingOutlastedFault(partition: LatestChange?) -> Bool {
-        guard let setting = survey.setting else { return false }
+        guard let setting = commandSummary.latestSettingChange else { return false }
 
         // A partition has a comparison of its own, so the setting waits until the repair is over.
         if let partition { return wasMadeDuringCut(setting) && hasRecovered(from: partition) }
@@ -141,7 +141,7 @@ struct ChangeDetector {
         //
         //     crash, new topology, restart    true: no fault has begun since the setting
         //     new topology, crash, restart    false: the crash has ended the comparison
-        return !survey.hasFaultSinceSetting
+        return !commandSummary.hasFaultSinceSetting
     }
 
     /// Returns true if the latest partition had already begun when `setting` was changed.
@@ -153,7 +153,7 @@ struct ChangeDetector {
         // The setting has an earlier time than the cut, or the same time because the clock was
         // paused. In both cases the order of the commands decides. A command that made the cut
         // after the setting counts as a fault since the setting, and so gives false.
-        return !survey.hasFaultSinceSetting
+        return !commandSummary.hasFaultSinceSetting
     }
 
     /// Returns true if `partition` has healed, the values from before the healing have stopped
@@ -163,7 +163,8 @@ struct ChangeDetector {
             let valueCountAtHealing = run.latestPartition?.valueCountAtHealing
         else { return false }
 
-        let haveOldValuesStopped = healing.pending.incomplete.allSatisfy(\.state.hasStopped)
+        let haveOldValuesStopped = healing.unrepairedValues.incomplete.allSatisfy(
+            \.state.hasStopped)
         let hasNewValue = snapshot.valueCount > valueCountAtHealing
         return haveOldValuesStopped && hasNewValue
     }
@@ -172,8 +173,8 @@ struct ChangeDetector {
 
     /// True if the protocol does other work than spreading values, such as detecting failures or
     /// computing an average.
-    var hasOtherWork: Bool {
-        let hasMembership = !run.hasRealNodes && snapshot.scenario.keepsMemberLists
+    var doesMoreThanSpreadValues: Bool {
+        let hasMembership = !run.hasRealNodes && snapshot.scenario.usesMemberlist
         return hasMembership || !snapshot.protocolState.hasValues
             || snapshot.scenario.broadcastProtocol.traits.goal != nil
     }
@@ -183,6 +184,6 @@ struct ChangeDetector {
     /// their own to show, which matters more.
     var isPlainPlayground: Bool {
         guard case .playground = state.mode else { return false }
-        return !run.hasRealNodes && !hasOtherWork
+        return !run.hasRealNodes && !doesMoreThanSpreadValues
     }
 }

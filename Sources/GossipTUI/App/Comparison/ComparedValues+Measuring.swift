@@ -46,7 +46,7 @@ extension ComparedValues {
 
         // A cut, a pause or a crash may be in the way of the backlog right now. That cannot concern
         // the undisturbed values, which by definition no fault has held up.
-        let isBacklogBlocked = selection == .all && snapshot.blocksDeliveries
+        let isBacklogBlocked = selection == .all && snapshot.hasBlockingFault
 
         self.init(
             period: period, selection: selection, valueCount: valueCount,
@@ -79,18 +79,19 @@ extension ComparedValues {
         // The caught values began before the cut, but may still have been spreading at its start.
         // Add those of their deliveries that the cut delays.
         let ownBacklog = backlog
-        backlog = run.backlog(of: period.values, andDelaysOf: partition.caughtValues, in: snapshot)
+        backlog = run.backlog(
+            of: period.values, andDelaysOf: partition.valuesSpreadingAtCut, in: snapshot)
         let isCaughtValueWaiting = backlog != ownBacklog
-        includesEarlierValues = partition.hasLateCaughtValue || isCaughtValueWaiting
+        includesEarlierValues = partition.hasDelayedEarlierValue || isCaughtValueWaiting
     }
 
     /// Takes one `side` of the `result` of a controlled experiment, which has spread the same
     /// values with and without a change. The experiment leaves out the values that meet a fault, so
     /// there are no late deliveries to set apart.
-    init(_ side: ControlledResult.Figures, of result: ControlledResult) {
-        // Here, `heldUp.values` does not concern faults. It counts the *stalled* values, which have
+    init(_ side: ControlledResult.SideResult, of result: ControlledResult) {
+        // Here, `blocked.values` does not concern faults. It counts the *stalled* values, which have
         // long made no progress. Their remaining deliveries may never happen.
-        let hasStalledValue = side.backlog.heldUp.values != 0
+        let hasStalledValue = side.backlog.blocked.values != 0
         self.init(
             period: side.period, selection: .paired, valueCount: result.values.count,
             omittedCount: 0, origin: result.origin, deliveries: side.period.deliveries,

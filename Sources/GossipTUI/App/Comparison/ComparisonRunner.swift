@@ -66,7 +66,7 @@ struct ComparisonRunner: Sendable {
 
     /// Switches to another version of the protocol file. The experiment ran the old version, so it
     /// is discarded. The scenario of the replaced run gets the new version if it uses that file.
-    mutating func adopt(_ file: ProtocolFile) {
+    mutating func switchProtocolFile(_ file: ProtocolFile) {
         experiment = nil
         guard facts.predecessor?.protocolFile?.path == file.path else { return }
         facts.predecessor = facts.predecessor?.replacingProtocolFile(with: file)
@@ -89,9 +89,11 @@ struct ComparisonRunner: Sendable {
         // A full result takes no more values. The experiment also omits each value that meets a
         // fault. If it has omitted one, or a fault is blocking deliveries now, the next value may
         // be omitted too, so do not count on it.
-        if result.isFull || result.hasOmissions || snapshot.blocksDeliveries { return false }
+        if result.takesNoMoreValues || result.hasOmittedValues || snapshot.hasBlockingFault {
+            return false
+        }
 
-        let isStillSimulating = result.isBehind
+        let isStillSimulating = result.isStillSimulating
         return isStillSimulating || snapshot.hasActiveClients
     }
 }

@@ -16,5 +16,5 @@ extension PartitionRecovery {
 
 extension WatchedRun {
     /// The record of the latest partition, whether or not it has healed; nil if there was none.
-    var latestPartition: PartitionRecovery? { recovery }
+    var latestPartition: PartitionRecovery? { partitionRecovery }
 }

@@ -59,7 +59,7 @@ extension WatchedRun {
         let load = scenario.workload
         let isSteady = sides.both.allSatisfy { side in
             let finishedCount = side.valueCount - side.backlog.spreadingCount
-            return load.isConcurrent && side.scenario.workload == load
+            return load.sendsAtRandomTimes && side.scenario.workload == load
                 && finishedCount >= side.scenario.nodeCount
         }
 

@@ -11,13 +11,13 @@ struct Branches: Sendable {
         let run: WatchedRun
         let statistics: RunFigures
         /// The time from which the two runs differ; zero after a replay.
-        let fork: Instant
+        let forkTime: Instant
 
         fileprivate init(_ run: WatchedRun, fork: Instant) {
             self.run = run
             // Only the statistics are needed, so the snapshot lists none of the newest values.
             statistics = run.snapshot(newest: 0).statistics
-            self.fork = fork
+            self.forkTime = fork
         }
     }
 
@@ -26,12 +26,12 @@ struct Branches: Sendable {
     /// All commands of a run that a mistake in its protocol file has cut short; nil if there was no
     /// such mistake. The history ends at the mistake, so the next replay takes its commands from
     /// here.
-    var unfinished: PortableCommands?
+    var commandsOfFailedRun: PortableCommands?
 
     /// Prepares for a command at the moment that `history` shows. In the past, that command will
     /// replace the rest of the run.
     mutating func prepareForCommand(in history: RunHistory) {
-        unfinished = nil
+        commandsOfFailedRun = nil
         let isRewound = !history.isLive
         guard isRewound else { return }
 
@@ -44,19 +44,19 @@ struct Branches: Sendable {
     mutating func replay(
         _ history: inout RunHistory, with file: ProtocolFile, unless isCancelled: () -> Bool
     ) {
-        let commands = unfinished ?? PortableCommands(history)
+        let commands = commandsOfFailedRun ?? PortableCommands(history)
         let previous = history.run
 
         // A run that a mistake has stopped is not kept, so `replaced` stays as it is.
-        if previous.failure == nil {
+        if previous.protocolFailure == nil {
             let candidate = ReplacedRun(previous, fork: .zero)
-            let hasResults = candidate.statistics.deliveries.count > 0
+            let hasResults = candidate.statistics.deliveryLatencies.count > 0
             replaced = hasResults ? candidate : nil
         }
 
         history = commands.history(
             of: previous.scenario.replacingProtocolFile(with: file), unless: isCancelled)
-        let hasFailed = history.run.failure != nil
-        unfinished = hasFailed ? commands : nil
+        let hasFailed = history.run.protocolFailure != nil
+        commandsOfFailedRun = hasFailed ? commands : nil
     }
 }

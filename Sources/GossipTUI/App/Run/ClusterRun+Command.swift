@@ -7,7 +7,7 @@ import JSON
 struct SharedCommand {
     let text: String
     /// A shell comment on what must be sent along with the command; nil if nothing was stored.
-    let remark: String?
+    let shellComment: String?
 
     /// The place on disk from which a command reads its run.
     enum Storage: String {
@@ -18,7 +18,7 @@ struct SharedCommand {
     /// Creates the command. `storage` is nil if its options describe the whole run.
     init(_ text: String, needing storage: Storage? = nil) {
         self.text = text
-        remark = storage.map { "# To share this run, send that \($0.rawValue) along." }
+        shellComment = storage.map { "# To share this run, send that \($0.rawValue) along." }
     }
 }
 
@@ -69,8 +69,10 @@ extension ClusterRun {
     /// Returns the command that reproduces the run. If there is no short command, writes the
     /// session to a file and returns a command that opens it.
     func command(in challenge: BroadcastChallenge? = nil) throws(SystemFailure) -> SharedCommand {
-        // Programs under test have already stored their run in a folder, the `store`.
-        if let store { return SharedCommand(Self.command(["--replay", store]), needing: .folder) }
+        // Programs under test have already stored their run in a folder, the `resultsFolder`.
+        if let resultsFolder {
+            return SharedCommand(Self.command(["--replay", resultsFolder]), needing: .folder)
+        }
         if let command = shortCommand(in: challenge) { return SharedCommand(command) }
 
         do {

@@ -56,22 +56,22 @@ extension ClusterRun {
     private func addShownValue(
         to details: inout RunDetails, for state: DashboardState, in layout: ScreenLayout
     ) {
-        details.arrivals = state.run.selection.value.flatMap(arrivals)
+        details.shownValueArrivals = state.run.selection.value.flatMap(arrivals)
         if layout.isVisible(.statistics) {
             details.finishedArrivals = state.run.shownValue.finishedValue.flatMap(arrivals)
         }
         if layout.isVisible(.path) { details.path = path(for: state.run) }
         details.nextValueTime = history.run.nextValueTime
 
-        // `crossings` has an entry for each cluster of a race. This is the first.
-        details.crossings = [details.arrivals.flatMap(crossing)]
+        // `arrivalsAcrossCut` has an entry for each cluster of a race. This is the first.
+        details.arrivalsAcrossCut = [details.shownValueArrivals.flatMap(arrivalAcrossCut)]
     }
 
     /// Adds the latencies of the present *period*, the part of the run with the present settings.
     private func addLatencies(to details: inout RunDetails, for state: DashboardState) {
         // A value's `propagation` is its time to the last node. It is `timely` if it met no fault.
         let period = history.run.currentPeriod
-        details.usualLatency = period.timely.propagation.quantile(0.5) ?? .zero
+        details.medianFaultFreeLatency = period.timely.propagation.quantile(0.5) ?? .zero
 
         // Until a value has reached every node, the screen shows the progress of the first values.
         let hasCompleteValue = period.propagation.count != 0
@@ -87,7 +87,7 @@ extension ClusterRun {
         details.heldRanges = history.run.heldRanges(limit: ValuesBrowser.maxDepth)
         details.earlierRun = branches.replaced.map { replaced in
             EarlierRun(
-                fork: replaced.fork, end: replaced.run.now, statistics: replaced.statistics,
+                forkTime: replaced.forkTime, end: replaced.run.now, statistics: replaced.statistics,
                 arrivals: state.run.selection.value.flatMap(replaced.run.arrivals))
         }
     }
@@ -118,7 +118,7 @@ extension ClusterRun {
     }
 
     /// Returns the arrival with which a value got across a healed cut; nil if there is none.
-    func crossing(in spread: ValueArrivals) -> ValueArrivals.Arrival? {
+    func arrivalAcrossCut(in spread: ValueArrivals) -> ValueArrivals.Arrival? {
         // Find the latest cut that healed while the value was spreading.
         let lastArrivalTime = spread.arrivals[spread.arrivals.count - 1].at
         let cuts = history.run.faultLog.cuts

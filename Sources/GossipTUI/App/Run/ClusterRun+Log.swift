@@ -21,12 +21,13 @@ extension ClusterRun {
         details.entries = Array(entries.prefix(entries.count - hiddenCount))
 
         // A mistake in a protocol file ends the run, but the log must not call that a finish.
-        if failure != nil { details.entries.removeAll { $0.event == .entered(.finished) } }
+        if protocolFailure != nil { details.entries.removeAll { $0.event == .entered(.finished) } }
 
         // For programs under test, the log also describes the contents of replies and messages.
         for entry in details.entries {
             details.answers[entry.number] = nodes?.recording.keyedAnswer(atEvent: entry.number)
-            details.messages[entry.number] = nodes?.recording.words(atEvent: entry.number)
+            details.messages[entry.number] = nodes?.recording.shortDescription(
+                atEvent: entry.number)
         }
     }
 

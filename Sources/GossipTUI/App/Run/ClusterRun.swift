@@ -25,11 +25,11 @@ struct ClusterRun: Sendable {
     /// Playing and stepping.
     private var stepper = Stepper()
     /// Two things that `history` has lost. `replaced` is the run as it was before the user rewound
-    /// and changed it. `unfinished` has the commands of a run that a mistake in a protocol file has
+    /// and changed it. `commandsOfFailedRun` has the commands of a run that a mistake in a protocol file has
     /// stopped, to be replayed once the file is corrected.
     private(set) var branches = Branches()
     /// The effect of the latest change.
-    var comparisons = ComparisonRunner()
+    var comparisonRunner = ComparisonRunner()
 
     private var isSimulated: Bool { realCluster == nil }
 
@@ -61,11 +61,13 @@ struct ClusterRun: Sendable {
     /// Restores a saved session at its end.
     init(_ session: Session) {
         history = session.history
-        comparisons.facts = session.comparisonFacts
+        comparisonRunner.facts = session.comparisonFacts
 
         // A mistake in the protocol file may stop the run before the session's last command. Keep
         // all commands, so that they can be replayed once the user has corrected the file.
-        if failure != nil { branches.unfinished = PortableCommands(session, failedIn: history) }
+        if protocolFailure != nil {
+            branches.commandsOfFailedRun = PortableCommands(session, failedIn: history)
+        }
     }
 
     /// Shows a run of real nodes from its start. They may be live, or a recording.
@@ -95,7 +97,7 @@ struct ClusterRun: Sendable {
         let difference = ScenarioDifference(from: previous, to: scenario)
         let changesTCP = difference.scenarios.differs { $0.network.opensConnections }
         if difference.changesTopology || difference.changesBatches || changesTCP {
-            next.comparisons.facts.predecessor = previous
+            next.comparisonRunner.facts.predecessor = previous
         }
         return next
     }
@@ -124,7 +126,7 @@ struct ClusterRun: Sendable {
     var protocolFile: ProtocolFile? { initialScenario.protocolFile }
 
     /// The mistake in that file that has stopped the run at the moment shown; nil if none has.
-    var failure: ProtocolFailure? { history.run.failure }
+    var protocolFailure: ProtocolFailure? { history.run.protocolFailure }
 
     /// Returns the state at the moment shown. It lists the newest values, up to the larger of
     /// `columns` and `minRecentValueCount`, and also has `value` if that is older.
@@ -133,12 +135,13 @@ struct ClusterRun: Sendable {
         if let value, let oldestRecent = snapshot.recentValues.first,
             value.index < oldestRecent.value.index
         {
-            snapshot.olderValue = history.run.spreads(of: value.index..<value.index + 1).first
+            snapshot.followedOlderValue =
+                history.run.spreads(of: value.index..<value.index + 1).first
         }
 
         // A mistake in a protocol file puts the run into the phase `finished`. Hide that, or the
         // screen would present the statistics as final results.
-        if failure != nil { snapshot.phase = .operating }
+        if protocolFailure != nil { snapshot.phase = .operating }
 
         // The stable latency is the time after which no read misses a value. Real nodes report it
         // once, for their whole run, so it fits only statistics of the whole run.
@@ -150,10 +153,10 @@ struct ClusterRun: Sendable {
     }
 
     /// Returns the comparison of `change`, as `ComparisonRunner.measure` does.
-    mutating func measure(
+    mutating func measureChange(
         _ change: LatestChange?, at snapshot: ClusterSnapshot, while shouldContinue: () -> Bool
     ) -> Comparison? {
-        comparisons.measure(change, in: history, at: snapshot, while: shouldContinue)
+        comparisonRunner.measure(change, in: history, at: snapshot, while: shouldContinue)
     }
 
     // MARK: The whole run
@@ -163,7 +166,7 @@ struct ClusterRun: Sendable {
         var session = Session(
             scenario: initialScenario, entries: history.entries, end: history.end,
             digest: history.live.digest)
-        session.comparisonFacts = comparisons.facts
+        session.comparisonFacts = comparisonRunner.facts
         return session
     }
 
@@ -194,35 +197,35 @@ struct ClusterRun: Sendable {
             &history, to: waypoint, following: script, while: shouldContinue)
 
         // The recording may end before the limit. If the real nodes are paced, the next frame does
-        // the rest with `runNodes(to:)`.
-        if progress == .ranOut, isPaced, now < waypoint.limit { progress = .underWay }
+        // the rest with `runRealNodes(to:)`.
+        if progress == .reachedLimit, hasPacedNodes, now < waypoint.limit { progress = .underWay }
         return progress.hasReached(waypoint)
     }
 
     /// Continues a step beyond the end of the recording, by making paced real nodes run. Do not
     /// call it for a simulated cluster. Returns nil while the step is under way, false if it has
     /// ended without its milestone, and true if it has ended otherwise.
-    mutating func runNodes(to waypoint: Waypoint) -> Bool? {
+    mutating func runRealNodes(to waypoint: Waypoint) -> Bool? {
         // A *wave* is the messages of one hop, which arrive at nearly the same time. The milestone
         // may be only the first of them. `rest` is the extra time that the nodes run after it, to
         // let the others arrive.
-        let rest = history.waveSpan
+        let rest = history.waveDuration
         guard let progress = realCluster?.run(to: waypoint, rest: rest) else { return nil }
 
         // A step back should undo a step to the next wave exactly. So the stepper notes both ends
         // of such a step: `waypoint.start` and `now`.
-        if progress == .foundMilestone { stepper.noteArrival(at: waypoint, now: now) }
+        if progress == .foundMilestone { stepper.recordWaveStep(at: waypoint, now: now) }
         return progress.hasReached(waypoint)
     }
 
     /// Adds the new events of real nodes to the history, and returns descriptions of their new
     /// mistakes. If `isFollowing` is true, a screen at the latest moment moves on with the events.
-    mutating func refresh(isFollowing: Bool) -> [String] {
+    mutating func fetchRealNodeEvents(isFollowing: Bool) -> [String] {
         // Move the cluster out while it changes. That leaves only one reference to its recording,
         // which can then grow without being copied.
         guard var real = realCluster.take() else { return [] }
         defer { realCluster = real }
-        return real.refresh(&history, isFollowing: isFollowing)
+        return real.fetchEvents(&history, isFollowing: isFollowing)
     }
 
     /// Goes back by a step. Returns false if there was no event to step back to.
@@ -268,7 +271,7 @@ struct ClusterRun: Sendable {
     }
 
     /// Broadcasts a value for a race. It does not count as a user command.
-    mutating func startValue(at node: NodeID) {
+    mutating func startRaceValue(at node: NodeID) {
         script.raceTimes.insert(now)
         history.apply(.broadcast(at: node))
     }
@@ -331,7 +334,7 @@ struct ClusterRun: Sendable {
     mutating func replay(with file: ProtocolFile, unless isCancelled: () -> Bool) {
         branches.replay(&history, with: file, unless: isCancelled)
         stepper.forgetSteps()
-        comparisons.adopt(file)
+        comparisonRunner.switchProtocolFile(file)
     }
 
     /// Discards the run that a change in the past has replaced, so that the charts stop showing it.

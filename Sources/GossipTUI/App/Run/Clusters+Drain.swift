@@ -8,7 +8,7 @@ import Engine
 /// `Workload`:
 ///
 ///     they are silent (`rate` is 0)        just wait
-///     they `rest` after each value         just wait, since a rest begins when a value has spread
+///     they `pauseAfterSpread` after each value         just wait, since a rest begins when a value has spread
 ///     they send at most a value a second   wait briefly for a gap, and else stop them
 ///     they send more                       stop them with the command `rate 0`, and wait
 ///
@@ -44,7 +44,7 @@ extension Clusters {
     /// cluster, if they have not arrived within `maxDrainSteps`, or if they wait for a paused node.
     mutating func drain() -> DrainResult? {
         // Process the events that are due at this very instant, which may start one more value.
-        settle()
+        processDueEvents()
 
         let snapshot = first.snapshot(columns: 0)
         let workload = snapshot.scenario.workload
@@ -52,11 +52,11 @@ extension Clusters {
 
         // A large cluster is not run on. It counts as drained if no value is spreading now.
         guard snapshot.scenario.nodeCount <= Self.maxDrainedNodeCount else {
-            return snapshot.isSpreading ? nil : .withoutCommands
+            return snapshot.hasSpreadingValue ? nil : .withoutCommands
         }
 
         // Clients that are silent, or that rest after each value, need not be stopped.
-        let restsAfterEachValue = workload.rest != nil
+        let restsAfterEachValue = workload.pauseAfterSpread != nil
         let needsStopping = workload.rate > 0 && !restsAfterEachValue
         guard needsStopping else {
             return waitForValues(stepLimit: Self.maxDrainSteps) ? .withoutCommands : nil
@@ -97,7 +97,7 @@ extension Clusters {
     private mutating func waitForValues(stepLimit: Int) -> Bool {
         // A step that is longer than the clients' rest between two values could miss that gap.
         var step = Self.longestDrainStep
-        if let rest = first.scenario.workload.rest {
+        if let rest = first.scenario.workload.pauseAfterSpread {
             step = max(Self.shortestDrainStep, min(step, rest))
         }
 
@@ -105,7 +105,7 @@ extension Clusters {
             if isOver { break }
             advance(to: now + step)
             let snapshot = first.snapshot(columns: 0)
-            if snapshot.isSpreading || awaitsRequest(in: snapshot) { continue }
+            if snapshot.hasSpreadingValue || awaitsRequest(in: snapshot) { continue }
             return !isOver && !snapshot.waitsForPausedNode
         }
         return false
@@ -124,7 +124,7 @@ extension ClusterSnapshot {
     /// A value is *under way* while it is in a message, or waits to be sent. If it waits for a
     /// repair, because ordinary dissemination has missed some node, it is also *stranded*. A drain
     /// does not wait for that repair.
-    var isSpreading: Bool {
+    var hasSpreadingValue: Bool {
         valueStates.incomplete.contains { $0.state.isUnderWay && !$0.state.isStranded }
     }
 

@@ -8,9 +8,10 @@ import Engine
 extension Clusters {
     /// Starts the next heat if one is due. If a lap has just been completed, pauses playback on its
     /// result instead, and returns a notice about that. In all other cases, returns nil.
-    mutating func beginHeat(in state: inout DashboardState) -> Notice? {
+    mutating func beginHeatIfDue(in state: inout DashboardState) -> Notice? {
         guard case .race(var racing) = state.run.mode else { return nil }
-        guard let dueTime = racing.nextStart(in: state), failure == nil, now >= dueTime else {
+        guard let dueTime = racing.nextValueTime(in: state), protocolFailure == nil, now >= dueTime
+        else {
             return nil
         }
         // `racing` is a copy of the mode's state, so it is written back.
@@ -34,8 +35,8 @@ extension Clusters {
 
         // Start the next heat, which ends any pause on the result of a lap.
         racing.race.lapPauseTime = nil
-        racing.race.latestStart = now
-        startValue(at: racing.race.course.nextOrigin(in: state.run.cluster.snapshot))
+        racing.race.latestValueRequestTime = now
+        startRaceValue(at: racing.race.course.nextOrigin(in: state.run.cluster.snapshot))
         return nil
     }
 }

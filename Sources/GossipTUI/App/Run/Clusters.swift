@@ -14,7 +14,7 @@ struct Clusters: Sendable {
     /// The other clusters of a race; empty if there is none.
     private(set) var rivals: [ClusterRun]
     /// The load test of the clusters of a race; nil until its statistics are shown.
-    var trial: RaceTrial?
+    var loadTest: RaceLoadTest?
     /// The moment to which the latest `replay` would have returned, had the protocol file not
     /// failed earlier; otherwise nil. The next replay tries to reach that moment again.
     private var unreachedMoment: Instant?
@@ -35,10 +35,12 @@ struct Clusters: Sendable {
     var now: Instant { rivals.reduce(first.now) { max($0, $1.now) } }
 
     /// True if nothing more will happen.
-    var isOver: Bool { failure != nil || (first.isOver && rivals.allSatisfy(\.isOver)) }
+    var isOver: Bool { protocolFailure != nil || (first.isOver && rivals.allSatisfy(\.isOver)) }
 
     /// The mistake in a protocol file that has stopped a cluster, and so all others.
-    var failure: ProtocolFailure? { first.failure ?? rivals.lazy.compactMap(\.failure).first }
+    var protocolFailure: ProtocolFailure? {
+        first.protocolFailure ?? rivals.lazy.compactMap(\.protocolFailure).first
+    }
 
     /// The timeline up to the latest moment of any cluster, with the marks of the first.
     var timeline: Timeline {
@@ -68,7 +70,9 @@ struct Clusters: Sendable {
         // Whenever the leader's run has ended, the next running rival takes the lead. It is taken
         // out of `rivals` for that time, so that the remaining rivals are its followers.
         var isLeaderOver = first.isOver
-        while isLeaderOver, failure == nil, let index = rivals.firstIndex(where: { !$0.isOver }) {
+        while isLeaderOver, protocolFailure == nil,
+            let index = rivals.firstIndex(where: { !$0.isOver })
+        {
             var leader = rivals.remove(at: index)
             outcome = Self.advance(&leader, with: &rivals, to: waypoint, while: shouldContinue)
             isLeaderOver = leader.isOver
@@ -76,7 +80,7 @@ struct Clusters: Sendable {
         }
 
         // The screen shows a failure anyway, so it needs no notice about a missed milestone.
-        if failure != nil { return true }
+        if protocolFailure != nil { return true }
         return outcome
     }
 
@@ -88,7 +92,7 @@ struct Clusters: Sendable {
         // The closure is called after each short slice of time, and lets the others catch up.
         let outcome = leader.advance(to: waypoint) { now in
             for index in others.indices { others[index].advance(to: now) }
-            return others.allSatisfy { $0.failure == nil } && shouldContinue()
+            return others.allSatisfy { $0.protocolFailure == nil } && shouldContinue()
         }
         for index in others.indices { others[index].advance(to: leader.now) }
         return outcome
@@ -141,15 +145,15 @@ struct Clusters: Sendable {
     }
 
     /// Processes all events that are due now, such as the arrival of a request.
-    mutating func settle() { advance(to: first.now) }
+    mutating func processDueEvents() { advance(to: first.now) }
 
     /// Starts the next value of a race in all clusters.
-    mutating func startValue(at node: NodeID) { changeAll { $0.startValue(at: node) } }
+    mutating func startRaceValue(at node: NodeID) { changeAll { $0.startRaceValue(at: node) } }
 
     /// Continues with the first cluster alone, to which clients send one value at a time.
     mutating func endRace() {
         rivals = []
-        trial = nil
+        loadTest = nil
 
         // Go to the latest recorded moment, in case the user has rewound. A seek stops there.
         first.seek(to: .distantFuture)
@@ -170,7 +174,7 @@ struct Clusters: Sendable {
     mutating func replay(with files: [ProtocolFile?], unless isCancelled: () -> Bool) {
         // If a failure has kept the previous replay from its moment, aim for that moment again.
         var wanted = now
-        if failure != nil, let unreachedMoment { wanted = max(wanted, unreachedMoment) }
+        if protocolFailure != nil, let unreachedMoment { wanted = max(wanted, unreachedMoment) }
 
         let failureTimes = replayEach(with: files, unless: isCancelled)
         guard !isCancelled() else { return }
@@ -182,7 +186,7 @@ struct Clusters: Sendable {
             seek(to: wanted)
             unreachedMoment = nil
         }
-        trial = nil
+        loadTest = nil
         discardReplacedRunsInRace()
     }
 
@@ -197,7 +201,7 @@ struct Clusters: Sendable {
             guard let file = entry, file != run.protocolFile else { return }
 
             run.replay(with: file, unless: isCancelled)
-            if run.failure != nil { failureTimes.append(run.now) }
+            if run.protocolFailure != nil { failureTimes.append(run.now) }
         }
         return failureTimes
     }

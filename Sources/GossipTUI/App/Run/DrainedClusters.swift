@@ -31,7 +31,7 @@ struct DrainedClusters {
 
     /// Returns the user's `commands`, followed by those that restart the clients if they were
     /// stopped. `workload` is the load that the user wants, with `commands` already applied to it.
-    func resuming(_ workload: Workload, after commands: [LiveCommand]) -> [LiveCommand] {
+    func commandsRestoring(_ workload: Workload, after commands: [LiveCommand]) -> [LiveCommand] {
         guard hasStoppedClients else { return commands }
 
         // Any change of the load among the commands is part of `workload`, which is set below.
@@ -52,7 +52,7 @@ extension RunHistory {
     ///
     ///     ────┬────────────┬─────────────┬────▶ simulated time
     ///       rate 0    moment shown    `nextCommands`: topology heap, rate 100
-    var pendingResumption: [LiveCommand] {
+    var upcomingClientRestarts: [LiveCommand] {
         let hasStoppedClients = appliedEntries.last?.liveCommand == .change(.rate(0))
         let later = entries.dropFirst(appliedEntries.count)
         guard hasStoppedClients, let next = later.first else { return [] }

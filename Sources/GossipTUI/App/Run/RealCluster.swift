@@ -3,7 +3,7 @@ import Engine
 /// The real nodes of a run, and what the dashboard has asked of them.
 ///
 /// Real nodes are programs under test, which run outside the dashboard. `ClusterRun` sends them
-/// commands and steps through this type, and calls `refresh` to copy their events into its history.
+/// commands and steps through this type, and calls `fetchEvents` to copy their events into its history.
 struct RealCluster: Sendable {
     /// The memory for the events in the history. Older events remain only in the log.
     private static let maxHistoryBytes = 24_000_000
@@ -35,7 +35,7 @@ struct RealCluster: Sendable {
 
         // The nodes have no outcome until the step is over.
         guard let hasFoundMilestone = nodes.hasReachedStep else { return .underWay }
-        return hasFoundMilestone ? .foundMilestone : .ranOut
+        return hasFoundMilestone ? .foundMilestone : .reachedLimit
     }
 
     private mutating func beginStep(to waypoint: Waypoint, rest: TimeSpan) {
@@ -49,7 +49,7 @@ struct RealCluster: Sendable {
     /// Adds the new events of the nodes to `history`, and returns descriptions of the new mistakes
     /// that the tester has found in their behaviour. If `isFollowing` is true and the screen showed
     /// the latest moment, advances to the new latest moment.
-    mutating func refresh(_ history: inout RunHistory, isFollowing: Bool) -> [String] {
+    mutating func fetchEvents(_ history: inout RunHistory, isFollowing: Bool) -> [String] {
         guard let mistakes = nodes.takeUpdates() else { return [] }
 
         let recording = nodes.recording
@@ -78,22 +78,22 @@ extension ClusterRun {
 
     /// True if real nodes are running and follow the playback speed, so that they also pause and
     /// step with the screen. Nodes that are not paced run in real time.
-    var isPaced: Bool {
+    var hasPacedNodes: Bool {
         guard let nodes else { return false }
         return nodes.isRunning && nodes.isPaced
     }
 
     /// True if the screen shows the latest moment of paced nodes.
-    var isFollowingNodes: Bool { isPaced && history.isLive }
+    var isFollowingPacedNodes: Bool { hasPacedNodes && history.isLive }
 
     /// True if the nodes are a program that the user can rebuild and restart.
-    var canBeRebuilt: Bool { nodes?.canBeRebuilt ?? false }
+    var canRebuildNodes: Bool { nodes?.canBeRebuilt ?? false }
 
     /// The folder of a run of real nodes; nil for a simulated cluster.
-    var store: String? { nodes?.store }
+    var resultsFolder: String? { nodes?.store }
 
     /// Returns the facts about real nodes for the screen; nil for a simulated cluster.
-    func realNodes(for state: DashboardState) -> RealNodes? {
+    func realNodeFacts(for state: DashboardState) -> RealNodes? {
         guard let nodes else { return nil }
 
         // The node pane shows the selected node. When it is zoomed, it also has room for what that

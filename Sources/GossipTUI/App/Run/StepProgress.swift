@@ -7,7 +7,7 @@ enum StepProgress {
     /// The milestone has occurred.
     case foundMilestone
     /// The step has come to its time limit, or to the end of the run or of its recording.
-    case ranOut
+    case reachedLimit
 
     /// Returns true if the step has reached `waypoint`, false if it has missed the waypoint's
     /// milestone, and nil while it is under way.
@@ -15,7 +15,7 @@ enum StepProgress {
         switch self {
         case .underWay: nil
         case .foundMilestone: true
-        case .ranOut: waypoint.milestone == nil
+        case .reachedLimit: waypoint.milestone == nil
         }
     }
 }

@@ -31,7 +31,7 @@ struct Stepper: Sendable {
 
     /// Runs `history` towards `waypoint`, while `shouldContinue` returns true.
     ///
-    /// Returns `.ranOut` at the time limit or the end of the run. For a waypoint without a
+    /// Returns `.reachedLimit` at the time limit or the end of the run. For a waypoint without a
     /// milestone, that is the normal end of the step.
     mutating func advance(
         _ history: inout RunHistory, to waypoint: Waypoint, following script: ScriptedCommands,
@@ -45,7 +45,7 @@ struct Stepper: Sendable {
             let limit = min(end, history.run.now + slice)
             if let milestone = waypoint.milestone {
                 if Self.step(&history, to: milestone, until: limit, following: script) {
-                    noteArrival(at: waypoint, now: history.run.now)
+                    recordWaveStep(at: waypoint, now: history.run.now)
                     return .foundMilestone
                 }
             } else {
@@ -58,12 +58,12 @@ struct Stepper: Sendable {
             }
             slice = min(Self.longestSlice, slice * 2)
         }
-        return .ranOut
+        return .reachedLimit
     }
 
     /// Records that a wave step has reached `waypoint`, so that a step back returns to its start.
     /// Does nothing for other steps.
-    mutating func noteArrival(at waypoint: Waypoint, now: Instant) {
+    mutating func recordWaveStep(at waypoint: Waypoint, now: Instant) {
         guard waypoint.milestone == .wave, let start = waypoint.start, start < now else { return }
         waveSteps = waveSteps.suffix(Self.maxWaveStepCount - 1) + [(start, now)]
     }
@@ -85,8 +85,8 @@ struct Stepper: Sendable {
         switch milestone {
         case .wave:
             // Run until a node learns a value, and then let the rest of that wave arrive.
-            if history.stepToNews(until: end) {
-                script.advance(&history, to: history.run.now + history.waveSpan)
+            if history.stepToLearnedValue(until: end) {
+                script.advance(&history, to: history.run.now + history.waveDuration)
                 return true
             }
         case .single(let event):
@@ -152,18 +152,18 @@ struct Stepper: Sendable {
 
         // Find the latest moment at which a node learned a value.
         let limit = here - StepUnit.maxSearchSpan
-        guard history.stepBackToNews(since: limit) else { return false }
+        guard history.stepBackToLearnedValue(since: limit) else { return false }
 
         // If that moment is part of the wave that was on the screen, skip that wave and search
         // again. Without an earlier wave, go to the start of the run.
-        let isSameWave = here - history.run.now <= history.waveSpan
+        let isSameWave = here - history.run.now <= history.waveDuration
         if isSameWave {
-            history.seek(to: max(.zero, history.run.now - history.waveSpan))
-            if !history.stepBackToNews(since: limit) { history.seek(to: .zero) }
+            history.seek(to: max(.zero, history.run.now - history.waveDuration))
+            if !history.stepBackToLearnedValue(since: limit) { history.seek(to: .zero) }
         }
 
         // Show the wave when it has arrived, as a step forward does.
-        if history.run.now > .zero { history.seek(to: history.run.now + history.waveSpan) }
+        if history.run.now > .zero { history.seek(to: history.run.now + history.waveDuration) }
         return true
     }
 }
@@ -171,7 +171,7 @@ struct Stepper: Sendable {
 extension RunHistory {
     /// The time in which the messages of one wave arrive: a quarter of the shortest mean latency,
     /// so that the next hop is not included, but at least 1 ms.
-    var waveSpan: TimeSpan {
+    var waveDuration: TimeSpan {
         let hop = run.currentScenario.network.meanLatencies.lowerBound
         return max(.milliseconds(1), .microseconds(hop.microseconds / 4))
     }

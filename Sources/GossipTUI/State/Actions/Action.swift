@@ -17,7 +17,7 @@ enum Action: Hashable {
     /// Closes the open popup or the selection, or leaves the mode.
     case close
     /// A mouse event: a click on a node starts a value there, a drag adds or cuts links.
-    case point(Mouse)
+    case mouse(Mouse)
     case help(HelpAction)
     case menu(MenuAction)
     case input(InputAction)
@@ -59,7 +59,7 @@ enum MenuAction: Hashable {
 /// A request about typed or pasted text.
 enum InputAction: Hashable {
     /// Opens the command line with this text.
-    case type(String)
+    case openCommandLine(String)
     /// Edits the command line with a key.
     case edit(Key)
     /// Runs the text of the command line.
@@ -113,7 +113,7 @@ enum SelectionAction: Hashable {
     case move(Direction)
     case node(NodeID)
     /// Follows the value on the map or else the newest, or stops following.
-    case toggleValue
+    case toggleFollowing
     case follow(ValueID)
     /// Follows the value with the longest latency.
     case slowestValue
@@ -151,7 +151,7 @@ enum ClusterAction: Hashable {
     case previousTopology
     case cycleBatchInterval
     /// Partitions the cluster in halves, or heals the partition.
-    case toggleCut
+    case togglePartition
     /// Partitions the cluster in halves that keep neighbours together, in place of any other
     /// partition.
     case cutInHalves
@@ -166,7 +166,7 @@ enum ClusterAction: Hashable {
     case pauseOrResume
     /// Takes the selected node as one end of a link. The second time, it takes the other end, and
     /// adds or removes the link.
-    case toggleLink
+    case pickLinkEnd
     /// Starts a new run with one more node, which is linked to the selected node.
     case addNode
     /// Starts a new run without the selected node.
@@ -189,13 +189,13 @@ enum RunAction: Hashable {
     /// Plays the opening animation.
     case intro
     /// Ends the opening animation, and starts the playground.
-    case play
+    case startPlayground
     /// Starts the cluster with which the program opened.
     case reset
     /// Opens the cluster of a thousand nodes.
     case wave
     /// Returns to the previous run.
-    case back
+    case returnToPrevious
     /// Starts or stops *shrinking*, the search for a minimal run that fails as this run did, or
     /// shows the run that it has found.
     case shrink
@@ -208,11 +208,11 @@ enum RunAction: Hashable {
 enum LessonAction: Hashable {
     /// Starts the chapter with this index in the latest lesson. Nil resumes that lesson or, if it
     /// is on the screen, leaves it.
-    case chapter(Int?)
+    case openChapter(Int?)
     /// Starts a lesson at the chapter with this index; nil for the chapter where the user left off.
-    indirect case open(Lesson, chapter: Int?)
+    indirect case openLesson(Lesson, chapter: Int?)
     /// Opens a step at its beginning.
-    indirect case step(LessonStep)
+    indirect case openStep(LessonStep)
     /// Shows the list of courses with this selection; nil closes it.
     case showContents(ContentsSelection?)
     /// Answers the chapter's question with the choice at this index.
@@ -222,7 +222,7 @@ enum LessonAction: Hashable {
     /// Goes back within the chapter: from the answer to the question, and then to the text.
     case back
     /// Opens a step that the user goes back to: a chapter at its end, or a puzzle.
-    indirect case returnTo(LessonStep)
+    indirect case returnToStep(LessonStep)
     /// Shows or hides the chapter's further explanation.
     case toggleMore
     /// Shows or hides the keys of the lesson.
@@ -239,7 +239,7 @@ enum PuzzleAction: Hashable {
     /// Takes back all moves.
     case reset
     /// Explains which moves the puzzle allows.
-    case refuse
+    case explainAllowedMoves
 }
 
 /// A request about the Pareto front: the combinations of settings that no other combination beats

@@ -52,13 +52,13 @@ struct ActionContext {
     // MARK: Commands that notices suggest
 
     /// Returns the text that the user types to run the command `line`, such as `:heal` for `heal`.
-    func typing(_ line: String) -> String {
-        let commandLineKey = keys.label(for: .input(.type("")))
+    func typedCommand(_ line: String) -> String {
+        let commandLineKey = keys.label(for: .input(.openCommandLine("")))
         return commandLineKey + line
     }
 
     /// Returns the text that the user types to cut `nodes` off, such as `:partition n3,n7`.
-    func typingPartition(of nodes: NodeSet) -> String {
+    func typedPartitionCommand(of nodes: NodeSet) -> String {
         // One or two nodes are written out. `NodeGroup` shortens a longer list to ranges: `n3-n6`.
         let list =
             nodes.count <= 2
@@ -69,27 +69,27 @@ struct ActionContext {
         // replaces the two ends, and the result is still a range.
         let snapshot = cluster.snapshot
         let hasRealNodes = cluster.realNodes != nil
-        if hasRealNodes { return typing("partition \(snapshot.names.naming(list))") }
+        if hasRealNodes { return typedCommand("partition \(snapshot.names.naming(list))") }
 
         // Simulated nodes can be addressed by their default names, so `unambiguous` normally
         // returns `list` unchanged. The exception is a loaded graph whose own names clash with
         // them: if it calls its first node "n3", typing `n3` would not mean the fourth node. Only
         // for such a graph does `unambiguous` put in the own names, again at both ends of a range.
-        return typing("partition \(snapshot.scenario.unambiguous(list))")
+        return typedCommand("partition \(snapshot.scenario.unambiguous(list))")
     }
 
     /// An example of the command `partition` whose nodes exist: n3 and n4, or else n0.
     var partitionExample: String {
         let hasNode4 = cluster.snapshot.scenario.nodeCount > 4
         let indices = hasNode4 ? [3, 4] : [0]
-        return typingPartition(of: NodeSet(indices.map(NodeID.init)))
+        return typedPartitionCommand(of: NodeSet(indices.map(NodeID.init)))
     }
 
     // MARK: The end of the run
 
     /// Returns `effect` with its `notice`, or a refusal if the run is over. A move in a puzzle is
     /// always allowed, because it starts the run again.
-    func whileRunning(_ effect: Effect, notice: String? = nil) -> ActionResult {
+    func performUnlessOver(_ effect: Effect, notice: String? = nil) -> ActionResult {
         if !cluster.isOver || mode.traits.commandsAreMoves {
             return .perform(effect, notice: notice)
         }
@@ -102,7 +102,7 @@ struct ActionContext {
                     + keys.label(for: .time(.stepBack(nil))))
         }
         let reason =
-            cluster.isFull
+            cluster.hasReachedValueLimit
             ? "the limit of \(cluster.maxValues) values is reached" : "the run is over"
         return .notice(
             "\(reason): \(keys.label(for: .run(.again))) runs it again, "

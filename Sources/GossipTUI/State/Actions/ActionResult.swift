@@ -15,7 +15,7 @@ struct ActionResult: Hashable {
 
     /// The notice together with its advice and its keys. `DashboardModel` may append to it when it
     /// performs the effect.
-    var response: Notice {
+    var fullNotice: Notice {
         var response = Notice(notice ?? "")
         response.advice = advice
         response.offeredKeys = offeredKeys

@@ -25,7 +25,7 @@ extension ClusterCommands {
         guard let nodes = nodesMeant(by: cuts), nodes.count < snapshot.scenario.nodeCount else {
             return nil
         }
-        let line = context.typingPartition(of: nodes)
+        let line = context.typedPartitionCommand(of: nodes)
         guard line.count <= Self.maxAdviceLength else { return nil }
         return "to cut \(nodes.count.grouped("node")) off from the rest, type \(line)"
     }

@@ -9,7 +9,7 @@ import Formats
 extension ClusterCommands {
     /// Removes the link between two nodes, or adds it if there is none in either direction.
     func toggleLink(_ one: NodeID, _ other: NodeID) -> ActionResult {
-        if let reason = context.refusal(of: .cluster(.toggleLink)) { return .notice(reason) }
+        if let reason = context.refusal(of: .cluster(.pickLinkEnd)) { return .notice(reason) }
 
         // In some puzzles, the same gesture drops a message between the two nodes instead.
         if context.mode.traits.drag == .drop {

@@ -64,6 +64,6 @@ extension ClusterCommands {
         let looksLikeRestartOfAll = commands.count > 1 && commands[0] == .restart(NodeID(0))
         guard looksLikeRestartOfAll, commands.allSatisfy({ unmetRequirement(of: $0) != nil })
         else { return nil }
-        return "to restart the run, type \(context.typing("again"))"
+        return "to restart the run, type \(context.typedCommand("again"))"
     }
 }

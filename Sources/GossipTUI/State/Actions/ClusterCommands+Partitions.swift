@@ -61,7 +61,7 @@ extension ClusterCommands {
 
     // MARK: The key that cuts and heals
 
-    private var toggleKey: String { context.keys.label(for: .cluster(.toggleCut)) }
+    private var toggleKey: String { context.keys.label(for: .cluster(.togglePartition)) }
     private static let digitsHint = "1-5 pick another partition"
 
     /// The meanings of the key, which depend on the links that are cut now.
@@ -90,13 +90,13 @@ extension ClusterCommands {
         return isPartitioned ? .refuseToHeal : .cutInHalves
     }
 
-    /// True if `toggleCut` would try to heal, and false if it would partition the cluster.
+    /// True if `togglePartition` would try to heal, and false if it would partition the cluster.
     var toggleHeals: Bool { toggleMeaning != .cutInHalves }
 
     /// Partitions the cluster in halves, or heals it, according to `toggleMeaning`.
     ///
     /// While the notice is shown, the digits of the partition menu work without opening the menu.
-    func toggleCut() -> ActionResult {
+    func togglePartition() -> ActionResult {
         switch toggleMeaning {
         case .cutInHalves:
             let result = cutInHalves(hint: "\(toggleKey) or 0 heals, \(Self.digitsHint)")

@@ -24,15 +24,15 @@ extension ClusterCommands {
 
     /// Switches to the next (`offset` 1) or the previous (-1) topology that allows this many nodes.
     func switchTopology(by offset: Int, in exploration: Exploration) -> ActionResult {
-        // A run that gets a verdict (`hasOutcome`) or is over would normally restart for a new
+        // A run that gets a verdict (`getsVerdict`) or is over would normally restart for a new
         // topology. If the nodes ignore the topology, that would only repeat the run, so refuse.
         // The refusal is true in any mode, and for real nodes too, so it need not test for those.
-        let wouldStartNewRun = hasOutcome || cluster.isOver
+        let wouldStartNewRun = getsVerdict || cluster.isOver
         if snapshot.isTopologyUnused, wouldStartNewRun {
             return .notice("the topology has no effect: the nodes do not use its links")
         }
 
-        let userGraph = exploration.topologies.own
+        let userGraph = exploration.topologies.loadedOrEditedGraph
         let next = snapshot.scenario.topology(offset: offset, own: userGraph)
         let commands: [LiveCommand] = [.change(.overlay(next))]
         let words = "topology \(next.title)"
@@ -89,7 +89,7 @@ extension ClusterCommands {
     /// only for the verdict, and not while the user's faults are active. So this is false while any
     /// fault is active.
     private var batchesRestartEndedRun: Bool {
-        let hasVerdict = cluster.phase == .finished && hasOutcome
+        let hasVerdict = cluster.phase == .finished && getsVerdict
         return hasVerdict && snapshot.faults.isEmpty && cluster.isSingleSimulation
             && modeAllowsNewRun
     }

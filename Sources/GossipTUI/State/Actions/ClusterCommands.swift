@@ -12,7 +12,7 @@ struct ClusterCommands {
     let context: ActionContext
     /// True if the run will be judged at its end, or has been. The keys for the topology and the
     /// batch interval need this (see `ClusterCommands+Settings.swift`).
-    let hasOutcome: Bool
+    let getsVerdict: Bool
     /// True if the user has chosen the *pace*, the rule by which clients send new values.
     let hasChosenPace: Bool
 
@@ -43,7 +43,7 @@ struct ClusterCommands {
         for case .change(let change) in effective { change.apply(to: &next) }
         var allCommands = effective
         if let pace = pace(for: next) { allCommands.append(.change(.pace(pace))) }
-        return context.whileRunning(.commands(allCommands), notice: notice)
+        return context.performUnlessOver(.commands(allCommands), notice: notice)
     }
 
     /// Returns the pace that goes with the `next` settings; nil if the clients go on as they are.

@@ -69,7 +69,7 @@ enum Effect: Hashable {
         case .showMinimalRun: true
         case .restart, .open, .start, .replay, .openLesson: isSimulated
         // A command at a moment to which the user has rewound replaces the rest of the run.
-        case .commands: isSimulated && cluster.isPast
+        case .commands: isSimulated && cluster.isRewound
         case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .closeComparison,
             .endRace, .puzzle, .popRun, .export, .saveTopology, .share:
             false

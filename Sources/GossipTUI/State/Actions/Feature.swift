@@ -50,7 +50,7 @@ extension Action {
     /// The features that the action needs. A refusal gives the reason for the first missing one.
     var features: [Feature] {
         switch self {
-        case .quit, .close, .point, .help, .menu, .input, .puzzle: []
+        case .quit, .close, .mouse, .help, .menu, .input, .puzzle: []
         case .display(.histogram): [.values]
         case .display: []
         case .view(let action): action.features
@@ -62,9 +62,10 @@ extension Action {
         case .time: []
         case .cluster(let action): action.features
         case .run(.newSeed), .run(.restart): [.liveNodes]
-        case .run(.toggleRace), .run(.race), .run(.intro), .run(.play), .run(.reset), .run(.wave):
+        case .run(.toggleRace), .run(.race), .run(.intro), .run(.startPlayground), .run(.reset),
+            .run(.wave):
             [.simulator]
-        case .run(.again), .run(.back), .run(.shrink): []
+        case .run(.again), .run(.returnToPrevious), .run(.shrink): []
         case .lesson: [.simulator]
         case .pareto(.toggleSearch): [.protocolSettings, .panes]
         case .pareto(.run): [.protocolSettings]
@@ -90,11 +91,11 @@ extension ClusterAction {
     fileprivate var features: [Feature] {
         switch self {
         case .nextTopology, .previousTopology: [.topology, .clusterSettings, .liveNodes, .commands]
-        case .toggleLink: [.topology, .clusterSettings, .liveNodes, .givenLinks, .commands]
+        case .pickLinkEnd: [.topology, .clusterSettings, .liveNodes, .givenLinks, .commands]
         case .cycleBatchInterval: [.protocolSettings, .clusterSettings]
         case .addNode, .removeNode: [.nodeCount, .clusterSettings]
         case .broadcast: [.broadcasts, .liveNodes, .commands]
-        case .toggleCut, .cutInHalves, .openPartitionMenu, .partition, .heal, .killOrRestart,
+        case .togglePartition, .cutInHalves, .openPartitionMenu, .partition, .heal, .killOrRestart,
             .pauseOrResume:
             [.liveNodes, .commands]
         case .commands(let commands): commands.flatMap(\.features)

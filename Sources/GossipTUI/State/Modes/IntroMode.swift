@@ -12,7 +12,7 @@ struct IntroMode: ModeBehavior, Hashable {
     /// other key only because the screen says "any key", and would be surprised by its action.
     static func passesOn(_ action: Action) -> Bool {
         [
-            .cluster(.nextTopology), .cluster(.toggleCut), .cluster(.cycleBatchInterval),
+            .cluster(.nextTopology), .cluster(.togglePartition), .cluster(.cycleBatchInterval),
             .view(.next), .help(.toggle),
         ].contains(action)
     }
@@ -20,12 +20,12 @@ struct IntroMode: ModeBehavior, Hashable {
     var traits: ModeTraits { ModeTraits(hasMainKeys: false) }
 
     func action(for key: Key, in state: DashboardState) -> Action? {
-        (key == .control("c") || key == "q") ? .quit : .run(.play)
+        (key == .control("c") || key == "q") ? .quit : .run(.startPlayground)
     }
 
-    func action(for mouse: Mouse, in state: DashboardState) -> Action? { .run(.play) }
+    func action(for mouse: Mouse, in state: DashboardState) -> Action? { .run(.startPlayground) }
 
-    func close(in state: inout DashboardState) -> ActionResult { state.play() }
+    func close(in state: inout DashboardState) -> ActionResult { state.startDefaultCluster() }
 
     /// The user cannot return to the intro with undo.
     func isKept(after effect: Effect) -> Bool { false }

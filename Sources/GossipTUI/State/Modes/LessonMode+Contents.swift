@@ -16,7 +16,7 @@ extension LessonMode {
         var next = selection
         switch key {
         case .escape, "c": return .lesson(.showContents(nil))
-        case .enter, " ": return opening(selection, in: state)
+        case .enter, " ": return openingAction(selection, in: state)
         case .left, "h": next.step = nil  // Back to the lessons.
         case .right, "l", .control("i"):
             // Enter the lesson's steps at the chapter where the user left off. Ctrl-I is Tab.
@@ -35,9 +35,9 @@ extension LessonMode {
     }
 
     /// Returns the action that opens the selected step, or else resumes the selected lesson.
-    func opening(_ selection: ContentsSelection, in state: DashboardState) -> Action {
+    func openingAction(_ selection: ContentsSelection, in state: DashboardState) -> Action {
         let lesson = state.preferences.catalog.lessons[selection.lesson]
-        guard let step = selection.step else { return .lesson(.open(lesson, chapter: nil)) }
-        return .lesson(.step(lesson.steps[step]))
+        guard let step = selection.step else { return .lesson(.openLesson(lesson, chapter: nil)) }
+        return .lesson(.openStep(lesson.steps[step]))
     }
 }

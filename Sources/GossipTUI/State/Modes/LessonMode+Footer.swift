@@ -7,7 +7,7 @@ import Lessons
 /// A lesson's own keys are not in the main screen's key table, so they are listed here by hand.
 /// They must agree with `action(for:in:)`. `LessonScreen` shows as many entries as fit.
 ///
-/// `shown` is the chapter on the screen. Its `stage` says whether its run is playing, or has
+/// `chapterState` is the chapter on the screen. Its `stage` says whether its run is playing, or has
 /// stopped for the text (`reading`), the question (`asking`) or the answer (`answered`).
 extension LessonMode {
     /// An entry of the footer.
@@ -35,9 +35,9 @@ extension LessonMode {
 
     /// Returns the entries of the footer, most important first.
     func footerEntries(in state: DashboardState, isNarrow: Bool) -> [Entry] {
-        let isCourseListOpen = shown.contents != nil
+        let isCourseListOpen = chapterState.contentsSelection != nil
         if isCourseListOpen { return Self.courseListEntries }
-        guard let puzzle = shown.puzzle else {
+        guard let puzzle = chapterState.puzzle else {
             return chapterEntries(in: state, isNarrow: isNarrow)
         }
         return moveEntries(of: puzzle, in: state) + otherEntries(of: puzzle, in: state)
@@ -53,8 +53,8 @@ extension LessonMode {
     // MARK: A chapter
 
     private func chapterEntries(in state: DashboardState, isNarrow: Bool) -> [Entry] {
-        let stage = shown.stage(at: state.run.cluster.now)
-        let chapter = shown.chapter
+        let stage = chapterState.stage(at: state.run.cluster.now)
+        let chapter = chapterState.chapter
         var entries: [Entry] = []
 
         // Moving through the chapter.
@@ -62,25 +62,27 @@ extension LessonMode {
             let choiceCount = chapter.question?.choices.count ?? 0
             entries.append(Entry(keys: "1-\(choiceCount)", "choose"))
         }
-        let isEndOfLesson = stage == .answered && shown.step.next == nil
+        let isEndOfLesson = stage == .answered && chapterState.step.next == nil
         if !isEndOfLesson { entries.append(Entry(.right, forwardWord(at: stage))) }
         let canGoBack = backwardAction != nil
         if canGoBack { entries.append(Entry(.left, "back")) }
-        if !stage.isStill {
+        if !stage.holdsClock {
             let isPaused = state.run.clock.playback == .paused
             entries.append(Entry(" ", isPaused ? "resume" : "pause"))
         }
 
         // `m` swaps the answer for further reading, or the question for the text before it.
         if stage == .answered && !chapter.more.isEmpty {
-            entries.append(Entry("m", shown.showsMore ? "less" : "more"))
+            entries.append(Entry("m", chapterState.showsMore ? "less" : "more"))
         }
         if stage == .asking {
-            entries.append(Entry("m", shown.showsMore ? "question" : "text"))
+            entries.append(Entry("m", chapterState.showsMore ? "question" : "text"))
         }
 
         // `y` switches the curves to their other measure.
-        if chapter.view.hasCurves { entries.append(Entry("y", shown.measure.other.word)) }
+        if chapter.view.hasCurves {
+            entries.append(Entry("y", chapterState.curveMeasure.other.word))
+        }
 
         // The keys of every stage.
         entries.append(Entry(.escape, "leave"))
@@ -93,8 +95,8 @@ extension LessonMode {
 
     /// Returns the word for the right arrow, which names what comes next.
     private func forwardWord(at stage: ChapterState.Stage) -> String {
-        let hasQuestion = shown.chapter.question != nil
-        let isFollowedByPuzzle = shown.step.exercise != nil
+        let hasQuestion = chapterState.chapter.question != nil
+        let isFollowedByPuzzle = chapterState.step.exercise != nil
         return switch stage {
         case .watching, .asking, .answering: "continue"
         case .reading: hasQuestion ? "question" : "continue"
@@ -112,7 +114,7 @@ extension LessonMode {
             if let key = boundKey(for: action, in: state) { entries.append(Entry(key, word)) }
         }
 
-        if puzzle.changes.contains(.links) { offer(.cluster(.toggleLink), "or drag: link") }
+        if puzzle.changes.contains(.links) { offer(.cluster(.pickLinkEnd), "or drag: link") }
         if puzzle.changes.contains(.drops) {
             offer(.message(.alter(.drop)), puzzle.dragsDrop ? "or drag: drop" : "drop")
         }
@@ -123,25 +125,25 @@ extension LessonMode {
 
     /// Returns the entries of a puzzle that follow those for its moves.
     private func otherEntries(of puzzle: Puzzle, in state: DashboardState) -> [Entry] {
-        let grade = shown.attempts?.current
+        let grade = chapterState.attempts?.current
         let moves = grade?.attempt.moves ?? []
         let hasMoves = !moves.isEmpty
         let isSolved = grade?.isSolved ?? false
 
         // If ← and → move the selection, `p` and `n` turn pages instead.
-        let previousKey: Key = shown.selectsWithArrows ? "p" : .left
-        let nextKey: Key = shown.selectsWithArrows ? "n" : .right
+        let previousKey: Key = chapterState.selectsWithArrows ? "p" : .left
+        let nextKey: Key = chapterState.selectsWithArrows ? "n" : .right
         let hasMovesOnNodes =
             puzzle.dragsDrop || puzzle.changes.contains(.links) || puzzle.changes.contains(.crashes)
 
         var entries: [Entry] = []
-        if !shown.isLast { entries.append(Entry(nextKey, isSolved ? "next" : "skip")) }
+        if !chapterState.isLast { entries.append(Entry(nextKey, isSolved ? "next" : "skip")) }
         if isSolved { entries.append(Entry("s", "share")) }
         if hasMoves { entries.append(Entry("u", "undo")) }
         if let word = extraTextWord {
-            entries.append(Entry("m", shown.showsMore ? "back" : word))
+            entries.append(Entry("m", chapterState.showsMore ? "back" : word))
         }
-        if hasMovesOnNodes && !shown.selectsWithArrows {
+        if hasMovesOnNodes && !chapterState.selectsWithArrows {
             entries.append(Entry(keys: "↑ ↓", "select"))
         }
 
@@ -150,7 +152,7 @@ extension LessonMode {
         entries.append(Entry(.escape, "leave"))
         if hasMoves { entries.append(Entry("R", "reset")) }
         entries.append(Entry(" ", "replay"))
-        let isFirstStep = shown.previousIndex == nil
+        let isFirstStep = chapterState.previousIndex == nil
         if !isFirstStep { entries.append(Entry(previousKey, "previous")) }
         return entries
     }
@@ -158,8 +160,8 @@ extension LessonMode {
     /// The word for the text that `m` opens in a puzzle; nil if there is none. The proof that the
     /// best score is optimal replaces the hint once the user has reached that score.
     private var extraTextWord: String? {
-        if shown.hasBestScore && shown.proof != nil { return "proof" }
-        return shown.chapter.more.isEmpty ? nil : "hint"
+        if chapterState.hasBestScore && chapterState.proof != nil { return "proof" }
+        return chapterState.chapter.more.isEmpty ? nil : "hint"
     }
 
     // MARK: Keys of the main screen
@@ -172,7 +174,7 @@ extension LessonMode {
         // The user may have bound the spread to a key that means something else in a lesson.
         let keepsMeaning = action(for: key, in: state) == .view(.toggleSpread)
         // While the help is open, the key only closes the help, but its entry should stay.
-        guard keepsMeaning || shown.showsHelp else { return nil }
+        guard keepsMeaning || chapterState.showsHelp else { return nil }
         return Entry(key, state.run.views.showsSpread ? "map" : "spread")
     }
 

@@ -4,24 +4,26 @@ import Lessons
 /// The keys of a lesson's chapters, which are fixed rather than taken from the user's key bindings.
 /// A chapter that is a puzzle has further keys, which are in `LessonMode+PuzzleKeys.swift`.
 ///
-/// `shown` is the chapter on the screen. Its run stops at *still frames*, whose stages are
+/// `chapterState` is the chapter on the screen. Its run stops at *still frames*, whose stages are
 /// `reading` for the text, `asking` for the question, and `answered` for the answer.
 extension LessonMode {
     /// Returns the action of `key`. Whatever is on top gets the key first: the help, which any
     /// key but Ctrl-C closes, then the list of courses, a puzzle, and the chapter.
     func action(for key: Key, in state: DashboardState) -> Action? {
         if key == .control("c") { return .quit }
-        if shown.showsHelp { return .lesson(.toggleHelp) }
+        if chapterState.showsHelp { return .lesson(.toggleHelp) }
         if key == "q" { return .quit }
 
-        if let selection = shown.contents {
+        if let selection = chapterState.contentsSelection {
             return contentsAction(for: key, at: selection, in: state)
         }
-        if let puzzle = shown.puzzle, let action = puzzleAction(for: key, at: puzzle, in: state) {
+        if let puzzle = chapterState.puzzle,
+            let action = puzzleAction(for: key, at: puzzle, in: state)
+        {
             return action
         }
         // In a puzzle, Enter moves on only once the user's current attempt solves it.
-        if key == .enter, let puzzleAttempts = shown.attempts {
+        if key == .enter, let puzzleAttempts = chapterState.attempts {
             return puzzleAttempts.current.isSolved ? nextChapterAction : nil
         }
         return chapterAction(for: key, in: state)
@@ -31,15 +33,15 @@ extension LessonMode {
 
     /// Returns the action of `key` in a chapter, or in a puzzle if `puzzleAction` has none for it.
     private func chapterAction(for key: Key, in state: DashboardState) -> Action? {
-        let stage = shown.stage(at: state.run.cluster.now)
+        let stage = chapterState.stage(at: state.run.cluster.now)
 
         // A key may occur twice. Its case with a condition then comes first.
         switch key {
         case "?": return .lesson(.toggleHelp)
-        case .escape where shown.showsMore: return .lesson(.toggleMore)
+        case .escape where chapterState.showsMore: return .lesson(.toggleMore)
 
         // Moving between the chapter's still frames: its text, its question and its answer.
-        case " " where !stage.isStill: return .time(.togglePause)
+        case " " where !stage.holdsClock: return .time(.togglePause)
         case .right, .enter, " ": return .lesson(.forward)
         case .left: return backwardAction
         // Many remotes for presenters send these keys instead of arrows.
@@ -49,19 +51,19 @@ extension LessonMode {
         // Moving between chapters, and leaving.
         case .backspace, .pageUp, "p": return previousChapterAction
         case .pageDown, "n": return nextChapterAction
-        case .escape, "u": return .run(.back)
-        case "R": return .lesson(.chapter(shown.step.index))  // Starts the chapter again.
-        case "L": return .lesson(.chapter(nil))  // Leaves the lesson, and keeps its cluster.
+        case .escape, "u": return .run(.returnToPrevious)
+        case "R": return .lesson(.openChapter(chapterState.step.index))  // Starts the chapter again.
+        case "L": return .lesson(.openChapter(nil))  // Leaves the lesson, and keeps its cluster.
         case "c": return .lesson(.showContents(selectionOfThisLesson(in: state)))
 
         // During the question, `m` shows the chapter's text again. After the answer, it shows the
         // further reading, `chapter.more`, which not every chapter has.
         case "m" where stage == .asking: return .lesson(.toggleMore)
-        case "m" where stage == .answered && !shown.chapter.more.isEmpty:
+        case "m" where stage == .answered && !chapterState.chapter.more.isEmpty:
             return .lesson(.toggleMore)
 
         // `y` changes the quantity that the chapter's curves plot.
-        case "y" where shown.chapter.view.hasCurves: return .display(.nextLatencyScale)
+        case "y" where chapterState.chapter.view.hasCurves: return .display(.nextLatencyScale)
 
         case .character(let digit)
         where digit.isWholeNumber && [.reading, .asking].contains(stage):
@@ -77,7 +79,7 @@ extension LessonMode {
     /// Returns the action of a digit, which answers the chapter's question. While the text is still
     /// shown, it opens the question first.
     private func answerAction(for digit: Character, at stage: ChapterState.Stage) -> Action? {
-        guard let question = shown.chapter.question else { return nil }
+        guard let question = chapterState.chapter.question else { return nil }
         if stage == .reading { return .lesson(.forward) }
 
         guard let number = digit.wholeNumberValue else { return nil }
@@ -86,22 +88,28 @@ extension LessonMode {
     }
 
     /// The action that starts the next chapter; nil in the last chapter.
-    private var nextChapterAction: Action? { shown.step.nextIndex.map { .lesson(.chapter($0)) } }
+    private var nextChapterAction: Action? {
+        chapterState.step.nextIndex.map { .lesson(.openChapter($0)) }
+    }
 
     /// The action that starts the previous chapter, or starts the first chapter again.
-    private var previousChapterAction: Action { .lesson(.chapter(shown.previousIndex ?? 0)) }
+    private var previousChapterAction: Action {
+        .lesson(.openChapter(chapterState.previousIndex ?? 0))
+    }
 
     /// Returns this lesson's place in the list of courses, or the top if it is not listed.
     private func selectionOfThisLesson(in state: DashboardState) -> ContentsSelection {
-        let index = state.preferences.catalog.lessons.firstIndex { $0.id == shown.step.lesson.id }
+        let index = state.preferences.catalog.lessons.firstIndex {
+            $0.id == chapterState.step.lesson.id
+        }
         return ContentsSelection(lesson: index ?? 0)
     }
 
     /// The action that goes back by one still frame. From the first frame, it goes to the end of
     /// the preceding chapter or puzzle (either is a `step`). Nil at the start of the lesson.
     var backwardAction: Action? {
-        if shown.previousFrame != nil { return .lesson(.back) }
-        return shown.step.previous.map { .lesson(.returnTo($0)) }
+        if chapterState.stateAtPreviousStop != nil { return .lesson(.back) }
+        return chapterState.step.previous.map { .lesson(.returnToStep($0)) }
     }
 
     // MARK: Leaving a chapter
@@ -111,9 +119,9 @@ extension LessonMode {
     ///
     /// The arrows' actions do not count, because they may stay in the chapter and need its results.
     static func leavesChapter(_ action: Action) -> Bool {
-        if case .lesson(.chapter) = action { return true }
-        if case .lesson(.open) = action { return true }
-        if case .lesson(.step) = action { return true }
-        return action == .run(.back)
+        if case .lesson(.openChapter) = action { return true }
+        if case .lesson(.openLesson) = action { return true }
+        if case .lesson(.openStep) = action { return true }
+        return action == .run(.returnToPrevious)
     }
 }

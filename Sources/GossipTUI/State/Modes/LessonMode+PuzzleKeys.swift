@@ -10,12 +10,12 @@ import Lessons
 ///     the puzzle allows changes of links   the pair's link is added or removed
 ///     it allows drops, but not links       a message between the two is dropped (`dragsDrop`)
 ///
-/// `shown` is the chapter on the screen.
+/// `chapterState` is the chapter on the screen.
 extension LessonMode {
     /// Returns the action of `key` in a puzzle; nil if it has the same meaning as in any chapter.
     func puzzleAction(for key: Key, at puzzle: Puzzle, in state: DashboardState) -> Action? {
         // ← and → turn pages, as in any chapter, unless they select nodes.
-        if key == .left || key == .right, !shown.selectsWithArrows { return nil }
+        if key == .left || key == .right, !chapterState.selectsWithArrows { return nil }
 
         // The key keeps its meaning from the main screen, if puzzles allow that.
         let usual = KeyMap.action(for: key, in: state.keys.mainScreen)
@@ -23,7 +23,7 @@ extension LessonMode {
 
         // Otherwise it may be one of the puzzle's own keys.
         let hasSelection = isChoosingPair(in: state) || state.run.selectedMessage != nil
-        let hasProofOrHint = puzzle.proof != nil || !shown.chapter.more.isEmpty
+        let hasProofOrHint = puzzle.proof != nil || !chapterState.chapter.more.isEmpty
         switch key {
         case .escape where hasSelection: return .close
         case " ": return .puzzle(.replay)
@@ -42,15 +42,15 @@ extension LessonMode {
 
     /// Returns the meaning of an action of the main screen in a puzzle; nil if it has none.
     private func meaning(of action: Action, in puzzle: Puzzle, _ state: DashboardState) -> Action? {
-        // Despite its name, `.toggleLink` only picks the selected node as one of a pair. The pair
+        // Despite its name, `.pickLinkEnd` only picks the selected node as one of a pair. The pair
         // then has the effect in the table above. At most one of the two flags is true.
-        let pickNode = Action.cluster(.toggleLink)
+        let pickNode = Action.cluster(.pickLinkEnd)
         let pairDropsMessage = puzzle.dragsDrop
         let pairTogglesLink = puzzle.changes.contains(.links)
 
         // The key that picks a node keeps its action, unless the puzzle has no use for a pair.
-        if case .cluster(.toggleLink) = action {
-            return pairDropsMessage || pairTogglesLink ? pickNode : .puzzle(.refuse)
+        if case .cluster(.pickLinkEnd) = action {
+            return pairDropsMessage || pairTogglesLink ? pickNode : .puzzle(.explainAllowedMoves)
         }
         // The menu's key, usually Enter, also confirms the second node of a pair.
         if case .menu(.open) = action {
@@ -69,10 +69,10 @@ extension LessonMode {
     private func worksAsOnMainScreen(_ action: Action) -> Bool {
         switch action {
         case .cluster(.killOrRestart), .cluster(.nextTopology), .cluster(.previousTopology),
-            .cluster(.cycleBatchInterval), .selection(.move), .input(.type), .message:
+            .cluster(.cycleBatchInterval), .selection(.move), .input(.openCommandLine), .message:
             return true
         // All other actions, including the rest of `.cluster`, `.selection` and `.input`.
-        case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .time,
+        case .quit, .close, .mouse, .help, .menu, .input, .display, .view, .selection, .time,
             .cluster, .run, .lesson, .puzzle, .pareto, .output:
             return false
         }

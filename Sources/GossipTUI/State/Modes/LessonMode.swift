@@ -22,14 +22,14 @@ import Lessons
 /// The keys and the footer are in the extensions of this type.
 struct LessonMode: ModeBehavior, Hashable {
     /// The chapter on the screen, and the user's progress in it.
-    @Indirect var shown: ChapterState
+    @Indirect var chapterState: ChapterState
 
-    private var isPuzzle: Bool { shown.puzzle != nil }
+    private var isPuzzle: Bool { chapterState.puzzle != nil }
 
     /// True if the chapter shows one cluster. Each of its `scenes` is a cluster with a name.
-    private var hasOneCluster: Bool { shown.scenes.count == 1 }
+    private var hasOneCluster: Bool { chapterState.scenes.count == 1 }
 
-    var clusterNames: [String] { hasOneCluster ? [] : shown.scenes.map(\.name) }
+    var clusterNames: [String] { hasOneCluster ? [] : chapterState.scenes.map(\.name) }
 
     var traits: ModeTraits {
         // A chapter is a prepared run with keys of its own, and its text explains the picture
@@ -37,13 +37,15 @@ struct LessonMode: ModeBehavior, Hashable {
         // a command (`demonstratesCommands`).
         var traits = ModeTraits(
             hasMainKeys: false, click: .nothing, drag: .link, demonstratesCommands: false,
-            isUserRun: false, isJudged: false, isNarrated: true, selectsMessages: false)
+            isUserRun: false, allowsVerdict: false, isNarrated: true, selectsMessages: false)
         // Until the question is answered, the picture must not predict where a value will arrive.
-        traits.withholdsAnswer = shown.hidesCounts
-        traits.latencyMeasure = shown.latencyMeasure
+        traits.withholdsAnswer = chapterState.hidesCounts
+        traits.latencyMeasure = chapterState.latencyMeasure
 
         // In a puzzle, the mouse makes the kinds of moves that `puzzle.changes` allows.
-        guard let puzzle = shown.puzzle, let attempts = shown.attempts else { return traits }
+        guard let puzzle = chapterState.puzzle, let attempts = chapterState.attempts else {
+            return traits
+        }
         traits.commandsAreMoves = true
         traits.selectsMessages = true
         traits.click = puzzle.changes.contains(.crashes) ? .crash : .nothing
@@ -66,14 +68,14 @@ struct LessonMode: ModeBehavior, Hashable {
         case .display(.nextLatencyScale):
             // A lesson reuses this action, of the key `y`, for another axis: it switches the curves
             // between the nodes that have the value and those that lack it.
-            updateChapter(in: &state) { $0.chosenMeasure = shown.measure.other }
+            updateChapter(in: &state) { $0.chosenMeasure = chapterState.curveMeasure.other }
             return .done
         case .view(.toggleSpread) where state.run.views.showsSpread:
             // Leaving the spread, a value's broadcast tree, returns to the chapter's own view.
             state.run.views.spread.isShown = false
-            state.run.views.open(shown.viewWithoutSpread)
+            state.run.views.open(chapterState.viewWithoutSpread)
             return .done
-        case .selection(.move), .cluster(.toggleLink):
+        case .selection(.move), .cluster(.pickLinkEnd):
             // From now on, ← and → select the nodes of a puzzle, and no longer turn pages.
             // Returning nil lets the action have its usual effect too.
             updateChapter(in: &state) { $0.hasSelectedByKey = true }
@@ -87,7 +89,7 @@ struct LessonMode: ModeBehavior, Hashable {
         case .run(.shrink) where isPuzzle: return leaveAndShrink(in: &state)
         case .run(.shrink):
             return .notice("a lesson cannot be shrunk; L leaves it, and keeps its cluster")
-        case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
+        case .quit, .close, .mouse, .help, .menu, .input, .display, .view, .selection, .message,
             .time, .cluster, .run, .puzzle, .pareto, .output:
             return nil
         }
@@ -110,7 +112,7 @@ struct LessonMode: ModeBehavior, Hashable {
         in state: inout DashboardState, _ change: (inout ChapterState) -> Void
     ) {
         var next = self
-        change(&next.shown)
+        change(&next.chapterState)
         state.run.mode = .lesson(next)
     }
 
@@ -120,18 +122,19 @@ struct LessonMode: ModeBehavior, Hashable {
     private func apply(_ action: LessonAction, in state: inout DashboardState) -> ActionResult? {
         switch action {
         // `.chapter(nil)` is the action of the key that both opens and leaves a lesson.
-        case .chapter(nil): return leave(in: &state)
+        case .openChapter(nil): return leave(in: &state)
         // Opens another chapter of this lesson, by its index.
-        case .chapter(let index?):
-            return .perform(.openLesson(LessonStep(shown.step.lesson, index: index)))
+        case .openChapter(let index?):
+            return .perform(.openLesson(LessonStep(chapterState.step.lesson, index: index)))
         // These name their own lesson, and open it as they do in any mode: `.open` at a chapter,
         // and `.step` at the beginning of a step.
-        case .open, .step: return nil
+        case .openLesson, .openStep: return nil
         // Goes back to an earlier step. A chapter then opens at its answer, not at its beginning.
-        case .returnTo(let step): return .perform(.openLesson(step, atAnswer: true))
+        case .returnToStep(let step): return .perform(.openLesson(step, atAnswer: true))
         case .back: return goBack(in: &state)
         case .forward: return goForward(in: &state)
-        case .showContents(let selection): updateChapter(in: &state) { $0.contents = selection }
+        case .showContents(let selection):
+            updateChapter(in: &state) { $0.contentsSelection = selection }
         case .answer(let choice): updateChapter(in: &state) { $0.answer(choice) }
         case .toggleMore: updateChapter(in: &state) { $0.showsMore.toggle() }
         case .toggleHelp: updateChapter(in: &state) { $0.showsHelp.toggle() }
@@ -141,30 +144,31 @@ struct LessonMode: ModeBehavior, Hashable {
 
     /// Returns to the chapter's previous still frame, and rewinds the run to it.
     private func goBack(in state: inout DashboardState) -> ActionResult {
-        guard let earlier = shown.previousFrame else { return .done }
+        guard let earlier = chapterState.stateAtPreviousStop else { return .done }
 
-        state.run.mode = .lesson(LessonMode(shown: earlier))
+        state.run.mode = .lesson(LessonMode(chapterState: earlier))
         // End any pause by the user. The run still stays at the frame, because of `holdsClock`.
         state.run.clock.playback = .playing
 
         // Going from the question back to the text needs no rewind: both are at the same instant.
-        let needsRewind = state.run.cluster.now > earlier.stop
-        return needsRewind ? .perform(.seek(earlier.stop)) : .done
+        let needsRewind = state.run.cluster.now > earlier.nextStopTime
+        return needsRewind ? .perform(.seek(earlier.nextStopTime)) : .done
     }
 
     /// Goes to the next still frame or, from the answer or a puzzle, to the lesson's next step.
     private func goForward(in state: inout DashboardState) -> ActionResult {
         if isPuzzle { return openNextStep() }
 
-        switch shown.stage(at: state.run.cluster.now) {
+        switch chapterState.stage(at: state.run.cluster.now) {
         case .reading:
             updateChapter(in: &state) { $0.hasReadIntroduction = true }
             return .done
         case .watching, .answering:
-            // Fast-forward to `shown.stop`, the time of the question or the answer. A user who
+            // Fast-forward to `chapterState.nextStopTime`, the time of the question or the answer. A user who
             // hurries on has finished with the text, so the frame `reading` is skipped.
             updateChapter(in: &state) { $0.hasReadIntroduction = true }
-            return .perform(.advance(Waypoint(limit: shown.stop, resumesPlayback: true)))
+            return .perform(
+                .advance(Waypoint(limit: chapterState.nextStopTime, resumesPlayback: true)))
         case .asking:
             // The user skips the question.
             updateChapter(in: &state) { chapter in
@@ -178,7 +182,7 @@ struct LessonMode: ModeBehavior, Hashable {
 
     /// Asks the model to open the next chapter or puzzle; does nothing at the lesson's end.
     private func openNextStep() -> ActionResult {
-        guard let next = shown.step.next else { return .done }
+        guard let next = chapterState.step.next else { return .done }
         return .perform(.openLesson(next))
     }
 
@@ -186,28 +190,28 @@ struct LessonMode: ModeBehavior, Hashable {
 
     /// Keeps the chapter's cluster running in the playground, or races its clusters.
     private func leave(in state: inout DashboardState) -> ActionResult {
-        if shown.scenes.count > 1 { return leaveForRace(in: &state) }
+        if chapterState.scenes.count > 1 { return leaveForRace(in: &state) }
 
         state.run.mode = .playground(PlaygroundMode())
         // Forget a link of which the user has chosen only the first node.
         state.run.selection.linkStart = nil
-        let key = state.keys.label(for: .lesson(.chapter(nil)))
+        let key = state.keys.label(for: .lesson(.openChapter(nil)))
         return .notice("Try anything. \(key) opens the lesson again.")
     }
 
     /// Races the chapter's clusters, or starts only the first if their sizes differ.
     private func leaveForRace(in state: inout DashboardState) -> ActionResult {
-        let first = shown.scenes[0]
-        let haveSameSize = shown.scenes.allSatisfy {
+        let first = chapterState.scenes[0]
+        let haveSameSize = chapterState.scenes.allSatisfy {
             $0.scenario.nodeCount == first.scenario.nodeCount
         }
         guard haveSameSize else {
             // Reset the screen's state for the new run, which the effect starts.
-            state.run = state.run.next(first.scenario)
+            state.run = state.run.forNewRun(first.scenario)
             let notice = "A race needs clusters of one size, so this is '\(first.name)' alone."
             return .perform(.start([first]), notice: notice)
         }
-        return state.start(race: shown.scenes.map(\.scenario), names: clusterNames)
+        return state.start(race: chapterState.scenes.map(\.scenario), names: clusterNames)
     }
 
     /// Leaves a puzzle to *shrink* its run, that is, to search for a minimal run that fails in the
@@ -233,7 +237,8 @@ struct LessonMode: ModeBehavior, Hashable {
 
     /// Returns the settings that a puzzle lets the user change; none in any other chapter.
     func parameters(in state: DashboardState) -> [Parameter] {
-        (shown.puzzle?.changes ?? []).compactMap { Setting.named($0.name) }.map(Parameter.init)
+        (chapterState.puzzle?.changes ?? []).compactMap { Setting.named($0.name) }.map(
+            Parameter.init)
     }
 
     /// Returns true if this chapter is saved for undo when `effect` replaces it. It is not saved
@@ -244,11 +249,13 @@ struct LessonMode: ModeBehavior, Hashable {
 
     /// The clock stops at the text, the question and the answer, and behind the list of courses.
     func holdsClock(at now: Instant) -> Bool {
-        let isCourseListOpen = shown.contents != nil
-        return isCourseListOpen || shown.stage(at: now).isStill
+        let isCourseListOpen = chapterState.contentsSelection != nil
+        return isCourseListOpen || chapterState.stage(at: now).holdsClock
     }
 
-    func nextStop(in state: DashboardState) -> PlaybackStop? { PlaybackStop(instant: shown.stop) }
+    func nextStop(in state: DashboardState) -> PlaybackStop? {
+        PlaybackStop(instant: chapterState.nextStopTime)
+    }
 }
 
 extension ChapterState {

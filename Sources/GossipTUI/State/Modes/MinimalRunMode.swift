@@ -52,8 +52,8 @@ struct MinimalRunMode: ModeBehavior, Hashable {
 
     func footer(in state: DashboardState) -> FooterKeys {
         FooterKeys.usual(in: state)
-            .calling(.run(.back), "your run")
-            .calling(.run(.shrink), "from the start")
+            .relabeling(.run(.returnToPrevious), "your run")
+            .relabeling(.run(.shrink), "from the start")
     }
 
     /// Playback pauses so that each line can be read, unless the user has raised the speed.
@@ -90,6 +90,6 @@ extension Speed {
     /// Returns the slowest speed at which `span` of the cluster's time takes at most `limit`
     /// of wall time, or real time if no speed is fast enough.
     static func slowest(showing span: TimeSpan, within limit: TimeSpan) -> Speed {
-        all.first { $0.clusterTime(of: limit) >= span } ?? .real
+        all.first { $0.simulatedSpan(of: limit) >= span } ?? .realTime
     }
 }

@@ -34,7 +34,9 @@ enum Mode: Hashable {
     var traits: ModeTraits { behavior.traits }
 
     /// The chapter on the screen, for the code that runs lessons; nil in other modes.
-    var chapter: ChapterState? { if case .lesson(let lesson) = self { lesson.shown } else { nil } }
+    var chapter: ChapterState? {
+        if case .lesson(let lesson) = self { lesson.chapterState } else { nil }
+    }
 }
 
 /// The keys, refusals, footer and clock of a mode. The defaults are those of the main screen.
@@ -101,7 +103,7 @@ extension ModeBehavior {
     func action(for mouse: Mouse, in state: DashboardState) -> Action? {
         if let action = state.footerAction(at: mouse) { return action }
         let isHelpOpen = state.input.popup.helpBrowser != nil
-        return isHelpOpen ? nil : .point(mouse)
+        return isHelpOpen ? nil : .mouse(mouse)
     }
 
     func respond(to action: Action, in state: inout DashboardState) -> ActionResult? { nil }

@@ -39,7 +39,7 @@ struct ModeTraits {
     var isUserRun = true
     /// True if the run may get a verdict, such as passed or failed. It gets one only if a challenge
     /// applies to it, or if its nodes are the user's own programs.
-    var isJudged = true
+    var allowsVerdict = true
     /// True if a lesson's text explains the picture. Among the consequences:
     ///
     /// * The map follows a value even at a speed that is otherwise too high for that.

@@ -29,7 +29,7 @@ struct PlaygroundMode: ModeBehavior, Hashable {
         }
         if state.run.hasUplinkBesideMap {
             // Taking the mark off the selected node hides its pane.
-            state.run.selection.isMarked = false
+            state.run.selection.isNodeHighlighted = false
             return .done
         }
         let isWave = state.run.cluster.snapshot.scenario == .wave
@@ -37,7 +37,7 @@ struct PlaygroundMode: ModeBehavior, Hashable {
     }
 
     func footer(in state: DashboardState) -> FooterKeys {
-        FooterKeys.usual(in: state).calling(.run(.shrink), shrinkWord(in: state))
+        FooterKeys.usual(in: state).relabeling(.run(.shrink), shrinkWord(in: state))
     }
 
     /// Returns the moment, just before the next value starts, at which `AutomaticSpeed` turns to

@@ -9,7 +9,7 @@ import Engine
 ///     ──┤ heat ├─ rest ─┤ heat ├─ rest ─ … ─┤ last heat ├─ rest ─ pause ─┤ next lap
 ///
 /// The first heats of a lap play in slow motion, and later heats faster and faster. *Wall time* is
-/// the time that passes for the user; `speed.clusterTime(of:)` converts it to simulated time.
+/// the time that passes for the user; `speed.simulatedSpan(of:)` converts it to simulated time.
 ///
 /// The next value starts when the rest ends. The simulated length of a rest depends on who sets the
 /// speed:
@@ -45,13 +45,13 @@ extension RaceMode {
 
         // Choose the slowest speed at which a heat and its rest fit into that wall time.
         let simulatedTime = race.expectedTime + automaticRest
-        return Speed.all.first { $0.clusterTime(of: wallTime) >= simulatedTime } ?? Speed.all.last
+        return Speed.all.first { $0.simulatedSpan(of: wallTime) >= simulatedTime } ?? Speed.all.last
     }
 
     /// Returns true if the latest heat is over, and its winner has not won before. The rest after
     /// such a heat plays in slow motion, so that the user has time to read the result.
     private func isFirstWin(at now: Instant) -> Bool {
-        guard let heat = race.course.heats.last, heat.isOver,
+        guard let heat = race.course.heats.last, heat.isFinishedInAllClusters,
             let outcome = heat.outcome(at: now), outcome != .tie
         else { return false }
         return race.course.outcomes(at: now).count { $0 == outcome } == 1
@@ -72,18 +72,18 @@ extension RaceMode {
         let readingWallTime: TimeSpan = race.hasChart ? .seconds(8) : .seconds(4)
 
         let maxSimulatedTime: TimeSpan = race.hasChart ? .seconds(60) : .seconds(1)
-        return min(speed.clusterTime(of: readingWallTime), maxSimulatedTime)
+        return min(speed.simulatedSpan(of: readingWallTime), maxSimulatedTime)
     }
 
     // MARK: The next value
 
     func nextStop(in state: DashboardState) -> PlaybackStop? {
-        nextStart(in: state).map { PlaybackStop(instant: $0) }
+        nextValueTime(in: state).map { PlaybackStop(instant: $0) }
     }
 
     /// Returns the time at which the next value starts. It is nil while the screen shows the past,
     /// once the run is over, and while the latest value is about to start or still under way.
-    func nextStart(in state: DashboardState) -> Instant? {
+    func nextValueTime(in state: DashboardState) -> Instant? {
         let cluster = state.run.cluster
         guard cluster.timeline.isLive, !cluster.isOver, !awaitsValue(at: cluster.now) else {
             return nil
@@ -100,19 +100,19 @@ extension RaceMode {
     private func exactNextStart(in cluster: ClusterState, at speed: Speed) -> Instant? {
         guard let heat = race.course.heats.last else {
             // The first value starts after a second of wall or simulated time, whichever is less.
-            let firstDelay = min(speed.clusterTime(of: .seconds(1)), .seconds(1))
+            let firstDelay = min(speed.simulatedSpan(of: .seconds(1)), .seconds(1))
             return Instant.zero + firstDelay
         }
 
-        let latestArrival = heat.latest
+        let latestArrival = heat.latestArrivalTime
         let endOfRest = latestArrival + rest(at: speed)
-        if heat.isOver { return endOfRest }
+        if heat.isFinishedInAllClusters { return endOfRest }
 
         // Some nodes lack the value, so wait until it is no longer on its way in any cluster. If a
         // cluster cannot tell whether it is, allow some extra time for it to arrive.
         let valueStates = cluster.snapshots.map { $0.valueStates.state(of: heat.value) }
         guard !valueStates.contains(where: \.isUnderWay) else { return nil }
-        let timeout = valueStates.contains(.unknown) ? RaceCourse.timeout : .zero
+        let timeout = valueStates.contains(.unknown) ? RaceCourse.stoppedValueTimeout : .zero
         return endOfRest + timeout
     }
 
@@ -122,12 +122,14 @@ extension RaceMode {
     /// Returns true while the race waits for a requested value to begin. A request can be queued at
     /// its node behind a message of the protocol, and no second value may start meanwhile.
     ///
-    /// `race.latestStart` is the time of the latest request. A user's command in the pause after a
+    /// `race.latestValueRequestTime` is the time of the latest request. A user's command in the pause after a
     /// lap counts as a request too, because it may be a broadcast. If it is not, no value begins,
     /// and the wait ends after `acceptanceTimeout`.
     private func awaitsValue(at now: Instant) -> Bool {
         // After a rewind, the latest request may lie in the future.
-        guard let requestTime = race.latestStart, requestTime <= now else { return false }
+        guard let requestTime = race.latestValueRequestTime, requestTime <= now else {
+            return false
+        }
 
         // Time must pass after a request, so that the race starts no second value at that instant.
         let isJustRequested = requestTime == now
@@ -149,7 +151,7 @@ extension RaceMode {
         next.race.lapPauseTime = nil
         // The command may be a broadcast, and the race must not start a second value beside it. So
         // begin the wait of `awaitsValue`. If no value comes, it ends after `acceptanceTimeout`.
-        next.race.latestStart = state.run.cluster.now
+        next.race.latestValueRequestTime = state.run.cluster.now
         state.run.mode = .race(next)
         state.run.clock.playback = .playing
     }

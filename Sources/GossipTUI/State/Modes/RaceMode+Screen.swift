@@ -18,7 +18,7 @@ extension RaceMode {
     func focus(in run: RunState) -> ValueID? { race.course.heats.last?.value }
 
     /// Returns true while the load test is on the screen and still running.
-    func isMeasuring(in run: RunState) -> Bool {
+    func showsRunningLoadTest(in run: RunState) -> Bool {
         // A mistake in the user's protocol file ends the run.
         let hasProtocolFileFailed = run.cluster.fileStatus.failure != nil
         guard run.views.current == .statistics, !hasProtocolFileFailed else { return false }
@@ -42,7 +42,7 @@ extension RaceMode {
 
         // A key without a word is left out.
         for action in omittedActions(in: state, isNarrow: isNarrow) {
-            footer = footer.calling(action, nil)
+            footer = footer.relabeling(action, nil)
         }
         return footer
     }
@@ -50,10 +50,10 @@ extension RaceMode {
     /// Returns the actions that the footer may offer, most important first. The list ends with all
     /// actions of the main screen, so some occur twice.
     private func actionsByImportance(in state: DashboardState) -> [Action] {
-        var actions = FooterKeys.first  // Every footer begins with these, such as quit and help.
+        var actions = FooterKeys.leadingActions  // Every footer begins with these, such as quit and help.
         actions += [.time(.togglePause), .run(.toggleRace), .view(.toggleSpread)]
         if showsChart(in: state) { actions.append(Self.switchAxis) }
-        actions += [.view(.toggleStatistics), .cluster(.toggleCut)]
+        actions += [.view(.toggleStatistics), .cluster(.togglePartition)]
         actions += FooterKeys.experiments  // The next topology, a broadcast, and so on.
         actions += state.keys.mainScreen.map(\.action)
         return actions
@@ -67,7 +67,7 @@ extension RaceMode {
             .view(.toggleStatistics): views.current == .statistics ? "the race" : "statistics",
             .view(.toggleSpread): views.showsSpread ? "map" : "spread",
             .run(.toggleRace): isNarrow ? "end" : "end the race",
-            Self.switchAxis: showsChart(in: state) ? race.measure.other.word : "axis",
+            Self.switchAxis: showsChart(in: state) ? race.curveMeasure.other.word : "axis",
         ]
     }
 
@@ -75,7 +75,7 @@ extension RaceMode {
     private func omittedActions(in state: DashboardState, isNarrow: Bool) -> [Action] {
         var omitted: [Action] = [
             .time(.step(nil)), .time(.stepBack(nil)), .time(.skip(.seconds(-1))), .menu(.open),
-            .lesson(.chapter(nil)), .run(.wave), .run(.again), .run(.newSeed),
+            .lesson(.openChapter(nil)), .run(.wave), .run(.again), .run(.newSeed),
         ]
         let hasAxis = showsChart(in: state) || state.run.views.current == .statistics
         if !hasAxis { omitted.append(Self.switchAxis) }
@@ -103,7 +103,7 @@ extension RaceMode {
             shared[index].text = text
         }
 
-        let title = ["race", "the same value in \(race.everyone)"].map {
+        let title = ["race", "the same value in \(race.bothOrAll)"].map {
             ScenarioPhrase(.other, $0)
         }
         return title + shared
@@ -115,7 +115,8 @@ extension RaceMode {
     private func roundsPhrase(in cluster: ClusterState) -> String? {
         let spreadsByAntiEntropyAlone = cluster.snapshot.scenario.broadcastProtocol.rule
             .sendsNothing
-        guard spreadsByAntiEntropyAlone, let roundLength = cluster.snapshots.commonRound else {
+        guard spreadsByAntiEntropyAlone, let roundLength = cluster.snapshots.commonRoundLength
+        else {
             return nil
         }
         return "\(roundLength.spaced) rounds"

@@ -24,13 +24,13 @@ struct RaceMode: ModeBehavior, Hashable {
         // The header shows the number of the latest value, from 0, in place of the time.
         let valueNumber = race.course.heats.last?.value.index ?? 0
         return ModeTraits(
-            demonstratesCommands: false, isJudged: false, headerClock: "value \(valueNumber)")
+            demonstratesCommands: false, allowsVerdict: false, headerClock: "value \(valueNumber)")
     }
 
     var clusterNames: [String] { race.names }
 
     /// True before the first value, and once the latest value has reached all live nodes.
-    private var isBetweenHeats: Bool { race.course.heats.last?.isOver ?? true }
+    private var isBetweenHeats: Bool { race.course.heats.last?.isFinishedInAllClusters ?? true }
 
     // MARK: Actions
 
@@ -48,10 +48,10 @@ struct RaceMode: ModeBehavior, Hashable {
             return switchChartMeasure(in: &state)
         // Two keys start the next value early: the key for a broadcast, unless the user has marked
         // a node as its origin, and the step key. Nil means that no node or unit is named.
-        case .cluster(.broadcast(at: nil)) where !state.run.selection.isMarked:
+        case .cluster(.broadcast(at: nil)) where !state.run.selection.isNodeHighlighted:
             return startNextValue(in: &state)
         case .time(.step(nil)) where isBetweenHeats: return startNextValue(in: &state)
-        case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
+        case .quit, .close, .mouse, .help, .menu, .input, .display, .view, .selection, .message,
             .time, .cluster, .run, .lesson, .puzzle, .pareto, .output:
             return nil
         }
@@ -100,7 +100,7 @@ struct RaceMode: ModeBehavior, Hashable {
     /// the key that elsewhere switches the latency axis.
     private func switchChartMeasure(in state: inout DashboardState) -> ActionResult {
         var next = self
-        next.race.measure = race.measure.other
+        next.race.curveMeasure = race.curveMeasure.other
         state.run.mode = .race(next)
         return .done
     }
@@ -118,7 +118,7 @@ struct RaceMode: ModeBehavior, Hashable {
     private func start(_ scenarios: [Scenario], _ names: [String], in state: inout DashboardState)
         -> ActionResult
     {
-        let loadTestWorkload = race.scenarios.first?.workload ?? Workload()
+        let loadTestWorkload = race.loadTestScenarios.first?.workload ?? Workload()
         return state.start(race: scenarios, names: names, workload: loadTestWorkload)
     }
 
@@ -138,14 +138,14 @@ extension Scenario {
     /// When the race ends, its first cluster is not restarted, but continues with this scenario.
     /// `Clusters.endRace` then switches the clients on by raising the rate. The other settings here
     /// prepare for that time: the clients will send a value, wait until it has spread, and pause
-    /// before the next. `workload.rest` is the length of that pause.
+    /// before the next. `workload.pauseAfterSpread` is the length of that pause.
     var forRace: Scenario {
         let practicallyEndless = TimeSpan.seconds(86_400)
 
         var scenario = self
         scenario.workload.rate = 0
-        scenario.workload.rest = Scenario.playground.workload.rest
-        scenario.workload.valueInterval = nil  // An interval would override `rest`.
+        scenario.workload.pauseAfterSpread = Scenario.playground.workload.pauseAfterSpread
+        scenario.workload.valueInterval = nil  // An interval would override `pauseAfterSpread`.
         scenario.workload.timeLimit = practicallyEndless
         return scenario
     }

@@ -31,7 +31,7 @@ struct ClusterState: Hashable {
 
     /// Returns the state for a new run. The old snapshot stands in for the new cluster and its
     /// `rivals`, until the model has started them.
-    func next(rivals: [Scenario]) -> ClusterState {
+    func forNewRun(rivals: [Scenario]) -> ClusterState {
         let placeholders: [ClusterSnapshot] = rivals.map { scenario in
             var placeholder = snapshot
             placeholder.scenario = scenario
@@ -57,7 +57,7 @@ struct ClusterState: Hashable {
     }
 
     /// True if the screen shows an earlier moment than the latest one.
-    var isPast: Bool { !timeline.isLive }
+    var isRewound: Bool { !timeline.isLive }
 
     /// The number of values at which the run stops: 1.9 million with 25 nodes.
     ///
@@ -68,10 +68,10 @@ struct ClusterState: Hashable {
     }
 
     /// True if the run has as many values as memory allows.
-    var isFull: Bool { snapshot.valueCount >= maxValues }
+    var hasReachedValueLimit: Bool { snapshot.valueCount >= maxValues }
 
     /// True if the run cannot continue.
-    var isOver: Bool { phase == .finished || isFull || fileStatus.failure != nil }
+    var isOver: Bool { phase == .finished || hasReachedValueLimit || fileStatus.failure != nil }
 
     /// A stand-in for the value of the `demonstration`, from the request until its origin accepts
     /// it or the request times out; nil at other times.
@@ -99,10 +99,10 @@ struct ClusterState: Hashable {
     /// True if clients read values back. The reads yield *stable latencies*, the times until a
     /// value appears in all later reads. Simulated clients count only if they are *concurrent*:
     /// they send requests at a rate, without waiting for earlier values to spread.
-    var hasReads: Bool { !isSimulated || snapshot.scenario.workload.isConcurrent }
+    var hasReads: Bool { !isSimulated || snapshot.scenario.workload.sendsAtRandomTimes }
 
     /// True if simulated nodes keep member lists and detect failures.
-    var hasMembership: Bool { isSimulated && snapshot.scenario.keepsMemberLists }
+    var hasMembership: Bool { isSimulated && snapshot.scenario.usesMemberlist }
 
     /// True if the messages of simulated nodes queue in *uplinks*, because of a bandwidth limit.
     var hasUplinks: Bool { isSimulated && snapshot.scenario.network.hasBandwidthLimit }
@@ -127,7 +127,7 @@ struct ClusterState: Hashable {
 
         // Three kinds of run count per delivery: those whose senders take time for each value,
         // whose values are far enough apart to watch, or whose protocol repairs recent values.
-        return showsHopTimes || scenario.workload.hasSeparateValues
+        return showsHopTimes || scenario.workload.hasSlowFixedInterval
             || scenario.broadcastProtocol.partialRepair?.scope == .recentValues
     }
 

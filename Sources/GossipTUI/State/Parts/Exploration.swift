@@ -4,7 +4,7 @@ import Formats
 /// The user's choices that last through one *experiment*, a series of related runs.
 ///
 /// A new run is either a *variation*, which continues the experiment, or begins a new experiment. A
-/// variation, such as a new seed or a race, keeps these choices. A new experiment calls `next()`.
+/// variation, such as a new seed or a race, keeps these choices. A new experiment calls `forNewExperiment()`.
 ///
 /// This is a part of `RunState`. The dashboard changes two settings by itself, until the user makes
 /// a choice about them:
@@ -34,7 +34,7 @@ struct Exploration: Hashable {
     /// Returns the exploration with which the next experiment begins. The tried topologies are
     /// forgotten, and anti-entropy is not deferred. The choices about the pace and about empty
     /// batches stay, because the new run may inherit those settings.
-    func next() -> Exploration {
+    func forNewExperiment() -> Exploration {
         Exploration(sendsEmptyBatches: sendsEmptyBatches, hasChosenPace: hasChosenPace)
     }
 
@@ -44,7 +44,7 @@ struct Exploration: Hashable {
 
         let scenario = context.cluster.snapshot.scenario
         let canChangeProtocol = context.refusal(of: .clusterSettings) == nil
-        return canChangeProtocol && !scenario.broadcastProtocol.repairsLosses
+        return canChangeProtocol && !scenario.broadcastProtocol.hasFullLossRepair
             && scenario.acceptsDeferredAntiEntropy
     }
 
@@ -53,7 +53,7 @@ struct Exploration: Hashable {
     /// scenario with anti-entropy on. It is nil for other commands, and if nothing is deferred.
     ///
     /// Call this before `noteCommand`, which ends the deferral.
-    func antiEntropy(tunedBy words: [String], in context: ActionContext) -> DeferredAntiEntropy? {
+    func antiEntropy(tunedBy words: [String], in context: ActionContext) -> AntiEntropyActivation? {
         guard Setting.isChoiceOfAntiEntropy(words) else { return nil }
 
         // Switch anti-entropy on only for a command that sets its details, such as its interval.
@@ -61,7 +61,7 @@ struct Exploration: Hashable {
         // whether anti-entropy is on, and `race` sets up a rival cluster.
         let setsOnlyDetails = !words.contains(where: ["gossip-mode", "preset", "race"].contains)
         guard setsOnlyDetails, awaitsAntiEntropy(in: context) else { return nil }
-        return DeferredAntiEntropy(for: context.cluster.snapshot.scenario, isNeeded: true)
+        return AntiEntropyActivation(for: context.cluster.snapshot.scenario, isNeeded: true)
     }
 
     /// Records the choices that the `words` of an accepted command make about anti-entropy and the
@@ -77,9 +77,9 @@ struct Exploration: Hashable {
 
 /// The anti-entropy that was deferred and is now due: the scenario with it switched on, and the
 /// words that announce this to the user.
-struct DeferredAntiEntropy {
+struct AntiEntropyActivation {
     /// The short announcement, for a notice that has no room or no need for the longer `clause`.
-    static let fact = "anti-entropy is now on"
+    static let shortClause = "anti-entropy is now on"
 
     /// The scenario with anti-entropy.
     @Indirect private(set) var scenario: Scenario
@@ -91,7 +91,7 @@ struct DeferredAntiEntropy {
     init?(for base: Scenario, isNeeded: Bool = false) {
         // Some settings call for it too, such as a loss of messages.
         guard isNeeded || base.needsAntiEntropy else { return nil }
-        guard base.acceptsDeferredAntiEntropy, !base.broadcastProtocol.repairsLosses else {
+        guard base.acceptsDeferredAntiEntropy, !base.broadcastProtocol.hasFullLossRepair else {
             return nil
         }
         scenario = base.withAntiEntropy
@@ -101,7 +101,7 @@ struct DeferredAntiEntropy {
     var clause: String {
         let isOnlyWayToSpread = scenario.broadcastProtocol.rule.sendsNothing
         let reason = isOnlyWayToSpread ? "spread values" : "repair losses"
-        return "\(Self.fact), to \(reason)"
+        return "\(Self.shortClause), to \(reason)"
     }
 }
 

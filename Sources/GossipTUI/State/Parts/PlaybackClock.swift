@@ -7,7 +7,7 @@ import Engine
 /// methods return as effects. *Real nodes* are the user's own programs, which may run in place of a
 /// simulated cluster.
 ///
-/// Effects that simulate further go through `context.whileRunning`, which refuses them with a
+/// Effects that simulate further go through `context.performUnlessOver`, which refuses them with a
 /// notice once the run is over.
 struct PlaybackClock: Hashable {
     enum Playback: Hashable {
@@ -35,7 +35,7 @@ struct PlaybackClock: Hashable {
     var stopsAtMistake = false
 
     /// Returns the clock for a new run, which plays at the same speed.
-    func next(for realNodes: RealNodes?) -> PlaybackClock {
+    func forNewRun(for realNodes: RealNodes?) -> PlaybackClock {
         var next = PlaybackClock(
             speed: speed, pictureSpeed: pictureSpeed, actualSpeed: actualSpeed,
             stopsAtMistake: stopsAtMistake)
@@ -89,7 +89,7 @@ struct PlaybackClock: Hashable {
             return seek(to: jumpTarget + span, in: context)
         }
         playback = .paused
-        return context.whileRunning(.step(unit))
+        return context.performUnlessOver(.step(unit))
     }
 
     /// Shows `instant`, which may still lie in the future, and pauses there.
@@ -97,7 +97,7 @@ struct PlaybackClock: Hashable {
         playback = .paused
         let isAlreadySimulated = instant <= context.cluster.timeline.end
         if isAlreadySimulated { return .perform(.seek(max(.zero, instant))) }
-        return context.whileRunning(.advance(Waypoint(limit: instant)))
+        return context.performUnlessOver(.advance(Waypoint(limit: instant)))
     }
 
     /// The instant at which an unfinished jump will pause; nil if there is no such jump.
@@ -127,7 +127,7 @@ struct PlaybackClock: Hashable {
         if let nextEnd { return seek(to: nextEnd, in: context) }
 
         playback = .paused
-        return context.whileRunning(.step(.upload(node)))
+        return context.performUnlessOver(.step(.upload(node)))
     }
 
     /// Steps back to the nearest start of a copy or, from an idle uplink, to the start of its
@@ -156,7 +156,7 @@ struct PlaybackClock: Hashable {
         // A recording can be replayed at any speed, and the clock of *paced* nodes follows `speed`.
         let canSlowDown = realNodes.isRecording || realNodes.isPaced
         let isSlowerThanRealTime = !speed.isAtLeastRealTime
-        if !canSlowDown && isSlowerThanRealTime { speed = .real }
+        if !canSlowDown && isSlowerThanRealTime { speed = .realTime }
     }
 
     private mutating func toggleStopAtMistake(of realNodes: RealNodes?) -> ActionResult {

@@ -17,7 +17,7 @@ struct Preferences: Hashable {
     /// True if the dashboard may choose the speed, because the user has not.
     var hasAutomaticSpeed = false
     /// The cluster to which `:reset` returns.
-    var opening = OpeningCluster()
+    var openingCluster = OpeningCluster()
     var latencyScale = LatencyScale.linear
     /// The kind of latency that the user has chosen for the histogram; nil if there is no choice.
     /// `measure(of:in:)` returns the kind that is really shown.
@@ -87,7 +87,7 @@ struct Preferences: Hashable {
     func measure(of cluster: ClusterState, in mode: Mode) -> LatencyMeasure {
         // The summary of a partition is about the deliveries to single nodes, so those are then the
         // default, whichever measure the scenario would otherwise get.
-        let isAboutPartition = cluster.comparison?.change.isAboutPartition ?? false
+        let isAboutPartition = cluster.comparison?.change.isCutOrHealing ?? false
         let measureOfQuestion = mode.traits.latencyMeasure
         let wanted =
             measureOfQuestion ?? latencyMeasure

@@ -19,13 +19,15 @@ struct RunState: Hashable {
     ///   - rivals: The other scenarios of a race, which run side by side with `scenario`.
     ///   - isVariation: True if the user is still varying the same cluster. The `exploration` is
     ///     then kept whole.
-    func next(_ scenario: Scenario, rivals: [Scenario] = [], isVariation: Bool = false) -> RunState
+    func forNewRun(_ scenario: Scenario, rivals: [Scenario] = [], isVariation: Bool = false)
+        -> RunState
     {
         RunState(
-            cluster: cluster.next(rivals: rivals), clock: clock.next(for: cluster.realNodes),
-            selection: selection.next(nodeCount: scenario.nodeCount),
-            views: views.next(nodeCount: scenario.nodeCount),
-            exploration: isVariation ? exploration : exploration.next())
+            cluster: cluster.forNewRun(rivals: rivals),
+            clock: clock.forNewRun(for: cluster.realNodes),
+            selection: selection.forNewRun(nodeCount: scenario.nodeCount),
+            views: views.forNewRun(nodeCount: scenario.nodeCount),
+            exploration: isVariation ? exploration : exploration.forNewExperiment())
     }
 
     // MARK: Facts that need several parts
@@ -37,7 +39,7 @@ struct RunState: Hashable {
 
     /// True if time passes by itself: playback is on, the run is not over, and the mode does not
     /// hold the clock, as a lesson does at a question.
-    var isMoving: Bool {
+    var isClockRunning: Bool {
         clock.playback != .paused && !cluster.isOver && !mode.behavior.holdsClock(at: cluster.now)
     }
 
@@ -60,9 +62,9 @@ struct RunState: Hashable {
     /// It is 0 while the screen shows the past or time stands still. It is nil while playback heads
     /// for the end of a step or a jump; the caller then sets no speed.
     var speedOfNodes: Int? {
-        if cluster.isPast { return 0 }
+        if cluster.isRewound { return 0 }
         if case .runningTo = clock.playback { return nil }
-        return isMoving ? clock.speed.thousandths : 0
+        return isClockRunning ? clock.speed.thousandths : 0
     }
 
     /// True if the pane of the selected node's *uplink*, its queue of outgoing messages, stands
@@ -74,7 +76,8 @@ struct RunState: Hashable {
         // The pane also appears by itself once the user has selected a node that has an uplink,
         // but it gives way to the spread view and to a comparison of topologies.
         let comparesTopologies = cluster.comparison?.change.topologies != nil
-        return cluster.hasUplinks && selection.isMarked && !views.showsSpread && !comparesTopologies
+        return cluster.hasUplinks && selection.isNodeHighlighted && !views.showsSpread
+            && !comparesTopologies
     }
 
     // MARK: The sequence diagram of messages
@@ -116,8 +119,8 @@ struct RunState: Hashable {
     /// While the run plays, the diagram scrolls with the newest messages. It stays in place if the
     /// selected message is delayed, so that the user sees the effect of the delay.
     var firstMessageRow: Int? {
-        let isSelectedMessageDelayed = (selectedMessage?.delay ?? .zero) > .zero
-        let showsNewest = isMoving && !isSelectedMessageDelayed
+        let isSelectedMessageDelayed = (selectedMessage?.commandedDelay ?? .zero) > .zero
+        let showsNewest = isClockRunning && !isSelectedMessageDelayed
         return showsNewest ? nil : views.messages.firstRow
     }
 }

@@ -71,18 +71,20 @@ extension Selection {
     }
 
     /// Moves the focus on to a newer value once the present one has been shown for long enough.
-    /// `Focus` has the rule for that, and gets the facts about the present value from here.
+    /// `FocusRule` has the rule for that, and gets the facts about the present value from here.
     private mutating func moveOnIfDue(in cluster: ClusterState, at speed: Speed) {
         // The cluster's demonstration and arrivals count only if they are about the value in focus.
         let demonstration = cluster.demonstration?.value == focus ? cluster.demonstration : nil
-        let history = cluster.details.arrivals?.value == focus ? cluster.details.arrivals : nil
+        let history =
+            cluster.details.shownValueArrivals?.value == focus
+            ? cluster.details.shownValueArrivals : nil
 
         let readingTime = demonstration?.readingTime ?? Self.usualReadingTime
-        let stayWhenComplete = speed.clusterTime(of: readingTime)
-        let rule = Focus(
+        let stayWhenComplete = speed.simulatedSpan(of: readingTime)
+        let rule = FocusRule(
             snapshot: cluster.snapshot, lastArrival: history?.arrivals.last?.at,
             rest: stayWhenComplete, demonstrationStart: demonstration?.start)
-        let sameOrNewerValue = rule.following(focus)
+        let sameOrNewerValue = rule.valueToShow(focus)
         focus = sameOrNewerValue
     }
 }

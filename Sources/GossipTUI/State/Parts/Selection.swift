@@ -12,7 +12,7 @@ import Engine
 ///     switched following on      moves on with the focus    false
 ///     picked a certain value     stays that value           true
 ///
-/// On each update, `DashboardState` calls `moveFocus` (in `Selection+Focus.swift`), and then copies
+/// On each update, `DashboardState` calls `moveFocus` (in `Selection+FocusRule.swift`), and then copies
 /// the focus to an unpinned `followedValue`.
 struct Selection: Hashable {
     /// A drag with the mouse. All members are nil while the button is up.
@@ -31,7 +31,7 @@ struct Selection: Hashable {
     var node: NodeID
     /// True if pictures highlight `node`. They do so once the user has selected a node or acted on
     /// it.
-    var isMarked = false
+    var isNodeHighlighted = false
     /// The value that the dashboard has chosen for the map; nil for none.
     var focus: ValueID?
     /// The value whose path the user has asked for; nil for none.
@@ -44,8 +44,9 @@ struct Selection: Hashable {
 
     /// Returns the selection for a new run of `nodeCount` nodes. It keeps only the node and its
     /// mark.
-    func next(nodeCount: Int) -> Selection {
-        Selection(node: NodeID(min(node.index, nodeCount - 1)), isMarked: isMarked)
+    func forNewRun(nodeCount: Int) -> Selection {
+        Selection(
+            node: NodeID(min(node.index, nodeCount - 1)), isNodeHighlighted: isNodeHighlighted)
     }
 
     /// Applies `action`, and makes `views` show the new selection. `neighbor` returns the node that
@@ -64,7 +65,7 @@ struct Selection: Hashable {
         case .node(let node):
             select(node, &views)
             return .notice("\(snapshot.names[node]) is selected")
-        case .toggleValue:
+        case .toggleFollowing:
             if followedValue != nil {
                 followedValue = nil
                 return .notice("no longer following a value")
@@ -86,16 +87,16 @@ struct Selection: Hashable {
     // MARK: Nodes
 
     /// The node that pictures highlight; nil for none.
-    var markedNode: NodeID? { isMarked ? node : nil }
+    var highlightedNode: NodeID? { isNodeHighlighted ? node : nil }
 
-    mutating func mark(_ node: NodeID) {
+    mutating func highlight(_ node: NodeID) {
         self.node = node
-        isMarked = true
+        isNodeHighlighted = true
     }
 
     /// Marks `node`, and makes the spread view, which draws a value's broadcast tree, follow it.
     private mutating func select(_ node: NodeID, _ views: inout ViewState) {
-        mark(node)
+        highlight(node)
         views.spread.followsSelection = true
     }
 
@@ -126,7 +127,7 @@ struct Selection: Hashable {
         isPinned = pinned
         if views.current == .statistics { views.mainPane = .value }
 
-        let key = context.keys.label(for: .selection(.toggleValue))
+        let key = context.keys.label(for: .selection(.toggleFollowing))
         return isPinned
             ? .notice("following value \(wanted); \(key) stops following")
             : .notice("following the value in the picture; \(key) stops")

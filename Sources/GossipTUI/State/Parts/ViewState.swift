@@ -28,7 +28,7 @@ struct ViewState: Hashable {
 
     /// Returns the views for a new run of `nodeCount` nodes. The same view stays open, but scroll
     /// positions and selected messages are dropped, because they refer to the old run.
-    func next(nodeCount: Int) -> ViewState {
+    func forNewRun(nodeCount: Int) -> ViewState {
         var next = ViewState(mainPane: mainPane, isZoomed: isZoomed, menuRow: menuRow)
         next.spread.isShown = spread.isShown
         next.log.filter = log.filter

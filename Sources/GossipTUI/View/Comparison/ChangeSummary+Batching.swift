@@ -10,16 +10,16 @@ import Text
 /// The two *sides* are the old interval and the new one. The bars come from a *control run*, a
 /// second simulation that repeats the same values with the old interval.
 ///
-/// A workload's `rest` is a pause between values: its clients send one value, wait until it has
+/// A workload's `pauseAfterSpread` is a pause between values: its clients send one value, wait until it has
 /// spread, and pause. That leaves nothing to batch. So while batching is on, these clients send a
 /// *burst* of several values in place of the one.
 extension ChangeSummary {
-    /// Fills in the summary, with the sentences of `BatchingTrade`.
+    /// Fills in the summary, with the sentences of `BatchingTradeoff`.
     mutating func compareBatches(
         in comparison: Comparison, by measure: LatencyMeasure, with commands: ClusterCommands
     ) {
         let snapshot = commands.snapshot
-        let trade = BatchingTrade(comparison, measure: measure, snapshot: snapshot)
+        let trade = BatchingTradeoff(comparison, measure: measure, snapshot: snapshot)
         let costBars = addCostBars(of: comparison, trade, in: snapshot.scenario)
         let outcome = Self.outcome(of: trade, by: costBars)
 
@@ -31,34 +31,37 @@ extension ChangeSummary {
         // The first sentence states the gain as a general rule: "Values that wait together share a
         // message". That needs no measurement, so it is dropped only if the bars contradict it.
         let statesGain = outcome != .noSaving
-        reason = statesGain ? trade.gain : trade.lackOfGain
+        reasonWordings = statesGain ? trade.messageEffectWordings : trade.noSavingWordings
 
         // The second sentence states the price. If it follows the gain, it can begin with "In
         // return". But if the user must act before anything can be measured, it names that `step`
         // instead: "Broadcast a value with … to compare." The `purposeWordings` are its endings.
         let purposeWordings = ["see the effect of batches", "compare"]
-        let step = comparison.requiredStep(to: purposeWordings, with: commands)
-        consequence = step.isEmpty ? trade.price(followsGain: statesGain) : step
+        let step = comparison.nextStepAdvice(to: purposeWordings, with: commands)
+        consequenceWordings =
+            step.isEmpty ? trade.latencyEffectWordings(followsGain: statesGain) : step
     }
 
     /// Adds the bars for the messages of both sides, with their heading and the main figure, and
     /// returns them. Returns nil, and adds nothing, if there is nothing to compare.
     private mutating func addCostBars(
-        of comparison: Comparison, _ trade: BatchingTrade, in scenario: Scenario
+        of comparison: Comparison, _ trade: BatchingTradeoff, in scenario: Scenario
     ) -> Pair<Bar>? {
         // `comparison.sides` has the latencies; nil until they can be compared. The messages are
         // counted separately, so `control.costs` may still be nil. The bars then say "pending".
         guard comparison.sides != nil, let control = comparison.controlResult else { return nil }
-        // If the user has switched batching off, clients with a `rest` send single values again.
+        // If the user has switched batching off, clients with a `pauseAfterSpread` send single values again.
         // Those cannot show what batches save, so there are no bars.
         guard !trade.haveBurstsEnded else { return nil }
 
-        let names = comparison.change.difference.names.map(\.short)
+        let names = comparison.change.difference.sideLabels.map(\.short)
         let pair = Self.costBars(control.costs, named: names, in: scenario)
         bars = pair.both
         headings = Self.costHeadings(in: scenario)
         let areCostsKnown = control.costs != nil
-        if areCostsKnown { result = (pair.changed.number, "messages, not \(pair.baseline.number)") }
+        if areCostsKnown {
+            mainFigure = (pair.changed.number, "messages, not \(pair.baseline.number)")
+        }
         return pair
     }
 
@@ -71,11 +74,12 @@ extension ChangeSummary {
 
     /// Returns what the `bars` say about the batches. They say nothing if both are empty, as for a
     /// single node, or if another setting may have caused their difference.
-    private static func outcome(of trade: BatchingTrade, by bars: Pair<Bar>?) -> BatchingOutcome {
+    private static func outcome(of trade: BatchingTradeoff, by bars: Pair<Bar>?) -> BatchingOutcome
+    {
         guard let bars else { return .unknown }
         let hasMessages = bars.both.contains { $0.length > 0 }
         guard hasMessages, !trade.hasOtherChanges else { return .unknown }
-        return showsSaving(bars, on: trade.longerSide) ? .saving : .noSaving
+        return showsSaving(bars, on: trade.sideWithLongerInterval) ? .saving : .noSaving
     }
 
     /// Returns true if the bar of `side` is the shorter one, and by enough that the numbers beside
@@ -109,8 +113,8 @@ extension ChangeSummary {
     /// Returns the heading of the `costBars`, in several lengths. It names the load if that has
     /// bursts, or more than one value a second.
     ///
-    /// A workload with a `rest` is taken to send bursts, which it does only while batching is on.
-    /// `addCostBars` ensures that: with a `rest` and batching off, `haveBurstsEnded` is true, and
+    /// A workload with a `pauseAfterSpread` is taken to send bursts, which it does only while batching is on.
+    /// `addCostBars` ensures that: with a `pauseAfterSpread` and batching off, `haveBurstsEnded` is true, and
     /// it returns before this call.
     private static func costHeadings(in scenario: Scenario) -> [String] {
         if ChallengeLimits.areMeant(for: scenario) {
@@ -121,7 +125,7 @@ extension ChangeSummary {
         let plain = "messages per value"
 
         let areClientsSending = workload.rate > 0
-        if areClientsSending && workload.rest != nil {
+        if areClientsSending && workload.pauseAfterSpread != nil {
             return ["\(Workload.burstSize) values at a time", "\(Workload.burstSize) at once"]
                 .map { "\(plain), \($0)" }
         }

@@ -20,30 +20,30 @@ extension ChangeSummary {
         let healedAt = comparison.change.id.start
         let story = Self.crossingStory(of: healing, in: snapshot)
 
-        if !healing.pending.incomplete.isEmpty {
+        if !healing.unrepairedValues.incomplete.isEmpty {
             // Some values from before the healing have not reached every node.
             titles = ["healed \((snapshot.now - healedAt).inSeconds.withOneDecimal) s ago"]
-            reason = Self.fate(of: healing.pending)
+            reasonWordings = Self.fate(of: healing.unrepairedValues)
             if snapshot.needsGossip {
-                consequence = Self.gossipAdvice(in: context)
+                consequenceWordings = Self.gossipAdvice(in: context)
             } else if let rejoinAdvice = snapshot.repairAdvice {
-                consequence = [rejoinAdvice]
+                consequenceWordings = [rejoinAdvice]
             } else {
-                consequence = story
+                consequenceWordings = story
             }
         } else if let end = healing.latestCompletion {
             // All values from before the healing have reached every node by now.
             let time = end - healedAt
-            let agreed = "agreed \(time.readingText) later"
+            let agreed = "agreed \(time.textWithUnit) later"
             titles = [
                 "healed: all \(snapshot.liveCount.grouped) \(agreed)", "healed: \(agreed)", agreed,
             ]
-            result = (time.reading.number, "\(time.reading.unit) to agree")
-            reason = story
-            consequence = Self.gossipRemark(on: healing.crossing, in: snapshot)
+            mainFigure = (time.numberAndUnit.number, "\(time.numberAndUnit.unit) to agree")
+            reasonWordings = story
+            consequenceWordings = Self.gossipRemark(on: healing.arrivalAcrossCut, in: snapshot)
         } else {
             titles = ["healed"]
-            reason = ["No node had missed a value."]
+            reasonWordings = ["No node had missed a value."]
         }
 
         let wasAnyValueMissing = healing.value != nil
@@ -53,7 +53,7 @@ extension ChangeSummary {
     /// Returns the sentence on the values that some node still lacks. Values that have stopped
     /// spreading are reported in preference to those that may still arrive.
     private static func fate(of pending: ValueStates) -> [String] {
-        if let lost = pending.groups.first(where: \.state.hasStopped) {
+        if let lost = pending.countsByState.first(where: \.state.hasStopped) {
             let pronoun = lost.count == 1 ? "it" : "them"
             return ["\(lost.text), so some nodes never got \(pronoun).", "\(lost.text)."]
         }
@@ -87,7 +87,7 @@ extension ChangeSummary {
     /// if there is none. `shownTime` removes the jitter where it can, so that 603 ms show as 600.
     private static func barBeforeCut(_ values: ComparedValues, at snapshot: ClusterSnapshot) -> Bar?
     {
-        guard let longest = values.timely(.lastNode).maximum else { return nil }
+        guard let longest = values.timelyLatencies(.lastNode).maximum else { return nil }
         return bar("before cut", snapshot.shownTime(longest, .lastNode, of: values), style: .faint)
     }
 
@@ -106,7 +106,7 @@ extension ChangeSummary {
         // A pending value will take longer than it has waited so far, so the bar grows with its
         // age, and the number is a lower bound.
         let age = max(longest, snapshot.now - oldestPendingStart)
-        let isLost = healing.pending.incomplete.contains(where: \.state.hasStopped)
+        let isLost = healing.unrepairedValues.incomplete.contains(where: \.state.hasStopped)
         let number = isLost ? "never" : "> \(age.wholeMilliseconds) ms"
         return Bar(label: label, length: age.inSeconds, number: number, style: .lagging)
     }
@@ -145,9 +145,9 @@ extension ChangeSummary {
         of healing: LatestChange.Healing, in snapshot: ClusterSnapshot
     ) -> [String] {
         guard let value = healing.value else { return [] }
-        guard let crossing = healing.crossing, let source = crossing.source else {
+        guard let crossing = healing.arrivalAcrossCut, let source = crossing.source else {
             // No crossing is known: either the value has arrived everywhere, or it still waits.
-            if healing.pending.state(of: value) == .complete {
+            if healing.unrepairedValues.state(of: value) == .complete {
                 return ["Value \(value) reached its last node only after the healing."]
             }
             guard snapshot.scenario.broadcastProtocol.repair == .antiEntropy else { return [] }

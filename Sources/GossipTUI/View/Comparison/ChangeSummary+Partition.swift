@@ -34,16 +34,18 @@ extension ChangeSummary {
             shown.cluster.awaitedValue ?? snapshot.spread(of: shown.selection.value)
             ?? snapshot.recentValues.last
         let sides = PartitionSides(snapshot, map: map, origin: spread?.origin ?? NodeID(0))
-        reason = Self.effectOfCut(between: sides, in: snapshot)
+        reasonWordings = Self.effectOfCut(between: sides, in: snapshot)
 
-        if Self.needsRemedy(valuesSinceCut, in: snapshot) { consequence = Self.remedy(in: context) }
+        if Self.needsRemedy(valuesSinceCut, in: snapshot) {
+            consequenceWordings = Self.remedy(in: context)
+        }
 
         guard let spread else { return }
         addHolderBars(of: spread, on: sides, in: snapshot)
 
         // If the bars would surprise the user, the first sentence explains them instead of the cut.
         let surprise = Self.explainSurprise(in: spread, on: sides, cutAt: latestCutTime, of: shown)
-        if let surprise { reason = surprise }
+        if let surprise { reasonWordings = surprise }
     }
 
     /// Adds a bar for each side: the share of its live nodes that have the value of `spread`.
@@ -51,8 +53,8 @@ extension ChangeSummary {
         of spread: ValueSpread, on sides: PartitionSides, in snapshot: ClusterSnapshot
     ) {
         headings = ["nodes that have value \(spread.value)"]
-        result = (spread.holderCount.grouped, "of \(snapshot.liveCount.grouped) nodes")
-        fullLength = 1
+        mainFigure = (spread.holderCount.grouped, "of \(snapshot.liveCount.grouped) nodes")
+        fullBarLength = 1
         bars = sides.inReadingOrder.map { side in
             let count = side.nodes.intersection(spread.holders).count
             return Bar(
@@ -65,9 +67,9 @@ extension ChangeSummary {
     private static func effectOfCut(between sides: PartitionSides, in snapshot: ClusterSnapshot)
         -> [String]
     {
-        // Only a one-way cut between two sides has an `openDirection`: the numbers (0 and 1) of the
+        // Only a one-way cut between two sides has an `openDirectionOfCut`: the numbers (0 and 1) of the
         // sides from and to which messages still pass. The opposite way is blocked.
-        if let open = snapshot.openDirection {
+        if let open = snapshot.openDirectionOfCut {
             let sidesByNumber = sides.both
             let blockedSender = sidesByNumber[open.to]
             let blockedReceiver = sidesByNumber[open.from]
@@ -75,7 +77,7 @@ extension ChangeSummary {
             return ["The cut drops messages only \(direction).", "Cut only \(direction)."]
         }
 
-        let parts = sides.count == 2 ? "the sides" : "\(sides.count.grouped) sides"
+        let parts = sides.sideCount == 2 ? "the sides" : "\(sides.sideCount.grouped) sides"
         let drops = "The cut drops messages"
         guard snapshot.scenario.broadcastProtocol.rule.floods else {
             return ["\(drops) between \(parts).", "\(drops)."]
@@ -101,7 +103,7 @@ extension ChangeSummary {
         of shown: ShownValue
     ) -> [String]? {
         let snapshot = shown.cluster.snapshot
-        let isOneWayCut = snapshot.openDirection != nil
+        let isOneWayCut = snapshot.openDirectionOfCut != nil
         guard !isOneWayCut else { return nil }
 
         // A node counts as reached if it has the value, or if a message is bringing it.
@@ -109,9 +111,9 @@ extension ChangeSummary {
         let reached = spread.holders.union(progress?.receivers ?? NodeSet())
 
         // 1. The value began no later than the cut, and so could get across.
-        let hasReachedFarSide = !sides.far.nodes.intersection(reached).isEmpty
+        let hasReachedFarSide = !sides.farSide.nodes.intersection(reached).isEmpty
         if spread.acceptedAt <= cutTime, hasReachedFarSide {
-            return explainCrossing(of: spread.value, to: sides.far, cutAt: cutTime, of: shown)
+            return explainCrossing(of: spread.value, to: sides.farSide, cutAt: cutTime, of: shown)
         }
 
         // 2. A flood has missed nodes on the origin's own side, and only the cut can be to blame.
@@ -121,7 +123,7 @@ extension ChangeSummary {
         let isCutTheOnlyFault = snapshot.faults.count == 1 && snapshot.scenario.network.loss == 0
         let isCutToBlame = isCutTheOnlyFault && spread.acceptedAt >= cutTime
         guard hasFloodFailed, isCutToBlame else { return nil }
-        return explainMisses(of: spread, on: sides.home, of: shown)
+        return explainMisses(of: spread, on: sides.originSide, of: shown)
     }
 
     /// Returns the sentence on how a `value` from before the cut has reached the `far` side.
@@ -154,7 +156,7 @@ extension ChangeSummary {
 
         // If a repair has already brought the value to some of the missed nodes, `missedCount` is
         // only the rest, so the sentence says "still".
-        let isPartlyRepaired = shown.mainArrivalMap?.isRepaired ?? false
+        let isPartlyRepaired = shown.mainArrivalMap?.hasRepairedLateNode ?? false
         let misses = isPartlyRepaired ? "still misses" : "also misses"
         let fact = "The flood \(misses) \(missedCount.grouped("node")) on the origin's side"
         return ["\(fact), because all paths there cross the cut.", "\(fact)."]
@@ -201,7 +203,7 @@ extension ChangeSummary {
 
     /// Returns the advice to switch on gossip, for nodes that do not repair losses.
     static func gossipAdvice(in context: ActionContext) -> [String] {
-        let command = context.typing("gossip-mode push")
+        let command = context.typedCommand("gossip-mode push")
         return [
             "Type \(command), so that gossip brings nodes the values that they missed.",
             "Fix it with \(command)",
@@ -217,6 +219,6 @@ extension Comparison {
 
 // The arrays of `ShownValue` have an entry for the main cluster, and then one for each rival.
 extension ShownValue {
-    fileprivate var mainArrivals: ValueArrivals? { arrivals[0] }
+    fileprivate var mainArrivals: ValueArrivals? { arrivalsByCluster[0] }
     fileprivate var mainArrivalMap: ArrivalMap? { arrivalMaps[0] }
 }

@@ -16,16 +16,16 @@ extension ChangeSummary {
         with commands: ClusterCommands
     ) {
         let snapshot = commands.snapshot
-        let names = comparison.change.difference.names.map(\.short)
+        let names = comparison.change.difference.sideLabels.map(\.short)
         let explanation = TopologyExplanation(topologies, of: comparison, in: snapshot)
         titles = ["\(names.changed) against \(names.baseline)"]
-        reason = explanation.distances
+        reasonWordings = explanation.distanceWordings
 
         // 1. Without measured values, there are no bars and no winner.
         guard let sides = comparison.sides else {
             let purposes = ["compare \(names.changed) and \(names.baseline)", "compare them"]
-            let step = comparison.requiredStep(to: purposes, with: commands)
-            consequence = step.isEmpty ? explanation.consequence : step
+            let step = comparison.nextStepAdvice(to: purposes, with: commands)
+            consequenceWordings = step.isEmpty ? explanation.consequenceWordings : step
             return
         }
 
@@ -37,15 +37,15 @@ extension ChangeSummary {
         // not shown: it covers only the nodes that were reached, and would make the side look fast.
         guard !sides.isDisturbed else {
             reportMissedNodes(of: sides, in: pair)
-            reason = explanation.missedNodes(of: sides)
-            consequence = explanation.causeOfMisses
+            reasonWordings = explanation.missedNodesWordings(of: sides)
+            consequenceWordings = explanation.causeOfMisses
             return
         }
 
         bars = pair.both
-        consequence = explanation.consequence
+        consequenceWordings = explanation.consequenceWordings
         let isPresentTimeKnown = sides.changed.maximum(measure) != nil
-        if isPresentTimeKnown { result = (pair.changed.number, "ms, \(names.changed)") }
+        if isPresentTimeKnown { mainFigure = (pair.changed.number, "ms, \(names.changed)") }
 
         // 3. Once both times are known, the title names the winner.
         guard let maxima = sides.maxima(measure, in: snapshot) else { return }
@@ -56,8 +56,8 @@ extension ChangeSummary {
         // A remark about that comes first, and the distances move to the second sentence.
         let remark = explanation.gossipRemark(on: maxima, measure)
         if !remark.isEmpty {
-            reason = remark
-            consequence = explanation.distances
+            reasonWordings = remark
+            consequenceWordings = explanation.distanceWordings
         }
     }
 
@@ -73,8 +73,8 @@ extension ChangeSummary {
         var pair = pair
         for side in failing {
             let hasLostValues = sides[side].backlog.missing.values > 0
-            // The `heldUpWord` is "blocked", "overdue" or "unfinished".
-            let word = hasLostValues ? "never" : sides[side].heldUpWord
+            // The `blockedDeliveriesWord` is "blocked", "overdue" or "unfinished".
+            let word = hasLostValues ? "never" : sides[side].blockedDeliveriesWord
             pair[side] = Bar(
                 label: pair[side].label, length: failureLength, number: word, style: .lagging)
         }

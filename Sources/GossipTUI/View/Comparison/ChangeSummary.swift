@@ -37,13 +37,13 @@ struct ChangeSummary {
     var headings: [String] = []
     var bars: [Bar] = []
     /// The length of a full bar; nil for that of the longest bar.
-    var fullLength: Double?
+    var fullBarLength: Double?
     /// The main figure, which the pane repeats in large digits if it has room; nil for none.
-    var result: (number: String, unit: String)?
+    var mainFigure: (number: String, unit: String)?
     /// The first sentence: why the bars are as they are.
-    var reason: [String] = []
+    var reasonWordings: [String] = []
     /// The second sentence: the price, what happens next, or what the user must do.
-    var consequence: [String] = []
+    var consequenceWordings: [String] = []
 }
 
 extension ChangeSummary {
@@ -76,12 +76,12 @@ extension Comparison {
     /// setting. `controlResult` collects such values, and exists even while it has none.
     ///
     /// - Parameter purposeWordings: The PURPOSE in several lengths, longest first.
-    func requiredStep(to purposeWordings: [String], with commands: ClusterCommands) -> [String] {
+    func nextStepAdvice(to purposeWordings: [String], with commands: ClusterCommands) -> [String] {
         let isComparedAlready = sides != nil
         guard !isComparedAlready else { return [] }
         // No step helps if this change has no control run, or if that run has halted for good
-        // (`isFull`). It can halt before it has compared any value, as when a protocol file fails.
-        guard let controlResult, !controlResult.isFull else { return [] }
+        // (`takesNoMoreValues`). It can halt before it has compared any value, as when a protocol file fails.
+        guard let controlResult, !controlResult.takesNoMoreValues else { return [] }
         guard let step = commands.stepToComparison else { return [] }
 
         let sentences = purposeWordings.map { "\(step) to \($0)." }
@@ -109,17 +109,19 @@ extension ClusterCommands {
 
         // Faults of links: a cut, another fault that `:heal` ends, or one that it does not end.
         if hasCutToHeal {
-            return "Heal the cut with \(context.keys.label(for: .cluster(.toggleCut)))"
+            return "Heal the cut with \(context.keys.label(for: .cluster(.togglePartition)))"
         }
-        if snapshot.isHealable { return "End the fault with \(context.typing("heal"))" }
+        if snapshot.isHealable { return "End the fault with \(context.typedCommand("heal"))" }
         if snapshot.faults.contains(where: \.isOfLinks) { return "Wait for the fault to end" }
 
         // Faults of nodes.
         if snapshot.nodeStates.contains(.paused) {
-            return "End the pause with \(context.typing("resume"))"
+            return "End the pause with \(context.typedCommand("resume"))"
         }
         // Deliveries are blocked by cuts, pauses or crashes, and the first two were handled above.
-        if snapshot.blocksDeliveries { return "End the crash with \(context.typing("restart"))" }
+        if snapshot.hasBlockingFault {
+            return "End the crash with \(context.typedCommand("restart"))"
+        }
 
         // Nothing blocks a value any more.
         guard !snapshot.hasActiveClients else { return nil }

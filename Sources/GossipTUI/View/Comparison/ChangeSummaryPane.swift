@@ -22,8 +22,8 @@ struct ChangeSummaryPane: Pane {
     /// would appear and vanish whenever the sentences change their length.
     private static let minRowsForExtras = 13
 
-    /// The bars and the texts. Its `titles`, its `headings` and its two sentences, `reason` and
-    /// `consequence`, are each a list of wordings, longest first.
+    /// The bars and the texts. Its `titles`, its `headings` and its two sentences, `reasonWordings` and
+    /// `consequenceWordings`, are each a list of wordings, longest first.
     private let content: ChangeSummary
     /// The topologies for the plot that compares them origin by origin, where an *origin* is the
     /// node at which a value starts; nil if there is no such plot.
@@ -43,7 +43,7 @@ struct ChangeSummaryPane: Pane {
         // for the previous topology if the latencies have changed too, so there is no plot then.
         let change = cluster.comparison?.change
         let haveLatenciesChanged = change?.difference.changesLatencies ?? false
-        let isPlotFair = present.network.hasEqualLinks || !haveLatenciesChanged
+        let isPlotFair = present.network.hasSingleMeanLatency || !haveLatenciesChanged
         topologies = isPlotFair ? change?.topologies : nil
         glyphs = preferences.glyphs
         prefersLargeDigits = preferences.isForProjector
@@ -107,8 +107,10 @@ struct ChangeSummaryPane: Pane {
 
     /// Returns the reason and the consequence, as far as they fit, and deducts their rows.
     private func sentenceLines(columns: Int, from budget: inout RowBudget) -> [StyledText] {
-        let reasons = content.reason.map { $0.wrapped(to: columns, style: .label) }
-        let consequences = content.consequence.map { $0.wrapped(to: columns, style: .label) }
+        let reasons = content.reasonWordings.map { $0.wrapped(to: columns, style: .label) }
+        let consequences = content.consequenceWordings.map {
+            $0.wrapped(to: columns, style: .label)
+        }
 
         // Prefer a wording of the reason that leaves room for the shortest consequence. If there is
         // none, the reason may take those rows too.
@@ -136,7 +138,7 @@ struct ChangeSummaryPane: Pane {
 
         let heading =
             content.headings.first { $0.columns <= columns } ?? content.headings.last ?? ""
-        let lengthOfFullBar = content.fullLength ?? longest
+        let lengthOfFullBar = content.fullBarLength ?? longest
         let bars = content.bars.map { bar -> StyledText in
             let share = bar.length / lengthOfFullBar
             // Any length above zero gets at least one block.
@@ -151,7 +153,7 @@ struct ChangeSummaryPane: Pane {
 
     /// Returns the lines of the result in large digits; empty if there is none, or it is too wide.
     private func largeDigits(columns: Int) -> [StyledText] {
-        guard let result = content.result else { return [] }
+        guard let result = content.mainFigure else { return [] }
         let large = LargeNumber(number: result.number, unit: result.unit, glyphs: glyphs)
         return large.columns <= columns ? large.lines(style: .metric) : []
     }

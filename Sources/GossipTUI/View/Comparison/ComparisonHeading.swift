@@ -30,7 +30,7 @@ struct ComparisonHeading {
     /// The percentiles beside the maximum, as far as there is room.
     let percents: [Int]
 
-    private var isAboutPartition: Bool { comparison.change.isAboutPartition }
+    private var isAboutPartition: Bool { comparison.change.isCutOrHealing }
 
     /// Returns the heading: the name on the left, and the figures on the right.
     func line(within columns: Int) -> StyledText {
@@ -82,7 +82,7 @@ struct ComparisonHeading {
 
     /// The names of the control run, such as `the same values on the grid`.
     private var controlRunNames: [String] {
-        let name = comparison.change.difference.names[side]
+        let name = comparison.change.difference.sideLabels[side]
         let same = compared.valueCount == 1 ? "same value" : "same values"
         return [
             "the \(same) \(name.phrase)", "\(same) \(name.phrase)", "\(same), \(name.long)",
@@ -92,7 +92,7 @@ struct ComparisonHeading {
 
     /// The names of a side by its setting, such as `heap, 1 value from n0`.
     private var settingNames: [String] {
-        let name = comparison.change.difference.names[side]
+        let name = comparison.change.difference.sideLabels[side]
         let plain = [name.long, name.short]
         guard compared.valueCount > 0 else { return plain }
         let values = countedValues
@@ -105,7 +105,7 @@ struct ComparisonHeading {
 
     /// `3 values`; with `first` before it if the control run takes no more values.
     private var countedValues: String {
-        let omitsLaterValues = comparison.controlResult?.isFull ?? false
+        let omitsLaterValues = comparison.controlResult?.takesNoMoreValues ?? false
         return (omitsLaterValues ? "first " : "") + compared.valueCount.grouped("value")
     }
 
@@ -121,7 +121,7 @@ struct ComparisonHeading {
 
         // The name says "now heap" and not just "heap", because the first values since the cut may
         // still have had the old setting.
-        let setting = (side == .changed ? "now " : "") + difference.names[side].short
+        let setting = (side == .changed ? "now " : "") + difference.sideLabels[side].short
         return ["\(word) the cut, \(setting)", "\(word), \(setting)", word]
     }
 
@@ -151,7 +151,8 @@ struct ComparisonHeading {
         //
         // The shortest form has only their number, which the label of the extra column explains.
         let separator = timesIncludeLateSamples ? ", " : " + "
-        let bareCount = StyledText(compared.heldUpCount(measure).grouped, .lagging)
+        let bareCount = StyledText(
+            compared.lateBlockedOrMissingCount(measure).grouped, .lagging)
         let forms =
             times.flatMap { time in notes.map { [time, $0] } } + [[shortestTime, bareCount]]
         return forms.map { .joining($0, by: separator) }
@@ -161,7 +162,7 @@ struct ComparisonHeading {
     /// has affected a sample, because its delays are the very effect to be shown. Other sides take
     /// their times from the timely samples alone.
     private var timesIncludeLateSamples: Bool {
-        isAboutPartition && side == .changed && compared.isHeldUp
+        isAboutPartition && side == .changed && compared.hasDisturbedDeliveries
     }
 
     /// The latencies from which the times are taken; nil if there are none, or if it is too early.
@@ -178,7 +179,7 @@ struct ComparisonHeading {
             latencies = compared.period.latencies(measure)
         } else {
             guard compared.hasFinishedValue else { return nil }
-            latencies = compared.timely(measure)
+            latencies = compared.timelyLatencies(measure)
         }
         return latencies.count > 0 ? latencies : nil
     }
@@ -216,7 +217,7 @@ struct ComparisonHeading {
     /// up`; empty if there are no such samples.
     private var heldUpNotes: [StyledText] {
         let parts = Self.heldUpKinds(of: compared, measure).map { "\($0.count.grouped) \($0.word)" }
-        let total = "\(compared.heldUpCount(measure).grouped) held up"
+        let total = "\(compared.lateBlockedOrMissingCount(measure).grouped) held up"
         let texts = parts.count > 1 ? [parts.joined(separator: ", "), total] : parts
         return texts.map { StyledText($0, .lagging) }
     }
@@ -227,7 +228,7 @@ struct ComparisonHeading {
     {
         // The screen calls stalled samples `blocked` while the fault lasts. Otherwise it calls them
         // `overdue` if they are sure to arrive, and `unfinished` if not.
-        let stalled = (count: values.backlog.heldUp[measure], word: values.heldUpWord)
+        let stalled = (count: values.backlog.blocked[measure], word: values.blockedDeliveriesWord)
         let late = (count: values.lateCount(measure), word: "late")
         let missing = (count: values.backlog.missing[measure], word: "missing")
         return [late, stalled, missing].filter { $0.count > 0 }

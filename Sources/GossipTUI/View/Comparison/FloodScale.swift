@@ -39,12 +39,12 @@ struct FloodScale {
     /// Returns the hops or the microseconds of `flood`. Its own `length` is its microseconds, or
     /// its hops if it takes no time.
     func length(of flood: FloodProfile.Flood) -> Int64 {
-        countsHops ? Int64(flood.hopCount) : flood.length
+        countsHops ? Int64(flood.hopCount) : flood.timeOrHopCount
     }
 
     /// Returns a `length` as a label in this scale's unit, such as `7`, `2.5` or `120`. Only
     /// numbers below 10 get a decimal.
-    func number(_ length: Int64) -> String {
+    func label(_ length: Int64) -> String {
         let units = Double(length) / Double(lengthPerUnit)
         let isWhole = length % lengthPerUnit == 0
         return units < 10 && !isWhole ? units.withOneDecimal : units.whole

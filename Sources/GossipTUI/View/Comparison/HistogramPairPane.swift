@@ -34,7 +34,7 @@ struct HistogramPairPane: Pane {
         // baseline, which `LatencyPane` can show. For a changed setting, this pane keeps its own
         // baseline. A cut or a healing has no control run, and there the earlier run is shown.
         let hasRunBeforeRewind = cluster.details.earlierRun != nil
-        if hasRunBeforeRewind && comparison.change.isAboutPartition { return nil }
+        if hasRunBeforeRewind && comparison.change.isCutOrHealing { return nil }
 
         self.comparison = comparison
         self.sides = sides
@@ -79,7 +79,7 @@ struct HistogramPairPane: Pane {
         }
         guard !differInGossip, let controlResult = comparison.controlResult else { return false }
         // Shortcuts are recorded by the control run, in its own figures for each of the two sides.
-        return controlResult.sides.both.contains(where: \.hasShortcut)
+        return controlResult.sides.both.contains(where: \.hasGossipShortcut)
     }
 
     /// Returns the figures of both sides in a single line, of which each side gets about half.
@@ -95,8 +95,8 @@ struct HistogramPairPane: Pane {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         // Without room for the histograms, the headings stand alone.
-        guard area.rows >= HistogramPair.smallest.rows,
-            area.columns >= HistogramPair.smallest.columns
+        guard area.rows >= HistogramPair.minSize.rows,
+            area.columns >= HistogramPair.minSize.columns
         else {
             let headings = Pair { heading(of: $0).line(within: area.columns) }
             return canvas.write(headings.both, in: area)
@@ -104,7 +104,7 @@ struct HistogramPairPane: Pane {
 
         let histograms = Pair { histogram(of: $0, columns: area.columns) }
         var chart = HistogramPair(histograms, scale: scale, growth: axisGrowth)
-        chart.heldUpLabel = heldUpLabel
+        chart.lateOrMissingLabel = heldUpLabel
 
         chart.hasLimits = marksChallengeLimits
         chart.draw(on: &canvas, in: area)
@@ -114,20 +114,20 @@ struct HistogramPairPane: Pane {
     /// for a certain cluster and load. They are not marked once a fault has held samples up.
     private var marksChallengeLimits: Bool {
         measure == .stable && ChallengeLimits.areMeant(for: snapshot.scenario)
-            && !sides.changed.isHeldUp
+            && !sides.changed.hasDisturbedDeliveries
     }
 
     /// The initial layout of the latency axis. It reaches to `expectedLatency`, and grows if longer
-    /// latencies arrive. Its bars are aligned with the multiples of `hop`, the time over one link.
-    private var axisGrowth: LatencyChart.Growth {
+    /// latencies arrive. Its bars are aligned with the multiples of `hopTime`, the time over one link.
+    private var axisGrowth: LatencyChart.Expectations {
         // Expect the latencies of a run without batches, so that the axis starts the same whichever
         // batch interval the user chooses.
         var unbatched = snapshot.scenario
         unbatched.broadcastProtocol.batching = .eager
-        var growth = LatencyChart.Growth(of: measure, in: unbatched)
+        var growth = LatencyChart.Expectations(of: measure, in: unbatched)
 
         // Sides with different networks may have different hop times. Zero switches alignment off.
-        if sides.baseline.scenario.network != unbatched.network { growth.hop = .zero }
+        if sides.baseline.scenario.network != unbatched.network { growth.hopTime = .zero }
 
         // After a change of topology, the dashboard broadcasts a value from the worst origin of the
         // slower graph. So the axis must cover the larger diameter. `stepCount` is a number of
@@ -135,7 +135,7 @@ struct HistogramPairPane: Pane {
         if let graphs = comparison.change.topologies?.graphs {
             let hopCount = graphs.both.compactMap(\.profile.diameter).reduce(0, max)
             growth.expectedLatency = max(
-                growth.expectedLatency, unbatched.expectedTime(stepCount: hopCount))
+                growth.expectedLatency, unbatched.expectedPropagationTime(stepCount: hopCount))
         }
         return growth
     }
@@ -154,8 +154,9 @@ struct HistogramPairPane: Pane {
         // advance: each value goes to all nodes but its origin. The other measures pass 0.
         let deliveryCount = compared.valueCount * (compared.scenario.nodeCount - 1)
         var histogram = HistogramPair.Histogram(
-            heading: heading(of: side).line(within: columns), latencies: compared.timely(measure),
-            heldUpCount: compared.heldUpCount(measure),
+            heading: heading(of: side).line(within: columns),
+            latencies: compared.timelyLatencies(measure),
+            heldUpCount: compared.lateBlockedOrMissingCount(measure),
             expectedCount: measure == .delivery ? deliveryCount : 0)
 
         if compared.valueCount == 0 { histogram.placeholder = placeholder(of: side) }
@@ -168,7 +169,7 @@ struct HistogramPairPane: Pane {
         // given once, in the upper histogram.
         if let result = comparison.controlResult {
             guard side == .baseline else { return "" }
-            let isControlRunCatchingUp = result.isBehind
+            let isControlRunCatchingUp = result.isStillSimulating
             return isControlRunCatchingUp ? "Simulating…" : "Waiting for a value."
         }
 

@@ -70,7 +70,7 @@ extension OriginPlot {
             // A bin must be wide enough for the top label, and for a count such as `●×21`.
             func minColumnsPerBin(of binning: Binning) -> Int {
                 let countColumns = "●×\(originCount)".count
-                return max(scale.number(binning.top).columns, countColumns) + 1
+                return max(scale.label(binning.top).columns, countColumns) + 1
             }
 
             // 1. Try the exact axis.
@@ -100,7 +100,7 @@ extension OriginPlot {
 
             var line = (isExact ? "" : Self.upTo).padded(to: nameColumns)
             for end in binning.ends(ofLast: binCount) {
-                line += scale.number(end).padded(to: binColumns)
+                line += scale.label(end).padded(to: binColumns)
             }
             self.line = line.trimmingTrailingBlanks
         }

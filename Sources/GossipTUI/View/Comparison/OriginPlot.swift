@@ -51,7 +51,7 @@ struct OriginPlot {
     init?(_ comparison: TopologyComparison, in scenario: Scenario, glyphs: GlyphSet, columns: Int) {
         let winnerAndLoser = comparison.ranking
         let floods = winnerAndLoser.flatMap(\.profile.floods)
-        let scale = FloodScale(of: floods, overEqualLinks: scenario.network.hasEqualLinks)
+        let scale = FloodScale(of: floods, overEqualLinks: scenario.network.hasSingleMeanLatency)
         unit = scale.unit
 
         // A name may take a third of the width.
@@ -69,7 +69,8 @@ struct OriginPlot {
         self.axis = axis
 
         // Sort the origins of each topology into the bins.
-        let exceptions = Set(comparison.exceptions().map { loserFlood, _ in loserFlood.origin })
+        let exceptions = Set(
+            comparison.floodsWhereLoserIsFaster().map { loserFlood, _ in loserFlood.origin })
         rows = zip(winnerAndLoser, names).map { topology, name in
             let isLoser = topology.overlay == comparison.loser.overlay
             var bins = [Bin](repeating: Bin(), count: axis.binCount)

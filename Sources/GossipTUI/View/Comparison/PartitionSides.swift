@@ -16,7 +16,7 @@ struct PartitionSides {
     }
 
     /// The number of sides of the partition, which may be more than the two groups.
-    let count: Int
+    let sideCount: Int
     /// The two groups; if there are two sides, in the order of `ClusterSnapshot.sides`.
     let both: [Side]
     /// The index in `both` of the origin's group.
@@ -41,20 +41,20 @@ struct PartitionSides {
     init(_ snapshot: ClusterSnapshot, map: Rect?, origin: NodeID) {
         let sideOfNode = snapshot.sides
         let sideOfOrigin = sideOfNode[origin.index]
-        count = (sideOfNode.max() ?? 0) + 1
+        sideCount = (sideOfNode.max() ?? 0) + 1
 
         // Two sides keep their order. Otherwise, the origin's side is the first group.
-        let sideOfFirstGroup = count == 2 ? 0 : sideOfOrigin
-        homeIndex = count == 2 ? sideOfOrigin : 0
+        let sideOfFirstGroup = sideCount == 2 ? 0 : sideOfOrigin
+        homeIndex = sideCount == 2 ? sideOfOrigin : 0
         let firstMembers = sideOfNode.indices.filter { sideOfNode[$0] == sideOfFirstGroup }
         let secondMembers = sideOfNode.indices.filter { sideOfNode[$0] != sideOfFirstGroup }
         var first = Self.side(of: firstMembers.map(NodeID.init), in: snapshot)
         var second = Self.side(of: secondMembers.map(NodeID.init), in: snapshot)
 
-        if count > 2 {
+        if sideCount > 2 {
             second.name = "the others"
         } else if sideOfNode.count <= Self.maxPlacedNodes, let map {
-            let picture = ClusterPane.pictureArea(in: map.inner)
+            let picture = ClusterPane.pictureArea(in: map.insideBorder)
             let layout = ClusterLayout(snapshot, columns: picture.columns, rows: picture.rows)
             if let place = Self.place(of: first, beside: second, at: layout.positions) {
                 placeOfFirst = place
@@ -66,14 +66,14 @@ struct PartitionSides {
     }
 
     /// True if the groups are called left and right.
-    var arePlaces: Bool { placeOfFirst != nil }
+    var areCalledLeftAndRight: Bool { placeOfFirst != nil }
 
     /// Both groups in the order in which one reads the map.
     var inReadingOrder: [Side] { placeOfFirst == .right ? both.reversed() : both }
 
     /// The side of the origin, and the other group.
-    var home: Side { both[homeIndex] }
-    var far: Side { both[1 - homeIndex] }
+    var originSide: Side { both[homeIndex] }
+    var farSide: Side { both[1 - homeIndex] }
 
     private static func side(of members: [NodeID], in snapshot: ClusterSnapshot) -> Side {
         let live = members.filter { snapshot.nodeStates[$0.index] != .down }

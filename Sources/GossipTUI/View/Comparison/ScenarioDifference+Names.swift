@@ -4,7 +4,7 @@ import Formats
 import Text
 
 /// The labels of the two sides of a comparison, `baseline` and `changed`, such as `grid, tcp off`
-/// and `heap, tcp on`. A label is a `SettingName`, joined from *parts*. It lists the topology, the
+/// and `heap, tcp on`. A label is a `SideLabel`, joined from *parts*. It lists the topology, the
 /// *rule* by which nodes forward values, and the other settings, each if the sides differ in it.
 /// Each label has a long form, and a short form for narrow places.
 ///
@@ -12,14 +12,14 @@ import Text
 /// interval. A setting that differs as part of such a larger choice is a *detail*. To stay short, a
 /// label leaves out a detail that has its default: `push gossip`, without the interval.
 extension ScenarioDifference {
-    private static let cache = Cache<ScenarioDifference, Pair<SettingName>>()
+    private static let cache = Cache<ScenarioDifference, Pair<SideLabel>>()
     /// The settings for which the rule's name stands in a label. `dissemination` selects a built-in
     /// rule, and `protocol` a file with the user's own rule.
     private static let settingsThatSelectRule = ["dissemination", "protocol"]
 
     /// The labels of the two sides. Both also carry the flag `differsInSeveralSettings`. It does
     /// not affect their text, but tells other panes that no single choice explains the result.
-    var names: Pair<SettingName> {
+    var sideLabels: Pair<SideLabel> {
         Self.cache.value(for: self) {
             let differing = settings
             let parts = Pair { side in labelParts(for: differing, on: side) }
@@ -29,8 +29,8 @@ extension ScenarioDifference {
                 // The parts may fail to tell the sides apart, as with two versions of one file. The
                 // labels are then `old setting` and `new setting`.
                 let isDistinct = !parts[side].isEmpty && parts.baseline != parts.changed
-                let fallback = SettingName("\(side.oldOrNew) setting", article: "the ")
-                return SettingName(
+                let fallback = SideLabel("\(side.oldOrNew) setting", article: "the ")
+                return SideLabel(
                     joining: isDistinct ? parts[side] : [fallback],
                     differsInSeveralSettings: differsInSeveralSettings)
             }
@@ -64,9 +64,9 @@ extension ScenarioDifference {
 
     /// Returns the parts of the label of `side`: its topology, its protocol, and its values of the
     /// other `differing` settings.
-    private func labelParts(for differing: [Setting], on side: ComparisonSide) -> [SettingName] {
+    private func labelParts(for differing: [Setting], on side: ComparisonSide) -> [SideLabel] {
         let scenario = scenarios[side]
-        var parts: [SettingName] = []
+        var parts: [SideLabel] = []
         var alreadyNamed = ["topology"]
         if changesTopology { parts.append(topologyName(on: side)) }
 
@@ -76,12 +76,12 @@ extension ScenarioDifference {
         if hasOtherRule {
             // Nodes that only gossip have a rule that sends nothing, which is not worth naming.
             let rule = scenario.broadcastProtocol.rule
-            if !rule.sendsNothing { parts.append(SettingName(rule.name)) }
+            if !rule.sendsNothing { parts.append(SideLabel(rule.name)) }
             alreadyNamed += Self.settingsThatSelectRule
 
             let batchesAndGossip = batchAndGossipSettings(on: side)
             parts += batchesAndGossip.compactMap(Setting.named).map {
-                SettingName(of: $0, in: scenario, isOnlyPart: false)
+                SideLabel(of: $0, in: scenario, isOnlyPart: false)
             }
             alreadyNamed += batchesAndGossip
         }
@@ -92,23 +92,23 @@ extension ScenarioDifference {
         // limit`. With `isOnlyPart`, the short form may omit the setting's name: `on` for `tcp on`.
         let namesSingleSetting = others.count == 1 && !changesTopology && !hasOtherRule
         if namesSingleSetting {
-            return [SettingName(of: others[0], in: scenario, isOnlyPart: true)]
+            return [SideLabel(of: others[0], in: scenario, isOnlyPart: true)]
         }
 
         // A list of several parts stays shorter by leaving out the settings without a value
         // (`.absent`), such as an unlimited bandwidth.
         let withValues = others.filter { $0.value(scenario) != .absent }
-        return parts + withValues.map { SettingName(of: $0, in: scenario, isOnlyPart: false) }
+        return parts + withValues.map { SideLabel(of: $0, in: scenario, isOnlyPart: false) }
     }
 
     /// Returns the title of a side's topology or, if both have the same title, `old links` or
     /// `new links`.
-    private func topologyName(on side: ComparisonSide) -> SettingName {
+    private func topologyName(on side: ComparisonSide) -> SideLabel {
         guard scenarios.differs(in: \.overlay.title) else {
-            return SettingName("\(side.oldOrNew) links", article: "the ")
+            return SideLabel("\(side.oldOrNew) links", article: "the ")
         }
         let overlay = scenarios[side].overlay
-        return SettingName(
+        return SideLabel(
             long: overlay.title, short: overlay.title, phrase: "on \(overlay.nameInSentence)")
     }
 

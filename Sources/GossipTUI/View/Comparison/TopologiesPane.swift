@@ -20,12 +20,12 @@ struct TopologiesPane: Pane {
     let snapshot: ClusterSnapshot
     /// The previous and the present topology; nil unless the user's latest change included the
     /// topology.
-    let comparison: TopologyComparison?
+    let ranking: TopologyComparison?
 
     init(_ table: TopologyTable, of cluster: ClusterState) {
         self.table = table
         snapshot = cluster.snapshot
-        comparison = cluster.comparison?.change.topologies
+        ranking = cluster.comparison?.change.topologies
     }
 
     private var broadcastProtocol: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
@@ -63,7 +63,7 @@ struct TopologiesPane: Pane {
                 "Figures for a flood.",
             ]
         }
-        return comparison.map { TopologyVerdict(comparison: $0, snapshot: snapshot).texts } ?? []
+        return ranking.map { TopologyVerdict(comparison: $0, snapshot: snapshot).texts } ?? []
     }
 
     /// Returns the rows for the heading, the table and the verdict; 0 if there is no table.
@@ -108,9 +108,9 @@ struct TopologiesPane: Pane {
     /// Returns the indices of the `count` topologies to show, ascending. The two compared
     /// topologies are chosen first, and then the others from the end of the table.
     private func shownTopologies(count: Int) -> [Int] {
-        let baseline = comparison?.graphs.baseline
+        let baseline = ranking?.graphs.baseline
         let previousIndex = table.rows.firstIndex { $0.overlay == baseline?.overlay }
-        let presentIndex = table.current
+        let presentIndex = table.currentRowIndex
         let compared = [presentIndex, previousIndex].compactMap(\.self)
         let others = table.rows.indices.reversed().filter { !compared.contains($0) }
         return (compared + others).prefix(count).sorted()
@@ -151,7 +151,7 @@ struct TopologiesPane: Pane {
         let times = table.rows.map { $0.profile.worstLatency?.inSeconds ?? 0 }
         guard let longest = times.max(), times[index] > 0 else { return .empty }
         let count = max(1, Int((Double(columns) * times[index] / longest).rounded()))
-        return .sign("■", index == table.current ? .bar : .comparison, count: count)
+        return .sign("■", index == table.currentRowIndex ? .bar : .comparison, count: count)
     }
 
 }

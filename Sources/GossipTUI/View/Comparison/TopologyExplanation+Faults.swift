@@ -41,7 +41,7 @@ extension TopologyExplanation {
 
     /// Returns the sentence that says on which topology values have not reached every node. The
     /// caller has checked that this is so on at least one.
-    func missedNodes(of values: Pair<ComparedValues>) -> [String] {
+    func missedNodesWordings(of values: Pair<ComparedValues>) -> [String] {
         // A side's `backlog` has the deliveries that have not happened. It is disturbed if some are
         // delayed or will never happen, rather than just being on their way.
         let sidesWithMisses = values.sides(where: \.backlog.isDisturbed)
@@ -51,7 +51,7 @@ extension TopologyExplanation {
 
         // Count whole values, and not their deliveries to single nodes. The measure `.lastNode`,
         // the time to the last node, does so because it has one sample for each value.
-        let count = values[side].heldUpCount(.lastNode)
+        let count = values[side].lateBlockedOrMissingCount(.lastNode)
         let fact = "\(count.grouped("value has", plural: "values have")) not reached every node."
         return ["On \(names[side]), \(fact)", "Some nodes lack values."]
     }
@@ -65,7 +65,7 @@ extension TopologyExplanation {
 
         // A protocol that repairs losses, for example by gossip, should make up for a fault. So the
         // fault is blamed only if the protocol has no such repair.
-        guard let faultClause, !scenario.broadcastProtocol.repairsLosses else { return [] }
+        guard let faultClause, !scenario.broadcastProtocol.hasFullLossRepair else { return [] }
         return [
             "That is because \(faultClause), and gossip is off.", "That is because \(faultClause).",
         ]

@@ -12,7 +12,7 @@ import Text
 /// times: the longest latency on each side.
 ///
 /// The graphs predict those times by a computed *flood*, in which each node forwards a value to its
-/// neighbours. A flood has a `hopCount` to its last node, and a `length`: its time or, if links
+/// neighbours. A flood has a `hopCount` to its last node, and a `timeOrHopCount`: its time or, if links
 /// take no time, its hops. `slowestFlood` picks the longest flood from the nodes at which the
 /// measured values began. It is nil if no flood from those nodes was computed.
 ///
@@ -22,13 +22,15 @@ extension TopologyExplanation {
     /// A pair of records, one for each side, of how gossip has affected the measured values. They
     /// come from `controlResult`, the result of simulating the same values on both topologies; nil
     /// without that simulation. `gossipEffects.sides(where:)` lists the sides that pass a test.
-    private var gossipEffects: Pair<ControlledResult.Figures>? { comparison.controlResult?.sides }
+    private var gossipEffects: Pair<ControlledResult.SideResult>? {
+        comparison.controlResult?.sides
+    }
 
     /// Returns true if gossip has upset the result: a side that should have lost has won or tied,
     /// and has had a shortcut.
     func isDecidedByGossip(_ maxima: Pair<TimeSpan>) -> Bool {
         guard let gossipEffects else { return false }
-        return gossipEffects.sides(where: \.hasShortcut).contains {
+        return gossipEffects.sides(where: \.hasGossipShortcut).contains {
             shouldHaveLost($0, among: maxima)
         }
     }
@@ -40,7 +42,8 @@ extension TopologyExplanation {
         guard graphsPredictResult, !hasFault else { return false }
 
         let other = side.opposite
-        guard let floods = graphs.mapBoth(slowestFlood), floods[side].length > floods[other].length
+        guard let floods = graphs.mapBoth(slowestFlood),
+            floods[side].timeOrHopCount > floods[other].timeOrHopCount
         else { return false }
         return maxima[side] < maxima[other] || RaceCourse.areTied(maxima[side], maxima[other])
     }
@@ -52,7 +55,7 @@ extension TopologyExplanation {
         guard let gossipEffects else { return [] }
         let times = maxima.map { "\($0.wholeMilliseconds) ms" }
 
-        let spedUpSides = gossipEffects.sides(where: \.hasShortcut).filter {
+        let spedUpSides = gossipEffects.sides(where: \.hasGossipShortcut).filter {
             isTooFast($0, among: maxima, measure)
         }
         // On these sides, the slowest value had to wait until gossip brought it to its last node.

@@ -38,9 +38,9 @@ struct TopologyExplanation {
     /// `comparison:` has nothing to do with the property of that name.
     var graphVerdict: TopologyVerdict { TopologyVerdict(comparison: ranking, snapshot: snapshot) }
     /// True if all links have the same latency, so that fewer hops mean less time.
-    var hasEqualLinks: Bool { graphVerdict.countsHops }
+    var hasEqualLinks: Bool { graphVerdict.hasEqualLinks }
     /// True if the nodes really flood, as the ranking assumes.
-    private var nodesFlood: Bool { graphVerdict.isAboutFlood }
+    private var nodesFlood: Bool { graphVerdict.protocolFloods }
 
     /// The names within a sentence: `the grid`.
     var names: Pair<String> { graphs.map(\.overlay.nameInSentence) }
@@ -51,7 +51,7 @@ struct TopologyExplanation {
     private var hasOtherSettings: Bool {
         // `difference.names` are the labels of the two sides. Both labels carry the same flag, so
         // either will do.
-        let labels = comparison.change.difference.names
+        let labels = comparison.change.difference.sideLabels
         return labels.changed.differsInSeveralSettings
     }
 
@@ -63,7 +63,7 @@ struct TopologyExplanation {
 
     /// The first sentence. It gives the `hopsFromOrigin` if those apply, and otherwise the
     /// `longestDistances`.
-    var distances: [String] {
+    var distanceWordings: [String] {
         guard let (origin, hops) = hopsFromOrigin else { return longestDistances }
         let start = "From \(origin), \(names.baseline) needs \(hops.baseline.grouped("hop"))"
         let end = "and \(names.changed) \(hops.changed.grouped)"
@@ -155,7 +155,7 @@ struct TopologyExplanation {
     ///
     /// `farthestPairHint` is for a user who has added or removed links by hand, without making the
     /// graph faster. It names the two nodes that are farthest apart.
-    var consequence: [String] {
+    var consequenceWordings: [String] {
         let facts = [
             graphVerdict.farthestPairHint,  // Where to add a link, if edits did not help.
             detourWarning,  // A node is down, so values may need a detour.
@@ -241,6 +241,6 @@ struct TopologyExplanation {
     func slowestFlood(in graph: TopologyTable.Row) -> FloodProfile.Flood? {
         guard let origins = comparison.controlResult?.origins else { return nil }
         let floods = graph.profile.floods.filter { origins.contains($0.origin) }
-        return floods.max { $0.length < $1.length }
+        return floods.max { $0.timeOrHopCount < $1.timeOrHopCount }
     }
 }

@@ -97,7 +97,7 @@ struct TopologyTableText {
 
         let heading = StyledText("  " + text(of: draft.heading), .label)
         let rows = zip(shown, draft.topologies).map { index, entry in
-            index == table.current
+            index == table.currentRowIndex
                 ? StyledText(Self.currentMarker + text(of: entry), .metric)
                 : StyledText("  " + text(of: entry), .plain)
         }

@@ -10,43 +10,43 @@ import Text
 /// In a *flood*, every node forwards a value to its neighbours, starting at the value's *origin*.
 /// The winner is the topology in which a flood from the worst origin is faster. A graph's `profile`
 /// is *exact* if floods from all origins were computed; in a large graph, only a sample is.
-/// The `length` of a flood is its time, or its hops if links take no time.
+/// The `timeOrHopCount` of a flood is its time, or its hops if links take no time.
 struct TopologyVerdict: Equatable {
-    let comparison: TopologyComparison
+    let ranking: TopologyComparison
     let scenario: Scenario
     let names: NodeNames
 
     init(comparison: TopologyComparison, snapshot: ClusterSnapshot) {
-        self.comparison = comparison
+        self.ranking = comparison
         scenario = snapshot.scenario
         names = snapshot.names
     }
 
-    private var winner: TopologyTable.Row { comparison.winner }
-    private var loser: TopologyTable.Row { comparison.loser }
+    private var winner: TopologyTable.Row { ranking.winner }
+    private var loser: TopologyTable.Row { ranking.loser }
     private var winnerName: String { winner.overlay.title }
     private var loserName: String { loser.overlay.title }
 
     /// True if all links have the same latency, so that hops decide. Otherwise the time of the
     /// slowest path at mean latencies takes their place.
-    var countsHops: Bool { scenario.network.hasEqualLinks }
+    var hasEqualLinks: Bool { scenario.network.hasSingleMeanLatency }
 
     /// True if the protocol is the flood that the figures are computed for.
-    var isAboutFlood: Bool { scenario.broadcastProtocol.rule.floods }
+    var protocolFloods: Bool { scenario.broadcastProtocol.rule.floods }
 
     /// The start of a `mainSentence` that is not a tie. Under another protocol than a flood, the
     /// topology with the shorter paths need not be faster, so the text does not say "beats".
     private var opening: String {
-        isAboutFlood ? "\(winnerName) beats \(loserName)" : "\(winnerName) has shorter paths"
+        protocolFloods ? "\(winnerName) beats \(loserName)" : "\(winnerName) has shorter paths"
     }
 
-    private var shortOpening: String { isAboutFlood ? "\(winnerName) wins" : winnerName }
+    private var shortOpening: String { protocolFloods ? "\(winnerName) wins" : winnerName }
 
     /// The whole verdict: the `mainSentence`, and in the longer forms a second sentence. That is
     /// the `farthestPairHint` if it applies, or else `loserAdvantage`.
     var texts: [String] {
         let mains = mainSentence
-        guard isAboutFlood else { return mains }
+        guard protocolFloods else { return mains }
         let hint = farthestPairHint
         let additions = hint.isEmpty ? loserAdvantage : hint
 
@@ -79,8 +79,8 @@ struct TopologyVerdict: Equatable {
             ]
         }
 
-        guard !comparison.isTie else { return tie(hops: hops) }
-        guard countsHops else {
+        guard !ranking.isTie else { return tie(hops: hops) }
+        guard hasEqualLinks else {
             let times = "\(time.wholeMilliseconds) ms, not \(loserTime.wholeMilliseconds)"
             return ["\(opening): its slowest path takes \(times).", "\(shortOpening): \(times)."]
         }
@@ -111,9 +111,9 @@ struct TopologyVerdict: Equatable {
         let highCount = messageCount(of: isLoserCheaper ? winner : loser)
 
         let both =
-            countsHops
+            hasEqualLinks
             ? "Both need \(hops.grouped("hop")) at worst" : "Both are equally fast at worst"
-        guard isAboutFlood, lowCount < highCount else {
+        guard protocolFloods, lowCount < highCount else {
             return ["\(both).", "At worst, it is a tie."]
         }
         let name = cheaper.overlay.title
@@ -128,9 +128,9 @@ struct TopologyVerdict: Equatable {
     /// The sentence that names the two nodes that are farthest apart, as a hint where the next link
     /// belongs. It applies if the user has edited links without beating the previous topology.
     var farthestPairHint: [String] {
-        let present = comparison.graphs.changed
-        let isNoFaster = comparison.winningSide == .baseline || comparison.isTie
-        guard isNoFaster, present.isEditedByUser, countsHops,
+        let present = ranking.graphs.changed
+        let isNoFaster = ranking.winningSide == .baseline || ranking.isTie
+        guard isNoFaster, present.isEditedByUser, hasEqualLinks,
             let longest = present.profile.hops?.longest
         else { return [] }
 
@@ -146,8 +146,8 @@ struct TopologyVerdict: Equatable {
     /// is the origin with the loser's shortest flood.
     private var loserAdvantage: [String] {
         // Each exception has two floods from one origin. The loser's is called `own`.
-        let exceptions = comparison.exceptions()
-        let shortest = exceptions.min { $0.own.length < $1.own.length }
+        let exceptions = ranking.floodsWhereLoserIsFaster()
+        let shortest = exceptions.min { $0.own.timeOrHopCount < $1.own.timeOrHopCount }
         guard let (loserFlood, winnerFlood) = shortest else { return [] }
 
         // A topology may come with its own names for the nodes.
@@ -156,7 +156,7 @@ struct TopologyVerdict: Equatable {
         let node = nodeNames[loserFlood.origin]
         let example = exceptions.count > 1 ? "such as \(node)" : node
         let margin =
-            countsHops
+            hasEqualLinks
             ? "\(loserFlood.hopCount.grouped("hop")) against \(winnerFlood.hopCount.grouped)"
             : "\(loserFlood.time.wholeMilliseconds) ms against \(winnerFlood.time.wholeMilliseconds)"
 
@@ -177,12 +177,12 @@ struct TopologyVerdict: Equatable {
     /// graph has no middle. The word is used only for an unedited graph with equal links, whose
     /// floods are all known.
     private func areAllFromMiddle(_ floods: [FloodProfile.Flood]) -> Bool {
-        guard countsHops, loser.profile.isExact, !loser.isEditedByUser else { return false }
+        guard hasEqualLinks, loser.profile.isExact, !loser.isEditedByUser else { return false }
 
         let allFloods = loser.profile.floods
-        let shortestLength = allFloods.map(\.length).min()
-        let middleCount = allFloods.count { $0.length == shortestLength }
-        return floods.allSatisfy { $0.length == shortestLength }
+        let shortestLength = allFloods.map(\.timeOrHopCount).min()
+        let middleCount = allFloods.count { $0.timeOrHopCount == shortestLength }
+        return floods.allSatisfy { $0.timeOrHopCount == shortestLength }
             && 2 * middleCount < allFloods.count
     }
 

@@ -13,21 +13,21 @@ import Text
 /// answered            the user's choice if it was wrong, the right choice, and the explanation
 /// ```
 ///
-/// The texts of a chapter can have placeholders, which `shown.readings` fills with values that were
+/// The texts of a chapter can have placeholders, which `chapterState.readings` fills with values that were
 /// measured in the chapter's run.
 struct ChapterText {
     /// The chapter on the screen.
-    @Indirect var shown: ChapterState
+    @Indirect var chapterState: ChapterState
     /// The simulated time on the screen, on which the stage depends.
     let now: Instant
 
     func lines(width: Int) -> [StyledText] {
-        let chapter = shown.chapter
-        let stage = shown.stage(at: now)
+        let chapter = chapterState.chapter
+        let stage = chapterState.stage(at: now)
 
         // The key `m` opens another text: the further reading once the chapter is answered, and
         // before that the introduction again.
-        if shown.showsMore {
+        if chapterState.showsMore {
             let prose = stage == .answered ? chapter.more : chapter.introduction
             return wrapped(prose, to: width, style: .plain)
         }
@@ -40,7 +40,7 @@ struct ChapterText {
         case .watching, .reading: return wrapped(chapter.introduction, to: width)
         case .asking: return wrapped(question.text, to: width) + numberedChoices(of: question)
         case .answering:
-            let chosen = shown.choice.map { [numberedChoices(of: question)[$0]] } ?? []
+            let chosen = chapterState.choice.map { [numberedChoices(of: question)[$0]] } ?? []
             return wrapped(question.text, to: width) + chosen + [.label("Watch …")]
         case .answered: return answerLines(of: question, width: width)
         }
@@ -51,17 +51,18 @@ struct ChapterText {
     private func linesWithoutQuestion(at stage: ChapterState.Stage, width: Int) -> [StyledText] {
         // `PuzzleBoard` normally writes a puzzle's text, so a puzzle gets here only if it cannot be
         // run. Its explanation would give away the solution.
-        let isPuzzle = shown.chapter.puzzle != nil
+        let isPuzzle = chapterState.chapter.puzzle != nil
         let explanation = explanation(width: width)
         let showsExplanation = stage == .answered && !explanation.isEmpty && !isPuzzle
-        return showsExplanation ? explanation : wrapped(shown.chapter.introduction, to: width)
+        return showsExplanation
+            ? explanation : wrapped(chapterState.chapter.introduction, to: width)
     }
 
     /// Returns the index of the choice in this row of the text; nil if the row has none, or if the
     /// question is not being asked.
     func choice(inRow row: Int, width: Int) -> Int? {
-        guard shown.stage(at: now) == .asking, !shown.showsMore,
-            let question = shown.chapter.question
+        guard chapterState.stage(at: now) == .asking, !chapterState.showsMore,
+            let question = chapterState.chapter.question
         else { return nil }
         // The choices follow the question, one in each row.
         let index = row - wrapped(question.text, to: width).count
@@ -75,7 +76,7 @@ struct ChapterText {
         // A lesson's file need not say which choice is right.
         guard let rightChoice = question.answer else {
             var lines = wrapped(question.text, to: width)
-            if let choice = shown.choice {
+            if let choice = chapterState.choice {
                 lines.append(StyledText("Your answer: \(texts[choice])", .plain))
             }
             return lines + [.label("This copy of the lesson does not say which answer is right.")]
@@ -83,11 +84,11 @@ struct ChapterText {
 
         // The lesson's file says which choice is right, but the run may fail to show that result.
         // No choice is then marked as right or wrong.
-        let runConfirmsAnswer = shown.result?.confirms(question) ?? false
+        let runConfirmsAnswer = chapterState.result?.confirms(question) ?? false
         guard runConfirmsAnswer else { return explanation(width: width) }
 
         var marks: [StyledText] = []
-        if let choice = shown.choice, choice != rightChoice {
+        if let choice = chapterState.choice, choice != rightChoice {
             marks.append(StyledText("✗ \(texts[choice])", .fail))
         }
         marks.append(StyledText("✓ \(texts[rightChoice])", .pass))
@@ -101,15 +102,15 @@ struct ChapterText {
     }
 
     private func choiceTexts(of question: Chapter.Question) -> [String] {
-        question.choices.map { $0.text.text(shown.readings) }
+        question.choices.map { $0.text.text(chapterState.readings) }
     }
 
     private func explanation(width: Int) -> [StyledText] {
-        wrapped(shown.chapter.explanation, to: width, style: .plain)
+        wrapped(chapterState.chapter.explanation, to: width, style: .plain)
     }
 
     private func wrapped(_ text: Prose, to width: Int, style: Style = .metric) -> [StyledText] {
-        text.styledLines(width: width, shown.readings, style)
+        text.styledLines(width: width, chapterState.readings, style)
     }
 }
 

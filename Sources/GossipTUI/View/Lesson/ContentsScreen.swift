@@ -43,9 +43,11 @@ struct ContentsScreen {
     /// The areas of the two lists. They keep at least half the rows, even if the summary is cut
     /// off.
     private var lists: (courses: Rect, steps: Rect) {
-        let both = area.highest(max(area.rows / 2, area.rows - Self.summaryRows))
+        let both = area.topRows(max(area.rows / 2, area.rows - Self.summaryRows))
         let courseColumns = min(Self.maxCourseColumns, area.columns / 2)
-        return (both.leftmost(courseColumns), both.droppingColumns(courseColumns + Self.gapColumns))
+        return (
+            both.leftColumns(courseColumns), both.droppingColumns(courseColumns + Self.gapColumns)
+        )
     }
 
     /// Returns the index of the first visible entry in a list of `count` entries. A list that does

@@ -8,7 +8,7 @@ import Lessons
 /// `LessonLayout` reserves the banner's `rows`, and `LessonScreen` draws it.
 struct LessonBanner {
     /// The chapter on the screen.
-    @Indirect var shown: ChapterState
+    @Indirect var chapterState: ChapterState
     let columns: Int
 
     private static let maxLineCount = 2
@@ -16,7 +16,7 @@ struct LessonBanner {
     /// The height of the banner, which is enough for the title and for each choice of the question.
     /// So the height stays the same within a chapter, and does not hint at the right choice.
     var rows: Int {
-        let choices = shown.chapter.question?.choices.indices ?? 0..<0
+        let choices = chapterState.chapter.question?.choices.indices ?? 0..<0
         let mostChoiceLines = choices.map { lines(ofChoice: $0).count }.max() ?? 0
         let lineCount = max(title.count, mostChoiceLines)
         return lineCount * LargeText.rows
@@ -35,26 +35,27 @@ struct LessonBanner {
     }
 
     private var title: [LargeText] {
-        lines(of: shown.chapter.title, or: "Chapter \(shown.step.index + 1)")
+        lines(of: chapterState.chapter.title, or: "Chapter \(chapterState.step.index + 1)")
     }
 
     /// Returns the right answer, or the word for a solved puzzle; nil until then.
     private func outcome(at now: Instant) -> [LargeText]? {
-        let isSolvedPuzzle = shown.attempts?.current.isSolved ?? false
+        let isSolvedPuzzle = chapterState.attempts?.current.isSolved ?? false
         if isSolvedPuzzle { return [LargeText("SOLVED")] }
 
-        guard shown.stage(at: now) == .answered, let question = shown.chapter.question else {
+        guard chapterState.stage(at: now) == .answered, let question = chapterState.chapter.question
+        else {
             return nil
         }
         // The lesson's file says which choice is right, but the run may fail to show that result.
-        let runConfirmsAnswer = shown.result?.confirms(question) ?? false
+        let runConfirmsAnswer = chapterState.result?.confirms(question) ?? false
         guard runConfirmsAnswer, let rightChoice = question.answer else { return nil }
         return lines(ofChoice: rightChoice)
     }
 
     /// Returns a choice of the question, with the run's `readings` in place of its placeholders.
     private func lines(ofChoice index: Int) -> [LargeText] {
-        let text = shown.chapter.question?.choices[index].text.text(shown.readings)
+        let text = chapterState.chapter.question?.choices[index].text.text(chapterState.readings)
         return lines(of: text ?? "", or: "Answer \(index + 1)")
     }
 

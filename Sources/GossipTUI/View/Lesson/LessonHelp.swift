@@ -51,7 +51,7 @@ struct LessonHelp {
         }
         entries += moveEntries(of: puzzle)
 
-        let openCommandLine = Action.input(.type(""))
+        let openCommandLine = Action.input(.openCommandLine(""))
         entries += [
             (keyMap.label(for: openCommandLine), "type moves, separated by commas"),
             ("u R", "undo a move; take back all moves"),
@@ -71,7 +71,7 @@ struct LessonHelp {
         }
 
         if puzzle.changes.contains(.links) {
-            add(.cluster(.toggleLink), "at two nodes, or a drag: add or remove a link")
+            add(.cluster(.pickLinkEnd), "at two nodes, or a drag: add or remove a link")
         }
         if puzzle.changes.contains(.drops) {
             // A drag drops a message only in a puzzle in which it cannot change a link.
@@ -111,6 +111,6 @@ struct LessonHelp {
         let minTextColumns = 4
         guard box.columns >= borderColumns + minTextColumns, box.rows > borderRows else { return }
         canvas.drawFrame(box, title: "keys ── any key closes this")
-        canvas.write(lines, in: PaneFrame.inside(of: box))
+        canvas.write(lines, in: PaneFrame.contentArea(of: box))
     }
 }

@@ -67,9 +67,9 @@ struct LessonLayout: Hashable {
             row: Self.topRows, columns: columns, rows: max(0, bodyEndRow - Self.topRows))
         banner =
             LargeText.isOn(in: state)
-            ? body.highest(LessonBanner(shown: shown, columns: columns).rows) : nil
+            ? body.topRows(LessonBanner(chapterState: shown, columns: columns).rows) : nil
         let belowBanner = body.droppingRows(banner?.rows ?? 0)
-        picture = hasGoalPane ? belowBanner.leftmost(columns - Self.goalColumns) : belowBanner
+        picture = hasGoalPane ? belowBanner.leftColumns(columns - Self.goalColumns) : belowBanner
         goal = hasGoalPane ? belowBanner.droppingColumns(columns - Self.goalColumns) : nil
     }
 
@@ -135,7 +135,7 @@ extension LessonLayout {
         let hasRoom = area.columns >= minDividedArea.columns && area.rows >= minDividedArea.rows
         guard hasSide, hasRoom else { return (area, nil) }
         let sideColumns = max(minSideColumns, area.columns * sidePercent / 100)
-        let map = area.leftmost(area.columns - sideColumns)
+        let map = area.leftColumns(area.columns - sideColumns)
         return (map, area.droppingColumns(map.columns))
     }
 }

@@ -26,7 +26,7 @@ struct LogLine {
     private static let maxNodeListColumns = 12
     private static let maxContentColumns = 24
 
-    var time: String { entry.instant.fineClock }
+    var time: String { entry.instant.preciseClockText }
 
     /// The node or link, `n3` or `n3→n8`; empty for events of the whole cluster.
     var location: StyledText {

@@ -27,7 +27,7 @@ struct LogPane: Pane {
     /// The contents of replies to clients, by event number, in workloads with logs or registers.
     var answers: [Int: KeyedAnswer] = [:]
     /// Summaries of messages and requests that carry no values, by event number.
-    var messages: [Int: String] = [:]
+    var messageSummaries: [Int: String] = [:]
     /// The lines that a protocol file has printed.
     var printed: [ProtocolFileStatus.PrintedEntry] = []
 
@@ -85,13 +85,13 @@ struct LogPane: Pane {
     private func row(for entry: ProtocolFileStatus.PrintedEntry) -> Row {
         let line = entry.line
         let text = StyledText("prints ", .warning) + .metric(line.text)
-        return (line.instant.fineClock, .label(names[line.node]), text)
+        return (line.instant.preciseClockText, .label(names[line.node]), text)
     }
 
     private func row(for entry: NumberedEvent) -> Row {
         let line = LogLine(
             entry: entry, glyphs: glyphs, names: names, hasValues: hasValues,
-            answer: answers[entry.number], summary: messages[entry.number])
+            answer: answers[entry.number], summary: messageSummaries[entry.number])
         return (line.time, line.location, line.text)
     }
 }
@@ -102,6 +102,6 @@ extension LogPane {
             entries: cluster.details.entries, filter: log.filter, offset: log.offset,
             glyphs: preferences.glyphs, keys: preferences.keys, names: cluster.snapshot.names,
             hasValues: cluster.snapshot.hasSpreadingWorkload, answers: cluster.details.answers,
-            messages: cluster.details.messages, printed: cluster.fileStatus.printed)
+            messageSummaries: cluster.details.messages, printed: cluster.fileStatus.printed)
     }
 }

@@ -7,7 +7,7 @@ enum LogView: DashboardView {
     static let kind = ViewKind.log
 
     static let panes = [
-        PaneSource(.log) { state, _ in
+        PaneFactory(.log) { state, _ in
             LogPane(state.run.cluster, state.run.views.log, state.preferences)
         }
     ]

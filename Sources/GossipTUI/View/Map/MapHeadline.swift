@@ -52,7 +52,7 @@ struct MapHeadline {
     ///
     /// This assumes that there is no rumor. While there is one, the map shows the rumor in place of
     /// a value, with a caption of its own.
-    func isTime(of value: ValueID?) -> Bool {
+    func showsLatency(of value: ValueID?) -> Bool {
         snapshot.protocolState.headline == nil && valueHeadline?.value == value
     }
 
@@ -63,7 +63,8 @@ struct MapHeadline {
     private var valueHeadline: ProtocolState.Headline? {
         // Under load, values finish so often that this time would change too fast to be read. It
         // stays still if the user has chosen one value to follow.
-        let isReadable = selection.followedValue != nil || !snapshot.scenario.workload.isUnderLoad
+        let isReadable =
+            selection.followedValue != nil || !snapshot.scenario.workload.mayOverlapValues
         guard isReadable, !snapshot.hasHiddenValues, let finished = cluster.details.finishedArrivals
         else { return nil }
         let timeline = snapshot.firstArrivals(among: finished)
@@ -74,7 +75,8 @@ struct MapHeadline {
         let heading = "time to the last node, value \(timeline.value)"
         var headline = ProtocolState.Headline(
             heading.columns <= columns ? heading : "time to last node, value \(timeline.value)",
-            time.reading.number, time.reading.unit + rounds, notes: [route(of: timeline)])
+            time.numberAndUnit.number, time.numberAndUnit.unit + rounds,
+            notes: [route(of: timeline)])
         let omitsRecoveries = timeline.arrivals.count < finished.arrivals.count
         if omitsRecoveries {
             headline.notes.append("Recoveries after a crash do not count.")
@@ -153,13 +155,14 @@ struct MapHeadline {
         // `toLastNode` leaves such values out. So the two maxima can differ, and the headline then
         // shows that of the histogram.
         if measure == .delivery, let toAnyNode = maximum(.delivery), toAnyNode != toLastNode {
-            let deliveries = statistics.deliveries.count.grouped("delivery", plural: "deliveries")
+            let deliveries = statistics.deliveryLatencies.count.grouped(
+                "delivery", plural: "deliveries")
             return ProtocolState.Headline(
-                "max time to a node", toAnyNode.reading.number, toAnyNode.reading.unit,
+                "max time to a node", toAnyNode.numberAndUnit.number, toAnyNode.numberAndUnit.unit,
                 notes: ["the slowest of \(deliveries)"])
         }
 
-        let time = toLastNode.reading
+        let time = toLastNode.numberAndUnit
         let completeCount = statistics.propagation.count
         let values = completeCount.grouped("value")
         let note =

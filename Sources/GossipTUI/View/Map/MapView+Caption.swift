@@ -23,7 +23,7 @@ extension MapView {
     {
         let traits = state.run.mode.traits
         let marginColumns = 2
-        let mapColumns = layout.frame(of: .cluster)?.inner.columns ?? 0
+        let mapColumns = layout.frame(of: .cluster)?.insideBorder.columns ?? 0
         let columns = mapColumns - marginColumns
         // The pane of statistics shows the main result. Without that pane, the caption must give
         // it.
@@ -50,7 +50,7 @@ extension MapView {
         var caption = ClusterCaption(
             snapshot: snapshot, focus: pane.focus,
             latency: statesLatency(of: pane, state, in: layout) ? timeToLastNode(in: pane) : nil,
-            isRepaired: pane.arrivalMap?.isRepaired ?? false)
+            isRepaired: pane.arrivalMap?.hasRepairedLateNode ?? false)
         caption.isFromEarlierSettings = mentionsLastChange(in: pane, state)
         caption.explainsObstacle = !traits.withholdsAnswer
 
@@ -79,7 +79,7 @@ extension MapView {
         // The caption does not repeat a time that a pane shows.
         if pathPaneShowsTime(of: focus.value, state, in: layout) { return false }
         let isInHeadline =
-            layout.hasFrame(for: .statistics) && headline(of: state).isTime(of: focus.value)
+            layout.hasFrame(for: .statistics) && headline(of: state).showsLatency(of: focus.value)
         return !isInHeadline
     }
 
@@ -125,7 +125,7 @@ extension MapView {
         // A value that the user has chosen stays in focus, and so keeps the remark. Otherwise the
         // remark only bridges the wait for the first delivery under the new settings.
         let isChosenByUser = state.run.selection.followedValue != nil
-        let hasNoDeliverySinceChange = statistics.deliveries.count == 0
+        let hasNoDeliverySinceChange = statistics.deliveryLatencies.count == 0
         return isChosenByUser || hasNoDeliverySinceChange
     }
 }

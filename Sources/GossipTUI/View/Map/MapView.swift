@@ -11,39 +11,39 @@ enum MapView: DashboardView {
 
     /// For each kind of pane, the function that creates it from the state and the screen's layout.
     static let panes = [
-        PaneSource(.cluster) { state, layout in
+        PaneFactory(.cluster) { state, layout in
             let map = mainMap(of: state, in: layout)
             // On request, the spread (the tree along which a value travelled) replaces the map.
-            guard let spread = spreads(of: state).first else { return map }
+            guard let spread = spreadPanes(of: state).first else { return map }
             return spread.replacing(map)
         },
-        PaneSource(.statistics) { state, layout in
+        PaneFactory(.statistics) { state, layout in
             var headline = headline(of: state)
             if let frame = layout.frame(of: .statistics) {
-                headline.columns = PaneFrame.inside(of: frame).columns
+                headline.columns = PaneFrame.contentArea(of: frame).columns
             }
             return MetricsPane(
                 snapshot: state.run.cluster.snapshot,
                 headline: headline.content(suspicion: state.run.suspicionView?.rumor),
                 glyphs: state.glyphs, measuresDeliveries: state.run.cluster.measuresDeliveries)
         },
-        PaneSource(.path) { state, _ in
+        PaneFactory(.path) { state, _ in
             PathPane(
                 path: state.run.cluster.details.path, snapshot: state.run.cluster.snapshot,
                 glyphs: state.glyphs, keys: state.keys)
         },
-        PaneSource(.uplink) { state, _ in
+        PaneFactory(.uplink) { state, _ in
             // The pane gets the keys for steps only while they step through its queue of messages.
             let keys = state.stepsThroughUplink ? state.keys : nil
             return UplinkPane(state.run.cluster, state.run.selection, stepKeys: keys)
         },
-        PaneSource(.changeSummary) { state, layout in
+        PaneFactory(.changeSummary) { state, layout in
             let summary = ChangeSummary(
                 state.run.shownValue, measure: state.latencyMeasure, map: layout.mapFrame,
                 commands: state.clusterCommands)
             return ChangeSummaryPane(summary, of: state.run.cluster, state.preferences)
         },
-        PaneSource(.minimalRun) { state, _ in
+        PaneFactory(.minimalRun) { state, _ in
             // Only the mode `minimalRun` has such a run. A source must return some pane, so in
             // other modes it returns the log.
             guard case .minimalRun(let mode) = state.run.mode else {
@@ -62,10 +62,10 @@ enum MapView: DashboardView {
         let run = state.run
         let hasSelectedMessage = run.selectedMessage != nil
         let hasEditedTopology = !run.cluster.snapshot.overlay.edits.isEmpty
-        let openCommandLine = Action.input(.type(""))
+        let openCommandLine = Action.input(.openCommandLine(""))
 
         var actions = hasSelectedMessage ? FooterKeys.messageCommands : []
-        actions += [.menu(.open), .cluster(.nextTopology), .cluster(.toggleCut)]
+        actions += [.menu(.open), .cluster(.nextTopology), .cluster(.togglePartition)]
         if run.views.showsSpread { actions.append(.view(.toggleSpread)) }
         if run.cluster.hasMembership { actions += FooterKeys.faults }
         actions += [

@@ -47,7 +47,7 @@ struct MessageCostText {
             "\($0.messagesPerOperation.whole) in \($0.shortName)"
         }
         let limits = "limit \(bounds.joined(separator: ", "))"
-        guard let cost = Cost(snapshot) else {
+        guard let cost = OperationCost(snapshot) else {
             return (.label("messages per operation: –"), [limits])
         }
         return (.metric(cost.text) + .label(" messages per operation"), remarkOnArticle + [limits])
@@ -80,7 +80,9 @@ struct MessageCostText {
 
     /// The duplicates per node, with the messages per value.
     private var duplicateCost: Wording {
-        let messages = snapshot.settled(.messagesPerValue).map { "\($0.whole) messages per value" }
+        let messages = snapshot.valueOnceSpread(.messagesPerValue).map {
+            "\($0.whole) messages per value"
+        }
         return (snapshot.duplicatesText, [messages].compactMap(\.self))
     }
 
@@ -88,7 +90,7 @@ struct MessageCostText {
     private var valueCost: Wording {
         // These figures are nil until the first value has finished spreading.
         guard let cost = snapshot.statistics.valueCost,
-            let mean = snapshot.settled(.messagesPerValue),
+            let mean = snapshot.valueOnceSpread(.messagesPerValue),
             let outcomes = snapshot.outcomesPerValue()
         else { return (.label("messages per value: –"), []) }
         let messageCount = Int(mean.rounded())

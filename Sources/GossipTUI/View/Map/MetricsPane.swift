@@ -69,7 +69,7 @@ struct MetricsPane: Pane {
         let usualEndRow = Self.rows + secondNoteRows
         let endRowBelowNotes = max(usualEndRow, usedRows + costRows)
         let endRow = min(endRowBelowNotes, area.rows)
-        return area.highest(endRow).lowest(costRows)
+        return area.topRows(endRow).bottomRows(costRows)
     }
 
     /// Returns the result in large digits if they fit, or else in one line; empty if there is none.

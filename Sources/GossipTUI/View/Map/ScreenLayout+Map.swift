@@ -11,7 +11,7 @@ import Drawing
 /// ```
 ///
 /// `content` has the facts about the run that decide which panes there are, and `body` is the area
-/// for them. `stack` places framed panes in a column, and `addLines` gives panes a line each.
+/// for them. `stack` places framed panes in a column, and `addSummaryLines` gives panes a line each.
 ///
 /// Some runs are *judged*: they pass or fail a test. The *verdict* is the pane that explains the
 /// result. For a program under test, it may include advice on how to repair the program.
@@ -24,7 +24,7 @@ extension ScreenLayout {
     /// The smallest useful picture of the cluster.
     private static let smallestCluster = (columns: 28, rows: 6)
     /// The height at which a pane with a chart, such as the latency histogram, is legible.
-    static let legibleRows = 7
+    static let minLegibleChartRows = 7
     /// The rows that the map keeps in a single column before another pane gets a frame.
     private static let preferredClusterRows = 14
     /// The smallest body that has panes beside the map.
@@ -40,7 +40,7 @@ extension ScreenLayout {
             columns >= Self.smallestCluster.columns + Self.frameSize
             && body.rows >= Self.smallestCluster.rows + Self.frameSize + 1
 
-        if content.filling == .minimalRun {
+        if content.bodyKind == .minimalRun {
             layOutMinimalRun()
         } else if fitsTwoColumns {
             layOutTwoColumns()
@@ -50,7 +50,7 @@ extension ScreenLayout {
         } else if fitsOneColumn {
             layOutOneColumn()
         } else {
-            addLines([.latency, .traffic, .values, explainingPane, .cluster], row: body.row)
+            addSummaryLines([.latency, .traffic, .values, explainingPane, .cluster], row: body.row)
         }
     }
 
@@ -60,7 +60,7 @@ extension ScreenLayout {
     private var explainingPane: PaneKind {
         if content.hasAdvice { return .verdict }
         if content.hasChangeSummary { return .changeSummary }
-        return content.hasPath ? .path : .messages
+        return content.hasPathPane ? .path : .messages
     }
 
     // MARK: A minimal run
@@ -89,7 +89,7 @@ extension ScreenLayout {
         let hasLog = height >= minHeightWithLog
         let logRows = hasLog ? height / 2 : 0
         let clusterRows = hasLog ? height - logRows - 1 : height
-        stack([(.cluster, clusterRows), (.log, logRows)], in: body.leftmost(leftColumns))
+        stack([(.cluster, clusterRows), (.log, logRows)], in: body.leftColumns(leftColumns))
         stack([(.minimalRun, height)], in: body.droppingColumns(leftColumns))
     }
 
@@ -104,15 +104,15 @@ extension ScreenLayout {
 
         // Without a frame for the verdict, its advice gets a line below both columns.
         let hasAdviceLine = content.hasAdvice && !hasVerdict
-        let area = body.highest(body.rows - (hasAdviceLine ? 1 : 0))
+        let area = body.topRows(body.rows - (hasAdviceLine ? 1 : 0))
         let height = area.rows - Self.frameSize
         let mapColumns = columns - sideColumns
 
         let verdictRows = hasVerdict ? content.verdictRows : 0
         let mapRows = height - (hasVerdict ? verdictRows + 1 : 0)
-        stack([(.cluster, mapRows), (.verdict, verdictRows)], in: area.leftmost(mapColumns))
+        stack([(.cluster, mapRows), (.verdict, verdictRows)], in: area.leftColumns(mapColumns))
         stack(panesBesideMap(height: height), in: area.droppingColumns(mapColumns))
-        if hasAdviceLine { addLines([.verdict], row: area.endRow) }
+        if hasAdviceLine { addSummaryLines([.verdict], row: area.endRow) }
     }
 
     /// The width of the panes beside the map: a share of the screen, within limits. Workloads that
@@ -121,8 +121,8 @@ extension ScreenLayout {
         func share(percent: Int, atLeast least: Int, atMost most: Int) -> Int {
             min(max(least, columns * percent / 100), most)
         }
-        // Only a run that broadcasts no values has `answerRows`, the rows for its replies.
-        let showsReplies = content.answerRows != nil
+        // Only a run that broadcasts no values has `replyPaneRows`, the rows for its replies.
+        let showsReplies = content.replyPaneRows != nil
         return showsReplies
             ? share(percent: 45, atLeast: 40, atMost: 84)
             : share(percent: 39, atLeast: 34, atMost: 64)
@@ -141,7 +141,7 @@ extension ScreenLayout {
         guard roomForLines >= asLines.count else {
             let kept: [PaneKind] = Array([.latency, .traffic].prefix(roomForLines))
             stack([(.cluster, rowsInsideFrame - kept.count)], in: body)
-            addLines(kept, row: body.endRow - kept.count)
+            addSummaryLines(kept, row: body.endRow - kept.count)
             return
         }
 
@@ -157,7 +157,7 @@ extension ScreenLayout {
         }
 
         stack([(.cluster, clusterRows)] + framed, in: body)
-        addLines(asLines, row: body.endRow - asLines.count)
+        addSummaryLines(asLines, row: body.endRow - asLines.count)
     }
 
     /// The panes that may get a frame in a single column, with their heights, most important first.
@@ -165,14 +165,14 @@ extension ScreenLayout {
     private var panesBelowMap: [PaneHeight] {
         // With a path, the explaining pane comes first, and the traffic stays a line. That place is
         // sized for the path, and keeps its size if advice or a change's summary takes it over.
-        if content.hasPath {
+        if content.hasPathPane {
             return [
                 (pane: explainingPane, rows: PathPane.rows.usual), (pane: .latency, rows: 6),
                 (pane: .values, rows: 4),
             ]
         }
         return [
-            (pane: .latency, rows: Self.legibleRows), (pane: .values, rows: 4),
+            (pane: .latency, rows: Self.minLegibleChartRows), (pane: .values, rows: 4),
             (pane: explainingPane, rows: 5), (pane: .traffic, rows: 4),
         ]
     }

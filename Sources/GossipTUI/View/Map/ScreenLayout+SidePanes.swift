@@ -16,7 +16,7 @@ import Drawing
 /// with no rows is left out.
 ///
 /// `.values` shows the values that each node holds. `.latency` is a histogram, which needs
-/// `legibleRows` (7) to be read well. `.path` shows the hops by which a value reached one node,
+/// `minLegibleChartRows` (7) to be read well. `.path` shows the hops by which a value reached one node,
 /// usually the node that got it last.
 extension ScreenLayout {
     /// Returns the panes beside the map, from top to bottom.
@@ -34,7 +34,7 @@ extension ScreenLayout {
         guard height >= minHeightWithSidePanes else {
             // The path takes less than half the column. It is left out if the user wants the
             // uplink.
-            let showsPath = content.hasPath && !isMain
+            let showsPath = content.hasPathPane && !isMain
             let pathRows = showsPath ? min(PathPane.rows.usual, height * 4 / 9) : 0
             let edgeRows = pathRows > 0 ? 1 : 0
             return [(.path, pathRows), (.uplink, height - pathRows - edgeRows)]
@@ -50,12 +50,12 @@ extension ScreenLayout {
     /// Returns the panes other than the uplink.
     private func sidePanes(height: Int) -> [PaneHeight] {
         // Only a workload that broadcasts no values has `answerRows`, the rows for its replies.
-        if let answerRows = content.answerRows {
+        if let answerRows = content.replyPaneRows {
             return panesOfReplies(answerRows: answerRows, height: height)
         }
 
         var panes =
-            if content.hasPath {
+            if content.hasPathPane {
                 panesWithPath(height: height)
             } else if content.hasProtocolCharts {
                 panesWithProtocolCharts(height: height)
@@ -79,7 +79,7 @@ extension ScreenLayout {
         let minReplyRows = 2
         let replyRows = min(max(minReplyRows, answerRows), height / 3)
         let rest = height - replyRows - 1
-        guard content.hasKeys else { return [(.latency, replyRows), (.log, rest)] }
+        guard content.hasKeyedData else { return [(.latency, replyRows), (.log, rest)] }
 
         let keyRows = 13
         let minLogRows = 8
@@ -97,7 +97,7 @@ extension ScreenLayout {
 
         // The statistics give up rows to keep the histogram legible, but not their last three.
         let minStatisticsRows = 3
-        let roomForStatistics = rows - valueRows - Self.legibleRows
+        let roomForStatistics = rows - valueRows - Self.minLegibleChartRows
         let statisticsRows = max(
             minStatisticsRows, min(Self.wantedStatisticsRows(among: rows), roomForStatistics))
         return [
@@ -135,7 +135,7 @@ extension ScreenLayout {
         var latencyRows = budget.openPane(rows: 4...4)
         var pathRows = budget.openPane(rows: PathPane.rows.least...PathPane.rows.usual)
         var valueRows = budget.openPane(rows: 2...2)
-        budget.grow(&latencyRows, to: Self.legibleRows + 1)
+        budget.grow(&latencyRows, to: Self.minLegibleChartRows + 1)
         let statisticsRows = budget.openPane(rows: MetricsPane.rows...MetricsPane.rows)
 
         // The path uses further rows for more hops, and then for its axis and a remark.
@@ -154,7 +154,7 @@ extension ScreenLayout {
     private func panesWithProtocolCharts(height: Int) -> [PaneHeight] {
         var budget = RowBudget(height: height)
         var latencyRows = budget.openPane(rows: 4...4)
-        budget.grow(&latencyRows, to: Self.legibleRows + 1)
+        budget.grow(&latencyRows, to: Self.minLegibleChartRows + 1)
         var valueRows = budget.openPane(rows: 3...5)
         let statisticsRows = budget.openPane(rows: MetricsPane.rows...MetricsPane.rows)
 

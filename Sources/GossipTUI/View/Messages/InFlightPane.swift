@@ -75,7 +75,7 @@ struct InFlightPane: Pane {
             : .bar(filledCount, of: cellCount, sign.style, isThin: true)
 
         // Under a bandwidth limit, a message departs only after a wait in its sender's queue.
-        let isQueuedAtSender = message.departure > snapshot.now
+        let isQueuedAtSender = message.departsAt > snapshot.now
         let time = isQueuedAtSender ? "queued" : timeLeft(of: message)
         let status = obstacle?.word ?? time
         var tail = bar + .metric(status.rightAligned(to: Self.statusColumns))
@@ -115,14 +115,14 @@ struct InFlightPane: Pane {
     /// verb, as in `graft {17}`.
     static func text(of content: Message.Content, columns: Int) -> String {
         guard let controlMessage = content.controlMessage else {
-            return payload(content.payload, columns: columns)
+            return payloadText(content.payload, columns: columns)
         }
 
         // A control message with a label of its own shows that label instead of its verb.
         if let label = controlMessage.words?.label {
             let rest = max(0, columns - label.columns - 1)
             let values =
-                content.valueCount == 0 ? "" : " " + payload(content.payload, columns: rest)
+                content.valueCount == 0 ? "" : " " + payloadText(content.payload, columns: rest)
             return (label + values).shortened(to: columns)
         }
 
@@ -130,10 +130,12 @@ struct InFlightPane: Pane {
         // The text then lists those values in place of the payload.
         let verb = controlMessage.verb
         func verbFollowed(by values: Message.Payload) -> String {
-            let list = payload(values, columns: max(0, columns - verb.columns - 1))
+            let list = payloadText(values, columns: max(0, columns - verb.columns - 1))
             return "\(verb) \(list)".shortened(to: columns)
         }
-        if !controlMessage.named.isEmpty { return verbFollowed(by: .batch(controlMessage.named)) }
+        if !controlMessage.namedValues.isEmpty {
+            return verbFollowed(by: .batch(controlMessage.namedValues))
+        }
 
         // If the verb has another purpose, such as a repair, even an empty payload is shown.
         let isOnlyVerb = content.valueCount == 0 && content.purpose() == .control
@@ -141,7 +143,7 @@ struct InFlightPane: Pane {
     }
 
     /// Returns the carried values in at most `columns`.
-    static func payload(_ payload: Message.Payload, columns: Int) -> String {
+    static func payloadText(_ payload: Message.Payload, columns: Int) -> String {
         payload.text(within: columns).shortened(to: columns)
     }
 

@@ -48,7 +48,7 @@ struct MessageBox {
             hasBorder = room.rows >= Self.minRowsForBorder
             let lines = details.lines(
                 columns: room.columns - Self.borderColumns, rows: Self.maxLineCount)
-            area = room.highest(lines.count + (hasBorder ? Self.borderRows : 0))
+            area = room.topRows(lines.count + (hasBorder ? Self.borderRows : 0))
         }
     }
 
@@ -68,7 +68,7 @@ struct MessageBox {
         let neededRows = lines.count + borderRows
 
         // The lower edge of a frame stays uncovered, since it belongs to the next pane as well.
-        func withoutLowerEdge(_ frame: Rect) -> Rect { frame.highest(frame.rows - 1) }
+        func withoutLowerEdge(_ frame: Rect) -> Rect { frame.topRows(frame.rows - 1) }
         if let pane = frames.map(withoutLowerEdge).first(where: { $0.rows >= neededRows }) {
             return pane
         }
@@ -83,7 +83,8 @@ struct MessageBox {
     private static func room(below map: Rect, in layout: ScreenLayout) -> Rect {
         let endRow = layout.footerRow ?? layout.rows
         let hasRoomBelowFrame = endRow - map.endRow >= minRowsBelowFrame
-        let row = hasRoomBelowFrame ? map.endRow : ClusterPane.pictureArea(in: map.inner).endRow
+        let row =
+            hasRoomBelowFrame ? map.endRow : ClusterPane.pictureArea(in: map.insideBorder).endRow
         return Rect(column: map.column, row: row, columns: map.columns, rows: max(0, endRow - row))
     }
 
@@ -91,7 +92,8 @@ struct MessageBox {
         canvas.fill(area, with: .blank)
         if hasBorder { canvas.drawBox(area, style: .title) }
         let inside =
-            hasBorder ? PaneFrame.inside(of: area) : area.inset(columns: Self.borderColumns / 2)
+            hasBorder
+            ? PaneFrame.contentArea(of: area) : area.inset(columns: Self.borderColumns / 2)
         canvas.write(details.lines(columns: inside.columns, rows: inside.rows), in: inside)
     }
 }

@@ -129,7 +129,9 @@ struct MessageDetails {
             facts.append("waited \(span) while \(receiverName) was paused")
         }
 
-        if record.delay > .zero { facts.append("delayed by \(Self.text(record.delay))") }
+        if record.commandedDelay > .zero {
+            facts.append("delayed by \(Self.text(record.commandedDelay))")
+        }
         if record.duplicateCount > 0 {
             let isCopyOnItsWay = record.fate == .delivered && record.copiesInFlight > 0
             facts.append(

@@ -24,7 +24,7 @@ struct MessagesPane: Pane {
         /// The names above the lifelines.
         let names: Rect
         /// The arrows, one in each row.
-        let rows: Rect
+        let arrows: Rect
         /// A separating line, and below it the selected message or the legend.
         let details: Rect
     }
@@ -76,9 +76,9 @@ struct MessagesPane: Pane {
             default: 0
             }
         return Parts(
-            names: area.highest(nameRows),
-            rows: area.droppingRows(nameRows).highest(area.rows - nameRows - detailRows),
-            details: area.lowest(detailRows))
+            names: area.topRows(nameRows),
+            arrows: area.droppingRows(nameRows).topRows(area.rows - nameRows - detailRows),
+            details: area.bottomRows(detailRows))
     }
 
     // MARK: The diagram
@@ -88,7 +88,7 @@ struct MessagesPane: Pane {
         drawDetails(on: &canvas, in: parts.details)
 
         // A sentence replaces an empty diagram, except in a lesson, which keeps the lifelines.
-        let maxArrowCount = parts.rows.rows
+        let maxArrowCount = parts.arrows.rows
         let records = Array(window.rows.prefix(maxArrowCount))
         if records.isEmpty, !isInLesson {
             return canvas.write(emptyDiagramText, wrappedIn: area)
@@ -101,7 +101,7 @@ struct MessagesPane: Pane {
             columns: area.columns
         )
         if case .value(let value) = window.filter { chart.filterValue = value }
-        chart.draw(on: &picture, nameRows: parts.names.rows, selection: selected?.event)
+        chart.draw(on: &picture, nameRows: parts.names.rows, selection: selected?.eventNumber)
         canvas.draw(picture, column: area.column, row: area.row)
     }
 

@@ -10,14 +10,14 @@ extension MessagesView {
     /// Returns the area of the diagram's pane; nil if it is not on the screen.
     static func area(in state: DashboardState) -> Rect? {
         guard state.run.views.current == .messages else { return nil }
-        return ScreenLayout(state).frame(of: .messages).map(PaneFrame.inside(of:))
+        return ScreenLayout(state).frame(of: .messages).map(PaneFrame.contentArea(of:))
     }
 
     static func showsDiagram(in state: DashboardState) -> Bool { area(in: state) != nil }
 
     /// Returns the number of messages that the diagram has room for; 0 if it is not on the screen.
     static func rowCount(in state: DashboardState) -> Int {
-        area(in: state).map { MessagesPane.parts(of: $0, in: state.run.mode).rows.rows } ?? 0
+        area(in: state).map { MessagesPane.parts(of: $0, in: state.run.mode).arrows.rows } ?? 0
     }
 
     /// Applies `action` to `state`, and returns the effect or the notice that follows from it.
@@ -115,8 +115,8 @@ extension WatchedRun {
         guard count > 0 else { return window }
         window.rows = messages(count, near: state.run.firstMessageRow, window.filter)
         if let top = window.rows.first, let bottom = window.rows.last {
-            window.hasEarlier = !messages(1, before: top.event, window.filter).isEmpty
-            window.hasLater = !messages(1, from: bottom.event + 1, window.filter).isEmpty
+            window.hasEarlier = !messages(1, before: top.eventNumber, window.filter).isEmpty
+            window.hasLater = !messages(1, from: bottom.eventNumber + 1, window.filter).isEmpty
         }
         return window
     }
@@ -130,6 +130,6 @@ extension WatchedRun {
 
     /// Returns the message that `event` sent; nil if there is none, or if it is no longer kept.
     func message(event: Int) -> MessageRecord? {
-        messages(1, from: event, .all).first { $0.event == event }
+        messages(1, from: event, .all).first { $0.eventNumber == event }
     }
 }

@@ -14,7 +14,7 @@ enum MessagesView: DashboardView {
 
     /// The recipe for the view's only pane, which other views can show as well.
     static let panes = [
-        PaneSource(.messages) { state, _ in
+        PaneFactory(.messages) { state, _ in
             let run = state.run
             // Other views show a list of the messages in flight instead of the diagram.
             guard run.views.current == .messages else {
@@ -57,9 +57,9 @@ enum MessagesView: DashboardView {
             case .view(.scroll(let lines)): .page(lines.signum())
             case .view(.filterLog(nil)): .filter(nil)
             case .output(.export(nil)): .export(nil)
-            case .point(let mouse) where !state.input.popup.isOpen:
+            case .mouse(let mouse) where !state.input.popup.isOpen:
                 Self.messageAction(for: mouse, in: state)
-            case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
+            case .quit, .close, .mouse, .help, .menu, .input, .display, .view, .selection, .message,
                 .time, .cluster, .run, .lesson, .puzzle, .pareto, .output:
                 nil
             }
@@ -77,11 +77,11 @@ enum MessagesView: DashboardView {
         case .drag, .release: return nil
         case .press:
             // A click selects the message in its row.
-            let arrowArea = MessagesPane.parts(of: area, in: state.run.mode).rows
+            let arrowArea = MessagesPane.parts(of: area, in: state.run.mode).arrows
             let records = state.run.cluster.details.messageWindow.rows
             let index = mouse.row - arrowArea.row
             guard arrowArea.contains(mouse.point), index < records.count else { return nil }
-            return .selectEvent(records[index].event)
+            return .selectEvent(records[index].eventNumber)
         }
     }
 }

@@ -111,7 +111,7 @@ struct SequenceChart {
     /// `selection` is the event that sent the selected message.
     func draw(on canvas: inout Canvas, nameRows: Int, selection: Int?) {
         drawLifelines(on: &canvas, firstRow: nameRows)
-        let selected = diagram.records.first { $0.event == selection }
+        let selected = diagram.records.first { $0.eventNumber == selection }
         drawNames(on: &canvas, rows: nameRows, selected: selected)
 
         // A forecast says when a message in flight will arrive, and of what use it will be.
@@ -128,7 +128,7 @@ struct SequenceChart {
             let row = nameRows + offset
             let forecast = forecasts[record]
             var look = ArrowLook(record, role: forecast?.role, glyphs: glyphs)
-            if record.event == selection {
+            if record.eventNumber == selection {
                 look.style = .selected
                 canvas[timeColumns, row] = Cell(glyph: "›", style: .key)
             }

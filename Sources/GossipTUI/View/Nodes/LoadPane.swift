@@ -58,7 +58,7 @@ struct LoadPane: Pane {
         }
 
         // The last row is left for the names of the nodes.
-        let plot = area.highest(area.rows - 1).droppingRows(isLegendBelow ? 2 : 1)
+        let plot = area.topRows(area.rows - 1).droppingRows(isLegendBelow ? 2 : 1)
         drawBars(nodesPerBar: nodesPerBar, on: &canvas, in: plot)
     }
 

@@ -65,11 +65,11 @@ struct LogsPane: Pane {
         // The cells of the logs fill the room between the keys and the last offsets.
         let longestKey = logs.map { "\($0.key)".count }.max() ?? 0
         let keyColumns = max("key".count, longestKey) + Self.gap
-        let betweenTexts = area.leftmost(offsetsStart).droppingColumns(keyColumns)
+        let betweenTexts = area.leftColumns(offsetsStart).droppingColumns(keyColumns)
         drawCells(of: shown, on: &canvas, in: betweenTexts.droppingRows(headingRows))
 
         if hasLegend {
-            canvas.writeLine(legend(for: shown, within: area.columns), in: area.lowest(1))
+            canvas.writeLine(legend(for: shown, within: area.columns), in: area.bottomRows(1))
         }
     }
 

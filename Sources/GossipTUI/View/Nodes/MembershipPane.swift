@@ -53,7 +53,7 @@ struct MembershipPane: Pane {
         var sideOfNode = snapshot.sides
         // A node that is down is in no such group, so the groups need numbers of their own.
         let firstUnusedSide = sideOfNode.count
-        for (group, nodes) in matrix.sides.enumerated() {
+        for (group, nodes) in matrix.splitBrainSides.enumerated() {
             for node in nodes { sideOfNode[node.index] = firstUnusedSide + group }
         }
 
@@ -71,7 +71,7 @@ struct MembershipPane: Pane {
 
         let chart = MembershipChart(
             matrix, sides: nodesBySide, names: snapshot.names, glyphs: glyphs,
-            in: area.highest(chartRows))
+            in: area.topRows(chartRows))
         chart.draw(on: &canvas, selected: selectedNode)
 
         // The text follows the chart directly, even if the chart leaves some of its rows unused.
@@ -103,6 +103,6 @@ extension MembershipPane {
         }
         self.init(
             matrix: matrix, snapshot: cluster.snapshot, glyphs: glyphs,
-            selectedNode: selection.markedNode)
+            selectedNode: selection.highlightedNode)
     }
 }

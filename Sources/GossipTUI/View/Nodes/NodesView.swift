@@ -40,10 +40,10 @@ enum NodesView: DashboardView {
 
     /// The recipe for each pane. If there is no membership matrix, the selected node replaces it.
     static let panes = [
-        PaneSource(.values, name: valuesName) { valuesPane(of: $0, in: $1) },
-        PaneSource(.node) { state, _ in nodePane(of: state) },
-        PaneSource(.membership) { state, _ in membershipPane(of: state) ?? nodePane(of: state) },
-        PaneSource(.load) { state, _ in
+        PaneFactory(.values, name: valuesName) { valuesPane(of: $0, in: $1) },
+        PaneFactory(.node) { state, _ in nodePane(of: state) },
+        PaneFactory(.membership) { state, _ in membershipPane(of: state) ?? nodePane(of: state) },
+        PaneFactory(.load) { state, _ in
             LoadPane(snapshot: state.run.cluster.snapshot, loads: state.run.cluster.details.loads)
         },
     ]
@@ -51,10 +51,10 @@ enum NodesView: DashboardView {
     static func layOut(_ layout: inout ScreenLayout) {
         let content = layout.content
         // In a workload that broadcasts no values, the screen counts the nodes' replies to clients
-        // instead. `answerRows` is the room for those counts, and is nil in a broadcast workload.
-        let broadcastsValues = content.answerRows == nil
+        // instead. `replyPaneRows` is the room for those counts, and is nil in a broadcast workload.
+        let broadcastsValues = content.replyPaneRows == nil
         // Without values or keys, the pane of values would repeat the selected node.
-        let hasValuesOrKeys = broadcastsValues || content.hasKeys
+        let hasValuesOrKeys = broadcastsValues || content.hasKeyedData
 
         // Each pane claims its least number of rows, and gets spare rows by its weight. A pane that
         // the run does not have claims 0 rows, and `layOutColumns` leaves it out.
@@ -86,7 +86,7 @@ enum NodesView: DashboardView {
 
     static func footer(in state: DashboardState) -> FooterKeys {
         let last: [Action] = [
-            .cluster(.broadcast(at: nil)), .cluster(.toggleCut), .view(.zoom(nil)),
+            .cluster(.broadcast(at: nil)), .cluster(.togglePartition), .view(.zoom(nil)),
         ]
         return FooterKeys(actions: [.view(.next)] + FooterKeys.faults + last)
     }
@@ -111,7 +111,7 @@ enum NodesView: DashboardView {
             let isBesideDetectorMap =
                 state.run.views.current == .map && state.run.suspicionView != nil
             if isBesideDetectorMap, let pane = membershipPane(of: state) { return pane }
-            return valueSets(of: state, in: layout)
+            return valueSetsPane(of: state, in: layout)
         case .registers(let operations):
             return RegistersPane(
                 operations: operations, names: state.run.cluster.snapshot.names,
@@ -125,19 +125,20 @@ enum NodesView: DashboardView {
     }
 
     /// Returns the pane of the value sets. `ScreenGeometry` also uses it, to find a clicked value.
-    static func valueSets(of state: DashboardState, in layout: ScreenLayout) -> ValuesPane {
+    static func valueSetsPane(of state: DashboardState, in layout: ScreenLayout) -> ValuesPane {
         let selection = state.run.selection
         let snapshot = state.run.cluster.snapshot
         // Some node is always selected, but the map marks it only once the user has chosen it or
         // acted on it. Beside the map, the pane agrees with the map.
-        let node = state.run.views.current == .map ? selection.markedNode : selection.node
+        let node = state.run.views.current == .map ? selection.highlightedNode : selection.node
 
         // The pane highlights one value: the user's choice (`followedValue`) or, without one, the
         // dashboard's choice (`focus`).
         var pane = ValuesPane(
             snapshot: snapshot, glyphs: state.glyphs, ranges: state.run.cluster.details.heldRanges,
             scrollEnd: state.run.views.values.end, selected: selection.followedValue, node: node,
-            automaticValue: selection.focus, area: layout.frame(of: .values).map(PaneFrame.inside))
+            automaticValue: selection.focus,
+            area: layout.frame(of: .values).map(PaneFrame.contentArea))
         if !snapshot.blockedLinks.isEmpty {
             // Cut links may split the cluster into *sides*. With three or more sides,
             // `PartitionSides` sets the side of `origin` against all the others. But `ValuesPane`

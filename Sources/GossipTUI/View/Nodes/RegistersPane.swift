@@ -82,7 +82,7 @@ struct RegistersPane: Pane {
             rest = rest.droppingColumns(column.width)
         }
 
-        if hasLegend { canvas.writeLine(legend(within: area.columns), in: area.lowest(1)) }
+        if hasLegend { canvas.writeLine(legend(within: area.columns), in: area.bottomRows(1)) }
     }
 
     private func legend(within columns: Int) -> StyledText {

@@ -75,7 +75,7 @@ struct UplinkCopyList {
         let haveSameContent = copies.allSatisfy { $0.message.content == copies[0].message.content }
         let names = shown.map { copy in
             let name = snapshot.names[copy.message.destination].shortened(to: area.columns / 4)
-            let values = InFlightPane.payload(copy.message.content.payload, columns: 8)
+            let values = InFlightPane.payloadText(copy.message.content.payload, columns: 8)
             return haveSameContent ? name : "\(name) \(values)"
         }
         let nameColumns = (names.map(\.columns).max() ?? 0) + 1
@@ -126,15 +126,15 @@ struct UplinkCopyList {
     private func statusForms(of copy: Uplink.Copy) -> [String] {
         let phase = phase(of: copy).rawValue
         switch copy.status {
-        case .new: return ["\(phase), new", "new"]
+        case .stillNeeded: return ["\(phase), new", "new"]
         case .useful: return ["arrived, was new", "was new"]
         case .lost: return ["lost"]
-        case .useless:
+        case .noLongerNeeded:
             let brief = "has it by now"
             let long = "\(phase), \(brief)"
             guard let notice = copy.notice else { return [long, "\(phase), has it", brief] }
             return lateNoticeForms(long: long, brief: brief, with: notice)
-        case .duplicate:
+        case .redundant:
             let brief = "duplicate"
             let long = "arrived, \(brief)"
             guard let notice = copy.notice else { return [long, brief] }
@@ -146,10 +146,10 @@ struct UplinkCopyList {
     ///
     /// A notice can keep a copy from being queued, but this copy was queued before it. So the
     /// notice is late by its `delay`, the time from queueing the copy until the notice came in.
-    private func lateNoticeForms(long: String, brief: String, with notice: Uplink.Notice)
+    private func lateNoticeForms(long: String, brief: String, with notice: Uplink.DeclineNotice)
         -> [String]
     {
-        let delay = UplinkPane.text(notice.delay)
+        let delay = UplinkPane.durationText(notice.delay)
         let late = "\(notice.verb) came \(delay) late"
         return [
             "\(long): \(late)", "\(brief): \(late)", late, "\(notice.verb) \(delay) late",
@@ -160,9 +160,9 @@ struct UplinkCopyList {
     /// Returns the style of the status. A useful copy stands out only until it has arrived.
     private func style(of copy: Uplink.Copy) -> Style {
         switch copy.status {
-        case .new: .useful
+        case .stillNeeded: .useful
         case .useful: .label
-        case .useless, .duplicate: UplinkPane.uselessStyle
+        case .noLongerNeeded, .redundant: UplinkPane.uselessStyle
         case .lost: .cut
         }
     }

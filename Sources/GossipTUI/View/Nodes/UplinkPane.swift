@@ -63,8 +63,8 @@ struct UplinkPane: Pane {
 
         var rest = area
         if let hint, area.rows >= Self.minRowsForHint {
-            canvas.writeLine(hint, in: area.lowest(1))
-            rest = area.highest(area.rows - 1)
+            canvas.writeLine(hint, in: area.bottomRows(1))
+            rest = area.topRows(area.rows - 1)
         }
 
         canvas.append([state(of: uplink)], to: &rest)
@@ -82,7 +82,7 @@ struct UplinkPane: Pane {
     private func state(of uplink: Uplink) -> StyledText {
         let isBusy = uplink.end > snapshot.now
         if isBusy {
-            return .label("busy: ") + .metric(Self.text(uplink.end - snapshot.now))
+            return .label("busy: ") + .metric(Self.durationText(uplink.end - snapshot.now))
                 + .label(" queued")
         }
         return .label(uplink.copies.isEmpty ? "idle" : "idle since \(uplink.end.timestamp) s")
@@ -93,7 +93,7 @@ struct UplinkPane: Pane {
         guard !uplink.copies.isEmpty else { return [] }
         let count = uplink.earlierCount + uplink.copies.count + uplink.laterCount
         let copies = count.grouped("copy", plural: "copies")
-        let time = " in \(Self.text(uplink.end - uplink.start))"
+        let time = " in \(Self.durationText(uplink.end - uplink.start))"
 
         // Of a long period, the uplink lists only some copies, and just counts the earlier and the
         // later ones. The number of useless copies is then unknown.
@@ -109,8 +109,8 @@ struct UplinkPane: Pane {
     static let uselessStyle = Style.lagging
 
     /// Returns a duration as the pane writes it.
-    static func text(_ span: TimeSpan) -> String {
-        span < .milliseconds(1) ? "<1 ms" : span.readingText
+    static func durationText(_ span: TimeSpan) -> String {
+        span < .milliseconds(1) ? "<1 ms" : span.textWithUnit
     }
 }
 
@@ -141,5 +141,5 @@ extension PaneKind {
 
 extension Uplink.Copy {
     /// True if the receiver has the values without this copy.
-    var isUseless: Bool { status == .useless || status == .duplicate }
+    var isUseless: Bool { status == .noLongerNeeded || status == .redundant }
 }

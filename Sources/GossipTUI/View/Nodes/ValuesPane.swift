@@ -110,7 +110,7 @@ struct ValuesPane: Pane {
         }
         chart(of: sets, in: area).draw(on: &canvas)
 
-        let below = area.lowest(setRows(in: area))
+        let below = area.bottomRows(setRows(in: area))
         guard let node, snapshot.nodeStates.indices.contains(node.index), below.rows > 0 else {
             return
         }
@@ -120,7 +120,7 @@ struct ValuesPane: Pane {
         }
         let lines = sets.lines(
             of: node, after: name + .label(" has "), columns: area.columns, rows: below.rows)
-        canvas.write(lines, in: below.lowest(lines.count))
+        canvas.write(lines, in: below.bottomRows(lines.count))
     }
 
     /// The data of the chart. In a partition with two sides, values are grouped by the side that
@@ -128,14 +128,16 @@ struct ValuesPane: Pane {
     private var chartData: ValueSets {
         let all = ranges ?? snapshot.recentValues.reduce(into: [HeldRange]()) { $0.add($1) }
         var sets = ValueSets(all, liveCount: snapshot.liveCount)
-        sets.end = scrollEnd
+        sets.scrollEnd = scrollEnd
         sets.selected = selected
-        sets.focus = automaticValue
+        sets.automaticValue = automaticValue
 
-        if let sides, sides.count == 2 {
+        if let sides, sides.sideCount == 2 {
             // The sides are named by their places on the map (left, right), or by their nodes.
             let firstSide = sides.both[0].nodes
-            sets.gather(by: firstSide, names: sides.both.map(\.name), arePlaces: sides.arePlaces)
+            sets.setPartition(
+                by: firstSide, names: sides.both.map(\.name), arePlaces: sides.areCalledLeftAndRight
+            )
         }
         return sets
     }
@@ -168,6 +170,6 @@ struct ValuesPane: Pane {
     private func chart(of sets: ValueSets, in area: Rect) -> ValueSetChart {
         ValueSetChart(
             sets, in: snapshot, glyphs: glyphs, selectedNode: node,
-            area: area.highest(area.rows - setRows(in: area)))
+            area: area.topRows(area.rows - setRows(in: area)))
     }
 }

@@ -48,7 +48,7 @@ struct ProtocolChartPane: Pane {
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        canvas.writeLine(summary(within: area.columns), in: area.lowest(1))
-        RoundChart(chart).draw(on: &canvas, in: area.highest(area.rows - 1))
+        canvas.writeLine(summary(within: area.columns), in: area.bottomRows(1))
+        RoundChart(chart).draw(on: &canvas, in: area.topRows(area.rows - 1))
     }
 }

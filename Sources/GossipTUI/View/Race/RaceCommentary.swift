@@ -23,10 +23,10 @@ struct RaceCommentary {
 
     init(race: Race, in state: ClusterState) {
         clusters = state.snapshots
-        everyone = race.everyone
+        everyone = race.bothOrAll
         course = race.course
         now = state.now
-        names = race.names.map(\.inSentence)
+        names = race.names.map(\.quotedIfSeveralWords)
     }
 
     private var heats: [RaceCourse.Heat] { course.heats }
@@ -54,13 +54,13 @@ struct RaceCommentary {
         {
             return (rounds - fewest).grouped("round")
         }
-        return time - best < .milliseconds(1) ? "<1 ms" : (time - best).readingText
+        return time - best < .milliseconds(1) ? "<1 ms" : (time - best).textWithUnit
     }
 
     // MARK: The sentence
 
     /// The forms of the commentary, longest first.
-    var texts: [String] {
+    var wordings: [String] {
         guard let heat = heats.last else {
             // `abridgments` gives both sentences, and then the first alone.
             return ["it is about to start in \(everyone).", "Which will finish first?"].abridgments
@@ -85,7 +85,7 @@ struct RaceCommentary {
         guard !leaders.isEmpty else { return places.map { "it started at \($0)." } }
 
         let verdict = verdict(leaders: leaders)
-        guard heat.isOver else {
+        guard heat.isFinishedInAllClusters else {
             return places.map { "\(verdict) It started at \($0)." } + [verdict]
         }
         let comparison = comparison(in: heat, leaders: leaders)
@@ -102,12 +102,12 @@ struct RaceCommentary {
         let states = unfinished.map { clusters[$0].valueStates.state(of: heat.value) }
         guard let firstState = states.first, states.allSatisfy(\.isStranded) else { return nil }
 
-        // The state's `predicate` is a phrase such as "is blocked by the cut". If the states
+        // The state's `verbPhrase` is a phrase such as "is blocked by the cut". If the states
         // differ, that of `.unknown` fits them all: "has not reached all nodes".
         let commonState = states.allSatisfy { $0 == firstState } ? firstState : .unknown
         let place =
-            unfinished.count == names.count ? everyone : unfinished.map { names[$0] }.conjoined
-        let fate = "it \(commonState.predicate()) in \(place)."
+            unfinished.count == names.count ? everyone : unfinished.map { names[$0] }.joinedWithAnd
+        let fate = "it \(commonState.verbPhrase()) in \(place)."
 
         let isRepairable = unfinished.contains { clusters[$0].needsGossip }
         guard isRepairable else { return [fate] }
@@ -120,7 +120,7 @@ struct RaceCommentary {
     /// Names the clusters that were first, of which there is at least one.
     private func verdict(leaders: [Int]) -> String {
         if leaders.count == names.count { return "a tie." }
-        if leaders.count > 1 { return "\(leaders.map { names[$0] }.conjoined) tie." }
+        if leaders.count > 1 { return "\(leaders.map { names[$0] }.joinedWithAnd) tie." }
         return "\(names[leaders[0]]) is first."
     }
 
@@ -139,7 +139,7 @@ struct RaceCommentary {
     private static func isInMiddle(_ node: NodeID, of cluster: ClusterSnapshot) -> Bool {
         let nodeCount = cluster.neighbors.count
         guard nodeCount >= minNodesWithMiddle, !cluster.ignoresLinks else { return false }
-        return cluster.overlay.middle(nodeCount: nodeCount).contains(node)
+        return cluster.overlay.centralNodes(nodeCount: nodeCount).contains(node)
     }
 
     // MARK: Why the leader was first
@@ -152,9 +152,9 @@ struct RaceCommentary {
         let sides = runnerUp.map { [leaders[0], $0] } ?? leaders
         let runs = sides.map { heat.runs[$0] }
 
-        // A run's `result` is its rounds or its time to the last node. `gossipTime` is zero unless
+        // A run's `result` is its rounds or its time to the last node. `estimatedGossipTime` is zero unless
         // values spread only in rounds.
-        let gossipsInRounds = sides.contains { clusters[$0].scenario.gossipTime > .zero }
+        let gossipsInRounds = sides.contains { clusters[$0].scenario.estimatedGossipTime > .zero }
         let figures: [String] =
             if gossipsInRounds {
                 // Hops explain little if values wait for the next round of gossip.
@@ -195,6 +195,6 @@ struct RaceCommentary {
             milliseconds = run.elapsed.inMilliseconds / count
         }
 
-        var timeText: String { TimeSpan.microseconds(Int64(milliseconds * 1_000)).readingText }
+        var timeText: String { TimeSpan.microseconds(Int64(milliseconds * 1_000)).textWithUnit }
     }
 }

@@ -10,7 +10,7 @@ struct RaceCurves {
     let names: [String]
     let clusters: [ClusterSnapshot]
     /// Entry i has the value's arrivals at the nodes of cluster i; nil before the value starts.
-    let paths: [ValueArrivals?]
+    let arrivalsByCluster: [ValueArrivals?]
     /// The vertical axis: the nodes reached, or the nodes still missing on a logarithmic scale.
     var measure = CurveChart.Measure.reached
 
@@ -19,8 +19,8 @@ struct RaceCurves {
 
     /// The curve of each cluster.
     var curves: [CurveChart.Curve] {
-        let roundLength = clusters.commonRound
-        return zip(names, zip(clusters, paths)).map { name, clusterAndPath in
+        let roundLength = clusters.commonRoundLength
+        return zip(names, zip(clusters, arrivalsByCluster)).map { name, clusterAndPath in
             let (cluster, path) = clusterAndPath
             let points =
                 path.map { Self.points(of: $0, in: cluster, roundLength: roundLength) } ?? []
@@ -34,14 +34,14 @@ struct RaceCurves {
 
         let chart = CurveChart(
             curves: curves, measure: measure, reaching: leastAxis, glyphs: glyphs)
-        var area = PaneFrame.inside(of: frame)
+        var area = PaneFrame.contentArea(of: frame)
         // A single curve needs no legend.
         guard names.count > 1 else { return chart.draw(on: &canvas, in: area) }
 
         // The legend follows the title in the upper edge if it fits, and otherwise takes a row.
         // It has a blank on each side, and stays clear of the corner.
         let titleEnd = "╭ ".columns + title.columns + " ─".columns
-        let edge = frame.leftmost(frame.columns - "─╮".columns).droppingColumns(titleEnd)
+        let edge = frame.leftColumns(frame.columns - "─╮".columns).droppingColumns(titleEnd)
         let legends = [chart.legend(gap: "  "), chart.legend(gap: " ")]
         if let legend = legends.first(where: { $0.columns + 2 <= edge.columns }) {
             canvas.writeLine(.label(" ") + legend + .label(" "), in: edge)
@@ -54,9 +54,10 @@ struct RaceCurves {
     /// The least extent of the horizontal axis, and its unit. The axis covers the time that the
     /// slowest gossiping cluster is expected to need, and `CurveChart` extends it if necessary.
     private var leastAxis: (end: Double, unit: String) {
-        // `gossipTime` is zero for a cluster whose values do not spread in rounds.
-        let milliseconds = clusters.map(\.scenario.gossipTime).reduce(.zero, max).inMilliseconds
-        guard let roundLength = clusters.commonRound else { return (milliseconds, "ms") }
+        // `estimatedGossipTime` is zero for a cluster whose values do not spread in rounds.
+        let milliseconds = clusters.map(\.scenario.estimatedGossipTime).reduce(.zero, max)
+            .inMilliseconds
+        guard let roundLength = clusters.commonRoundLength else { return (milliseconds, "ms") }
         return (milliseconds / roundLength.inMilliseconds, "rounds")
     }
 
@@ -74,7 +75,7 @@ struct RaceCurves {
         let position = { (instant: Instant) -> Double in
             guard let roundLength else {
                 // The nominal time is the time without the network's jitter.
-                return cluster.scenario.nominalTime(instant - path.acceptedAt).inMilliseconds
+                return cluster.scenario.timeWithoutJitter(instant - path.acceptedAt).inMilliseconds
             }
             return Double(path.round(at: instant, length: roundLength))
         }

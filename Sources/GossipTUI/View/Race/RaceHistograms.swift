@@ -49,7 +49,7 @@ struct RaceHistograms {
             }
             chart.draw(
                 side, newest: newest.flatMap { sample(of: $0.runs[side]) }, on: &canvas,
-                in: lane.histogram.droppingColumns(indent).leftmost(columns))
+                in: lane.histogram.droppingColumns(indent).leftColumns(columns))
             if !hasDividers { write(result, besideBarsIn: lane.histogram, on: &canvas) }
         }
     }
@@ -64,19 +64,19 @@ struct RaceHistograms {
     }
 
     /// The axis. It covers at least the `expected` time. `step` is the usual spacing of samples.
-    private var scale: TallyChart.Scale {
+    private var scale: TallyChart.TimeAxis {
         guard let roundLength else {
-            // If each hop in a cluster takes 100 ms (`constantHop`), its samples are 100, 200, 300
+            // If each hop in a cluster takes 100 ms (`constantHopTimeOrZero`), its samples are 100, 200, 300
             // ms and so on. The shared axis has one step, so it takes the finest of the clusters,
             // even if the samples of another cluster fall between its multiples. A step of zero
             // means that any time can occur. That is so with gossip, and if a cluster's hops vary,
-            // which makes its `constantHop` zero.
-            let shortestHop = race.scenarios.map(\.constantHop).min() ?? .zero
+            // which makes its `constantHopTimeOrZero` zero.
+            let shortestHop = race.loadTestScenarios.map(\.constantHopTimeOrZero).min() ?? .zero
             let step: TimeSpan = race.hasGossip ? .zero : shortestHop
-            return TallyChart.Scale(expected: race.expectedTime, step: step, unit: "ms")
+            return TallyChart.TimeAxis(expected: race.expectedTime, step: step, unit: "ms")
         }
         let expectedRounds = race.expectedTime.microseconds / roundLength.microseconds
-        return TallyChart.Scale(
+        return TallyChart.TimeAxis(
             expected: Self.axisValue(rounds: expectedRounds), step: Self.axisValue(rounds: 1),
             unit: "rounds")
     }
@@ -121,7 +121,7 @@ struct RaceHistograms {
         // one blank separates the two: `all max 500 ms`.
         let top = withMargins.line(0)
         let rightEnd = top.droppingColumns(max(0, top.columns - text.columns))
-        let afterPrefix = top.droppingColumns(Self.prefix.columns).leftmost(text.columns)
+        let afterPrefix = top.droppingColumns(Self.prefix.columns).leftColumns(text.columns)
         let freePlace = [rightEnd, afterPrefix].first { place in
             (place.column..<place.endColumn).allSatisfy { canvas[$0, place.row].glyph == " " }
         }
@@ -129,8 +129,8 @@ struct RaceHistograms {
 
         // Otherwise a slowest time is left out, but a warning replaces the labels of the axis.
         guard case .incomplete = result else { return }
-        canvas.fill(withMargins.lowest(1), with: Cell(glyph: "─", style: .frame))
-        canvas.writeLine(text, in: area.lowest(1))
+        canvas.fill(withMargins.bottomRows(1), with: Cell(glyph: "─", style: .frame))
+        canvas.writeLine(text, in: area.bottomRows(1))
     }
 
     /// Draws the line across the frame: the longest title that fits, and the `result` at the right.

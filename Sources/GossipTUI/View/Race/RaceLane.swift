@@ -56,7 +56,7 @@ struct RaceLane {
             of: side, isBrief: sharesEdgeWithLegend || columns < Self.minColumnsForLongStatus)
         canvas.writeLine(
             title(status: status, columns: columns, hasWon: hasWon, edgeStyle: style),
-            in: lane.title.droppingColumns(1).leftmost(columns - Self.edgeMargin))
+            in: lane.title.droppingColumns(1).leftColumns(columns - Self.edgeMargin))
     }
 
     /// Returns ` name ── status ` for an edge of `columns`. If both do not fit, the status is left

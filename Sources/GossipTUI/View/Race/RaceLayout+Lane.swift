@@ -77,30 +77,31 @@ extension RaceLayout {
             divider = hasDivider ? frame.line(histogramOffset - 1) : nil
 
             let upperEdge = frame.line(0)
-            let upperPart = frame.inner.highest((divider ?? histogram).row - frame.inner.row)
+            let upperPart = frame.insideBorder.topRows(
+                (divider ?? histogram).row - frame.insideBorder.row)
             if form == .veryLow {
                 let progressEnd = frame.columns - Self.edgeEndColumns
                 let progressStart = progressEnd - Self.progressColumnsInEdge
-                progress = upperEdge.leftmost(progressEnd).droppingColumns(progressStart)
+                progress = upperEdge.leftColumns(progressEnd).droppingColumns(progressStart)
 
                 // A title's area normally ends at the corner, so the last `edgeEndColumns` of the
                 // area get no text. Here those blank columns overlap the progress. In a frame of 40
                 // columns, the progress follows the first 21. The title gets 23, and its text stays
                 // within the 21.
-                title = upperEdge.leftmost(progressStart + Self.edgeEndColumns)
+                title = upperEdge.leftColumns(progressStart + Self.edgeEndColumns)
 
                 // The edge has one row, and the histogram has two. The picture takes the rest of
                 // `plannedRows`. If the frame has more rows than planned, the legend gets the
                 // surplus.
                 let rowsOfUpperEdgeAndHistogram = 1 + 2
-                picture = upperPart.highest(plannedRows - rowsOfUpperEdgeAndHistogram)
+                picture = upperPart.topRows(plannedRows - rowsOfUpperEdgeAndHistogram)
                 legend = upperPart.droppingRows(picture.rows).inset(columns: 1)
             } else {
                 title = upperEdge
-                progress = upperPart.lowest(1).inset(columns: 1)
+                progress = upperPart.bottomRows(1).inset(columns: 1)
                 let lineAboveProgress = progress.line(-1)
                 legend = isTall ? lineAboveProgress : nil
-                picture = upperPart.highest((legend ?? progress).row - upperPart.row)
+                picture = upperPart.topRows((legend ?? progress).row - upperPart.row)
             }
         }
 
@@ -112,7 +113,7 @@ extension RaceLayout {
             let laneRowsBeforeGrowth = 28
             let furtherRows = max(0, plannedRows - laneRowsBeforeGrowth)
             let rows = min(leastRows + furtherRows, plannedRows / 3)
-            return PaneFrame.inside(of: frame).lowest(rows)
+            return PaneFrame.contentArea(of: frame).bottomRows(rows)
         }
 
         /// Returns a histogram of about a fifth of the lane, with its axis in the lower edge.
@@ -120,7 +121,7 @@ extension RaceLayout {
             -> Rect
         {
             let leastRows = hasDivider ? 3 : 2
-            return frame.inset(columns: 2).lowest(max(leastRows, plannedRows / 5))
+            return frame.inset(columns: 2).bottomRows(max(leastRows, plannedRows / 5))
         }
     }
 }

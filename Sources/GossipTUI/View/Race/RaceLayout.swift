@@ -33,7 +33,7 @@ struct RaceLayout {
     /// spread more rows.
     private static let maxPlannedRowsWithSpread = 20
 
-    var pictures: [Rect] { lanes.map(\.picture) }
+    var pictureAreas: [Rect] { lanes.map(\.picture) }
 
     /// Creates the layout of `race`; nil if `area` has room only for lines of text.
     ///
@@ -47,8 +47,8 @@ struct RaceLayout {
         guard area.columns >= Self.minColumns, area.rows >= minRows else { return nil }
 
         let sentenceRows = area.rows >= Self.minRowsForLongSentences ? 3 : 2
-        sentences = area.lowest(sentenceRows).inset(columns: 1)
-        let body = area.highest(sentences.row - area.row)
+        sentences = area.bottomRows(sentenceRows).inset(columns: 1)
+        let body = area.topRows(sentences.row - area.row)
 
         let frames: [Rect]
         if isDuel {
@@ -60,7 +60,7 @@ struct RaceLayout {
             chart = nil
         } else if needsChart {
             let laneRows = body.rows * 3 / 5
-            frames = body.highest(laneRows).parts(count: count)
+            frames = body.topRows(laneRows).parts(count: count)
             chart = body.droppingRows(laneRows)
         } else {
             // Three maps leave the last quarter to the chart.
@@ -85,15 +85,17 @@ struct RaceLayout {
         let heapColumns = 46
         let gridColumns = 34
 
-        let overlays = race.scenarios.map(\.overlay)
-        let isSmall = race.scenarios.allSatisfy { $0.nodeCount < ClusterSnapshot.smallestLargeTree }
+        let overlays = race.loadTestScenarios.map(\.overlay)
+        let isSmall = race.loadTestScenarios.allSatisfy {
+            $0.nodeCount < ClusterSnapshot.smallestLargeTree
+        }
         let isGridAgainstHeap = Set(overlays) == [.grid, .heap]
         let bothFit = area.columns >= heapColumns + gridColumns
         let halfSufficesForHeap = area.columns >= 2 * heapColumns
         guard isGridAgainstHeap, isSmall, bothFit, !halfSufficesForHeap else { return area.halves }
 
         let leftColumns = overlays[0] == .heap ? heapColumns : area.columns - heapColumns
-        return [area.leftmost(leftColumns), area.droppingColumns(leftColumns)]
+        return [area.leftColumns(leftColumns), area.droppingColumns(leftColumns)]
     }
 }
 
@@ -101,13 +103,13 @@ extension Rect {
     /// The four quarters in reading order. An odd row goes to the upper two.
     fileprivate var quarters: [Rect] {
         let upperRows = (rows + 1) / 2
-        return highest(upperRows).halves + droppingRows(upperRows).halves
+        return topRows(upperRows).halves + droppingRows(upperRows).halves
     }
 
     /// Returns the rectangle in `count` parts, side by side.
     func parts(count: Int) -> [Rect] {
         (0..<count).map { index in
-            leftmost(columns * (index + 1) / count).droppingColumns(columns * index / count)
+            leftColumns(columns * (index + 1) / count).droppingColumns(columns * index / count)
         }
     }
 }

@@ -46,7 +46,8 @@ struct RaceLegends {
 
     private func legend(of side: Int, within columns: Int) -> StyledText {
         switch pictures {
-        case .maps(let maps): maps[side].legend(ofPictureIn: lanes[side].picture, within: columns)
+        case .maps(let maps):
+            maps[side].briefLegend(ofPictureIn: lanes[side].picture, within: columns)
         case .spreads(let spreads):
             spreads[side].pane.legend(ofPictureIn: spreads[side].area, within: columns)
         }

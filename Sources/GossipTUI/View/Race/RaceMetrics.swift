@@ -40,7 +40,7 @@ struct RaceMetrics {
             names: race.names, snapshots: race.loadTests, glyphs: preferences.glyphs)
 
         // The table gets the rows that its own frame and the smallest framed histogram leave.
-        let histogramFrameRows = LatencyChart.smallest.rows + Self.edgeRows
+        let histogramFrameRows = LatencyChart.minSize.rows + Self.edgeRows
         let tableRoom = area.rows - histogramFrameRows - Self.edgeRows
 
         // If the histograms would be too narrow, or would leave the table too few rows, the screen
@@ -50,9 +50,9 @@ struct RaceMetrics {
             return table.draw(on: &canvas, in: area)
         }
 
-        let tableFrame = area.highest(min(tableRoom, Self.maxTableRows) + Self.edgeRows)
+        let tableFrame = area.topRows(min(tableRoom, Self.maxTableRows) + Self.edgeRows)
         canvas.drawFrame(tableFrame, title: title(within: tableFrame.columns - Self.titleMargin))
-        table.draw(on: &canvas, in: PaneFrame.inside(of: tableFrame))
+        table.draw(on: &canvas, in: PaneFrame.contentArea(of: tableFrame))
 
         drawHistograms(on: &canvas, in: area.droppingRows(tableFrame.rows))
     }
@@ -67,7 +67,7 @@ struct RaceMetrics {
             // A frame below another gets the corners `├` and `┤`, which join the two.
             let isInTopRow = frame.row == frames[0].row
             canvas.drawFrame(frame, title: title, isFirst: isInTopRow)
-            drawLatencies(side, on: &canvas, in: PaneFrame.inside(of: frame))
+            drawLatencies(side, on: &canvas, in: PaneFrame.contentArea(of: frame))
         }
     }
 
@@ -75,7 +75,7 @@ struct RaceMetrics {
     /// easier to compare, and otherwise side by side.
     private func chartFrames(in area: Rect) -> [Rect] {
         let count = race.names.count
-        guard area.rows > count * (LatencyChart.smallest.rows + Self.edgeRows) else {
+        guard area.rows > count * (LatencyChart.minSize.rows + Self.edgeRows) else {
             return area.parts(count: count)
         }
 
@@ -83,18 +83,18 @@ struct RaceMetrics {
         // to edge i + 1, so it shares an edge with the next frame.
         let edges = (0...count).map { (area.rows - 1) * $0 / count }
         return (0..<count).map { index in
-            area.highest(edges[index + 1] + 1).droppingRows(edges[index])
+            area.topRows(edges[index + 1] + 1).droppingRows(edges[index])
         }
     }
 
     /// Returns the longest title of the table that fits.
     private func title(within columns: Int) -> String {
         let valueCount = race.loadTests.map(\.valueCount).max() ?? 0
-        let rate = race.scenarios.first?.workload.rate.grouped ?? "0"
+        let rate = race.loadTestScenarios.first?.workload.rate.grouped ?? "0"
         // The load tests have only the faults of the scenarios. If the race has faults although its
         // scenario has none, the user has added them, and the title warns that the tests lack them.
         let isScenarioFaultless =
-            race.scenarios.first.map { !$0.hasFaults && $0.network.loss == 0 } ?? false
+            race.loadTestScenarios.first.map { !$0.hasFaults && $0.network.loss == 0 } ?? false
         let hasUserFaults = cluster.snapshot.disturbances.hasFaults && isScenarioFaultless
         let name = hasUserFaults ? "another run, without your faults" : "statistics"
         let titles = [

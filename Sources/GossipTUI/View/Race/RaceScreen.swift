@@ -46,9 +46,9 @@ struct RaceScreen {
 
     /// Returns the areas of the clusters' pictures; empty if there is no room, or if the statistics
     /// are shown.
-    func pictures(in area: Rect) -> [Rect] {
+    func pictureAreas(in area: Rect) -> [Rect] {
         guard !showsStatistics, let layout = layout(in: area) else { return [] }
-        return layout.pictures
+        return layout.pictureAreas
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
@@ -73,12 +73,13 @@ struct RaceScreen {
         RaceLegends(names: race.names, lanes: layout.lanes, pictures: pictures).draw(on: &canvas)
         drawClusters(pictures, on: &canvas, in: layout)
 
-        RaceHistograms(race: race, roundLength: cluster.snapshots.commonRound).draw(
+        RaceHistograms(race: race, roundLength: cluster.snapshots.commonRoundLength).draw(
             on: &canvas, in: layout.lanes)
         if let frame = layout.chart {
             RaceCurves(
                 names: race.names, clusters: cluster.snapshots,
-                paths: state.run.shownValue.arrivals, measure: race.measure
+                arrivalsByCluster: state.run.shownValue.arrivalsByCluster,
+                measure: race.curveMeasure
             ).draw(on: &canvas, in: frame, glyphs: state.glyphs)
         }
         drawSentences(commentary, on: &canvas, in: layout.sentences)
@@ -86,7 +87,7 @@ struct RaceScreen {
 
     /// Redraws only the moving parts: the clusters and their progress. Returns false if the whole
     /// screen must be redrawn.
-    func drawMotion(on canvas: inout Canvas, in area: Rect) -> Bool {
+    func redrawClusters(on canvas: inout Canvas, in area: Rect) -> Bool {
         guard !showsStatistics, let layout = layout(in: area) else { return false }
         drawClusters(lanePictures(in: layout), on: &canvas, in: layout)
         return true
@@ -96,11 +97,11 @@ struct RaceScreen {
     private func drawSentences(_ commentary: RaceCommentary, on canvas: inout Canvas, in area: Rect)
     {
         let standings = RaceStandings(race: race, in: cluster)
-        let upper = area.highest(min(max(1, area.rows / 2), Self.maxCommentaryRows))
+        let upper = area.topRows(min(max(1, area.rows / 2), Self.maxCommentaryRows))
         let lower = area.droppingRows(upper.rows)
-        drawParagraph(.metric("This value:"), texts: commentary.texts, on: &canvas, in: upper)
+        drawParagraph(.metric("This value:"), texts: commentary.wordings, on: &canvas, in: upper)
         drawParagraph(
-            StyledText("All values:", .bar), texts: standings.texts, on: &canvas, in: lower)
+            StyledText("All values:", .bar), texts: standings.wordings, on: &canvas, in: lower)
     }
 
     /// Writes `heading` with the first of `texts` that fits, or else with the last.
@@ -120,8 +121,8 @@ struct RaceScreen {
     /// Returns the clusters' maps or, if the user has asked for them, their *spreads*: the trees
     /// along which the value travelled.
     private func lanePictures(in layout: RaceLayout) -> RaceLegends.Pictures {
-        let spreads = MapView.spreads(of: state, in: layout.pictures)
-        return spreads.isEmpty ? .maps(maps(in: layout.pictures)) : .spreads(spreads)
+        let spreads = MapView.spreadPanes(of: state, in: layout.pictureAreas)
+        return spreads.isEmpty ? .maps(maps(in: layout.pictureAreas)) : .spreads(spreads)
     }
 
     /// Draws each cluster's picture and its line of progress.
@@ -130,7 +131,9 @@ struct RaceScreen {
     ) {
         switch pictures {
         case .maps(let maps):
-            for (map, area) in zip(maps, layout.pictures) { map.drawPicture(on: &canvas, in: area) }
+            for (map, area) in zip(maps, layout.pictureAreas) {
+                map.drawPicture(on: &canvas, in: area)
+            }
         case .spreads(let spreads):
             for (spread, area) in spreads { spread.drawPicture(on: &canvas, in: area) }
         }
@@ -144,12 +147,12 @@ struct RaceScreen {
 
     /// Returns the map of each cluster, for the areas of their `pictures`.
     func maps(in pictures: [Rect]) -> [ClusterPane] {
-        ClusterPane.drawnAlike(pictures.indices.map(clusterPane), in: pictures)
+        ClusterPane.withCommonValueForm(pictures.indices.map(clusterPane), in: pictures)
     }
 
     private func clusterPane(_ side: Int) -> ClusterPane {
-        var pane = MapView.map(of: state, side: side)
-        pane.selectedNode = state.run.selection.markedNode
+        var pane = MapView.plainMap(of: state, side: side)
+        pane.selectedNode = state.run.selection.highlightedNode
 
         // A protocol with a *goal* computes a result, such as an average, and may colour its nodes
         // by their estimates. In a race with a protocol that only spreads values, those colours
@@ -178,7 +181,7 @@ struct RaceScreen {
         if rest.rows > 2 {
             let isWideEnough = area.columns >= RaceLayout.minColumns
             let size = isWideEnough ? "taller" : "larger"
-            canvas.writeLine(.faint("The maps need a \(size) window."), in: rest.lowest(1))
+            canvas.writeLine(.faint("The maps need a \(size) window."), in: rest.bottomRows(1))
             rest.rows -= 1
         }
         drawSentences(commentary, on: &canvas, in: rest)

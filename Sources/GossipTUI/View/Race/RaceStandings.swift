@@ -23,7 +23,7 @@ struct RaceStandings {
         let outcomes = race.course.outcomes(at: cluster.now)
         needsRepair = cluster.snapshots.contains { $0.needsGossip }
         self.race = race
-        names = race.names.map(\.inSentence)
+        names = race.names.map(\.quotedIfSeveralWords)
         winCounts = names.indices.map { side in outcomes.count { $0 == .first(side) } }
         tieCount = outcomes.count { $0 == .tie }
     }
@@ -43,7 +43,7 @@ struct RaceStandings {
     private var unscoredCount: Int { race.course.heats.count(where: \.isInterrupted) }
 
     /// The forms of the text, from which the screen takes the first that fits.
-    var texts: [String] {
+    var wordings: [String] {
         // Advice on a repair follows only a sentence about lost or unscored values.
         let reportsTrouble = unscoredCount > 0 || hasLosses
         let advice = needsRepair && reportsTrouble ? RaceCommentary.repairAdvice : ""
@@ -124,11 +124,11 @@ struct RaceStandings {
         let leader = sides[0]
         let runnerUp = sides[1]
         let hasClearLeader = winCounts[leader] > winCounts[runnerUp]
-        let areScenariosKnown = race.scenarios.count == names.count
+        let areScenariosKnown = race.loadTestScenarios.count == names.count
         guard hasClearLeader, areScenariosKnown, !hasLosses else { return "" }
 
         /// Returns the mode of gossip, such as `push`; nil unless gossip alone spreads the values.
-        func gossipMode(of side: Int) -> String? { BareWord.name(of: race.scenarios[side]) }
+        func gossipMode(of side: Int) -> String? { BareWord.name(of: race.loadTestScenarios[side]) }
         switch (gossipMode(of: leader), gossipMode(of: runnerUp)) {
         // The runner-up relies on gossip alone, and the leader does not.
         case (nil, .some): return "Gossip waits for the next round at every hop."

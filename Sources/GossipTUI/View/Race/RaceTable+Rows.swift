@@ -12,7 +12,7 @@ extension RaceTable {
     private static let medianLatency = Metric.latency(0.5)
     static let maxLatency = Metric.latency(1)
     /// The median and the maximum of the latencies that are estimated from the clients' reads.
-    private static let stableLatencies: [Metric] = [.stable(0.5), .stable(1)]
+    private static let stableLatencies: [Metric] = [.stableLatency(0.5), .stableLatency(1)]
 
     /// The metrics that a small table keeps.
     private static let mainMetrics: [Metric] = [
@@ -25,7 +25,7 @@ extension RaceTable {
         let values: [Double?]
         var hasDecimals = false
         /// False if no value should be marked as better.
-        var isJudged = true
+        var marksBest = true
         /// True if the row is kept in a small table.
         var isMain = false
 
@@ -36,7 +36,7 @@ extension RaceTable {
         /// the row is not judged.
         var bestSides: [Int] {
             let known = values.compactMap(\.self)
-            guard isJudged, isComparable, let lowest = known.min() else { return [] }
+            guard marksBest, isComparable, let lowest = known.min() else { return [] }
             let sides = known.indices.filter {
                 known[$0] - lowest <= RaceTable.tieTolerance * known[$0]
             }
@@ -51,10 +51,10 @@ extension RaceTable {
 
         // A cluster looks fast and cheap if its broadcasts reach few nodes. So if any cluster is
         // incomplete, only the row of missing values gets a tick.
-        let areAllComplete = completeSides.count >= names.count
+        let areAllComplete = sidesWithAllValues.count >= names.count
         func judgedIfComplete(_ row: Row) -> Row {
             var row = row
-            row.isJudged = areAllComplete
+            row.marksBest = areAllComplete
             return row
         }
         var rows = latencies.map(judgedIfComplete)
@@ -63,11 +63,11 @@ extension RaceTable {
     }
 
     /// The row of messages per value. A cluster has no entry until some value has finished
-    /// spreading (the cost is then `settled`), because the cost is too low before that.
+    /// spreading (the cost is then `valueOnceSpread`), because the cost is too low before that.
     private var messagesPerValueRow: Row {
         Row(
             title: Metric.messagesPerValue.heading,
-            values: snapshots.map { $0.settled(.messagesPerValue) }, hasDecimals: true)
+            values: snapshots.map { $0.valueOnceSpread(.messagesPerValue) }, hasDecimals: true)
     }
 
     func row(_ metric: Metric) -> Row {
@@ -82,7 +82,7 @@ extension RaceTable {
             guard let value = snapshot[metric] else { return nil }
             if metric.isTime { return withoutJitter(milliseconds: value, of: metric, in: snapshot) }
             // The scale turns a share into percent, and is 1 for other metrics.
-            return value * metric.scale
+            return value * metric.displayFactor
         }
     }
 
@@ -98,7 +98,7 @@ extension RaceTable {
         guard !snapshot.disturbances.hasFaults else { return milliseconds }
 
         let measured = TimeSpan.microseconds(Int64((milliseconds * 1_000).rounded()))
-        let rounded = snapshot.scenario.nominalTime(measured).inMilliseconds
+        let rounded = snapshot.scenario.timeWithoutJitter(measured).inMilliseconds
 
         // A stable latency ends at a client's read, which can come at any time. So 599 ms may be
         // its true value, and it is only rounded down.
@@ -107,7 +107,7 @@ extension RaceTable {
     }
 
     /// The sides of the *complete* clusters: those in which no broadcast value is missing.
-    var completeSides: [Int] {
+    var sidesWithAllValues: [Int] {
         snapshots.indices.filter { snapshots[$0].missingValues.isEmpty }
     }
 }

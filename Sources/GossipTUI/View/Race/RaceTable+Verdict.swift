@@ -5,7 +5,7 @@ import Text
 /// The sentence below the table of a race, such as `grid needs fewer messages, but heap is faster`.
 ///
 /// Clusters are judged by their messages per operation and by their maximum latency. A cluster that
-/// lacks values cannot win; the others are the `completeSides`. A *side* is a cluster's index.
+/// lacks values cannot win; the others are the `sidesWithAllValues`. A *side* is a cluster's index.
 extension RaceTable {
     /// The words of a verdict that depend on whether the race is over.
     private struct Wording {
@@ -20,7 +20,7 @@ extension RaceTable {
     /// Returns the current winner and the reasons. `headingNames` are the clusters' names as the
     /// table's heading has them.
     func verdict(_ headingNames: [String]) -> String {
-        let names = headingNames.map(\.inSentence)
+        let names = headingNames.map(\.quotedIfSeveralWords)
         let isOver = snapshots.allSatisfy { $0.phase == .finished }
         let wording: Wording = isOver ? .finished : .running
 
@@ -31,10 +31,12 @@ extension RaceTable {
         return names.count == 2 ? verdictOnTwo(names, wording) : verdictOnMany(names, wording)
     }
 
-    private func hasKnownCost(_ snapshot: ClusterSnapshot) -> Bool { Cost(snapshot) != nil }
+    private func hasKnownCost(_ snapshot: ClusterSnapshot) -> Bool {
+        OperationCost(snapshot) != nil
+    }
 
     private func verdictOnTwo(_ names: [String], _ wording: Wording) -> String {
-        let complete = completeSides
+        let complete = sidesWithAllValues
         guard let firstComplete = complete.first else {
             return "\(wording.noWinner): both lack values"
         }
@@ -67,7 +69,7 @@ extension RaceTable {
 
     /// Returns the verdict on more than two clusters. Those that lack values do not compete.
     private func verdictOnMany(_ names: [String], _ wording: Wording) -> String {
-        let competitors = completeSides
+        let competitors = sidesWithAllValues
         guard !competitors.isEmpty else { return "\(wording.noWinner): all lack values" }
         guard competitors.count > 1 else {
             return "\(names[competitors[0]]) \(wording.wins): the others lack values"

@@ -115,7 +115,8 @@ struct ClusterLegend {
             "a message with the followed value, 3")
         add(.label("\(tail)\(symbols.useful)"), "a message with another value")
         add(
-            StyledText("\(tail)\(symbols.hollowHead(.right)) \(tail)\(symbols.hollow)", .redundant),
+            StyledText(
+                "\(tail)\(symbols.hollowHead(.right)) \(tail)\(symbols.redundantHead)", .redundant),
             "a redundant message")
         add(
             StyledText(symbols.trailSample, .useful),

@@ -19,11 +19,11 @@ extension ClusterSnapshot {
     private static let maxSearchedMessages = 2_000
 
     /// True if the messages are so few that the user would notice a wrong count.
-    var hasCountableMessages: Bool { messages.count <= Self.maxCountableMessages }
+    var hasFewMessages: Bool { messages.count <= Self.maxCountableMessages }
 
     /// Returns this snapshot with the time of a `later` snapshot, which moves the messages along
     /// their links.
-    func movingMessages(to later: ClusterSnapshot, shownValue: ValueID?) -> ClusterSnapshot {
+    func withMessagesAdvanced(to later: ClusterSnapshot, shownValue: ValueID?) -> ClusterSnapshot {
         var moved = self
         moved.now = later.now
         moved.messages = messagesToDraw(at: later, shownValue: shownValue)
@@ -35,7 +35,7 @@ extension ClusterSnapshot {
         -> [InFlightMessage]
     {
         // With few messages, the user would see that their count is wrong.
-        if hasCountableMessages { return messages }
+        if hasFewMessages { return messages }
 
         // The later messages fit the lit nodes unless the value's holders have changed.
         guard let shownValue else { return later.messages }

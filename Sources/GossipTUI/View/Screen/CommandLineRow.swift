@@ -66,7 +66,7 @@ struct CommandLineRow {
     /// Writes lines right above the command. They cover at most two thirds of the screen.
     private func writeAbove(_ lines: [StyledText], on canvas: inout Canvas) {
         let maxRows = max(1, canvas.rows * 2 / 3)
-        let area = canvas.bounds.highest(row).lowest(min(lines.count, maxRows))
+        let area = canvas.bounds.topRows(row).bottomRows(min(lines.count, maxRows))
         canvas.fill(area, with: .blank)
         canvas.write(lines, in: area.droppingColumns(1))
     }

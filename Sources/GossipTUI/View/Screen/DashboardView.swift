@@ -12,7 +12,7 @@ protocol DashboardView: Sendable {
     /// The name of the view.
     static var kind: ViewKind { get }
     /// The panes that belong to the view, the main pane first. There is at least one.
-    static var panes: [PaneSource] { get }
+    static var panes: [PaneFactory] { get }
     /// The key bindings that the view adds to the dashboard's, such as the key that opens it.
     static var keys: [KeyBinding] { get }
 
@@ -43,7 +43,7 @@ extension DashboardView {
 
 /// The recipe for one pane of a view: it creates the pane from the parts of the state that the pane
 /// shows.
-struct PaneSource: Sendable {
+struct PaneFactory: Sendable {
     let kind: PaneKind
     /// Returns the label for a small screen, on which the pane is reduced to one line of summary;
     /// nil to use the name of `kind`.
@@ -98,7 +98,7 @@ extension ViewKind: CaseIterable, RawRepresentable {
 
 extension PaneKind {
     /// The recipe for the pane of this name; that of the view's main pane if the view has none.
-    var source: PaneSource {
+    var factory: PaneFactory {
         let sources = view.definition.panes
         return sources.first { $0.kind == self } ?? sources[0]
     }

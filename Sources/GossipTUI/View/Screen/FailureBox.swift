@@ -66,7 +66,7 @@ struct FailureBox {
         let area = area(in: layout)
         guard area.columns > Self.borderColumns, area.rows > Self.borderRows else { return }
         canvas.drawBox(area, style: Self.alarmStyle)
-        canvas.fill(area.inner, with: .blank)
+        canvas.fill(area.insideBorder, with: .blank)
 
         // The upper edge names the file and the line, without the folder if space is tight.
         let edges = area.inset(columns: 1)
@@ -79,9 +79,9 @@ struct FailureBox {
 
         // The lower edge says what happens next.
         let hint = hints.first { $0.columns <= edges.columns } ?? .empty
-        canvas.writeLine(hint, in: edges.lowest(1))
+        canvas.writeLine(hint, in: edges.bottomRows(1))
 
-        let inside = PaneFrame.inside(of: area)
+        let inside = PaneFrame.contentArea(of: area)
         canvas.write(lines(columns: inside.columns), in: inside)
     }
 
@@ -106,7 +106,7 @@ struct FailureBox {
         if let occasion = failure.occasion {
             let names = cluster.snapshot.names
             let event = occasion.event.phrase { names[$0] }
-            lines += "\(names[occasion.node]) at \(occasion.instant.fineClock), on \(event)"
+            lines += "\(names[occasion.node]) at \(occasion.instant.preciseClockText), on \(event)"
                 .wrapped(to: columns, style: .plain)
         }
         for field in failure.fields {
@@ -131,7 +131,7 @@ struct FailureBox {
         if reservedRows > 0 {
             return Rect(row: body.row - rows, columns: body.columns, rows: rows)
         }
-        guard let map = layout.frame(of: .cluster) else { return body.lowest(rows) }
+        guard let map = layout.frame(of: .cluster) else { return body.bottomRows(rows) }
         return areaBeside(map, in: layout) ?? areaAcross(map, in: body, rows: rows)
     }
 
@@ -157,21 +157,21 @@ struct FailureBox {
         // the first edge that leaves it enough rows, or else above the last row of the body.
         let lowerEdges = frames.map { $0.endRow - 1 }
         let rowBelowBox = lowerEdges.first { $0 >= top.row + neededRows } ?? (body.endRow - 1)
-        return body.droppingColumns(top.column).highest(rowBelowBox - body.row)
+        return body.droppingColumns(top.column).topRows(rowBelowBox - body.row)
     }
 
     /// Returns `rows` at the bottom of the body, or at its top if the code has failed in the run
     /// and the box would hide the selected node.
     private func areaAcross(_ map: Rect, in body: Rect, rows: Int) -> Rect {
         // The last row of the body lists the views, and stays visible.
-        let bottom = body.highest(body.rows - 1).lowest(rows)
+        let bottom = body.topRows(body.rows - 1).bottomRows(rows)
         let hidesSelectedNode = rowBelowSelectedNode(in: map) > bottom.row
-        return hidesSelectedNode && hasFailedInRun ? body.highest(rows) : bottom
+        return hidesSelectedNode && hasFailedInRun ? body.topRows(rows) : bottom
     }
 
     /// Returns the first row of the screen below the selected node.
     private func rowBelowSelectedNode(in map: Rect) -> Int {
-        let picture = ClusterPane.pictureArea(in: map.inner)
+        let picture = ClusterPane.pictureArea(in: map.insideBorder)
         let nodes = ClusterLayout(cluster.snapshot, columns: picture.columns, rows: picture.rows)
         let areaInPicture = nodes.area(of: state.run.selection.node.index)
         return picture.row + areaInPicture.endRow

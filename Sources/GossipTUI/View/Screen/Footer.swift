@@ -46,7 +46,7 @@ struct Footer {
 
     /// Returns a key with its word, such as `t topology`.
     private static func entry(for binding: KeyBinding) -> StyledText {
-        StyledText(binding.label, .key) + StyledText(" ", .plain) + .label(binding.footer ?? "")
+        StyledText(binding.label, .key) + StyledText(" ", .plain) + .label(binding.footerWord ?? "")
     }
 
     // MARK: Choosing keys
@@ -55,7 +55,7 @@ struct Footer {
     /// of `priorities`; one that is too wide is skipped.
     func fitting(within width: Int) -> [KeyBinding] {
         let candidates = bindings.filter { binding in
-            let hasWord = binding.footer != nil
+            let hasWord = binding.footerWord != nil
             return hasWord && !binding.keys.isEmpty
         }
         let actions = candidates.map(\.action)
@@ -89,12 +89,12 @@ extension Footer {
         // Keys that toggle something are named after what they would do now.
         let hasUsualPauseWord = keys.words[.time(.togglePause)] == nil
         if state.run.clock.playback == .paused, hasUsualPauseWord {
-            keys = keys.calling(.time(.togglePause), "resume")
+            keys = keys.relabeling(.time(.togglePause), "resume")
         }
         let wouldCutKeyHeal = state.clusterCommands.toggleHeals
-        if wouldCutKeyHeal { keys = keys.calling(.cluster(.toggleCut), "heal") }
+        if wouldCutKeyHeal { keys = keys.relabeling(.cluster(.togglePartition), "heal") }
 
-        let rewordedBindings = keys.naming(state.context.activeBindings)
+        let rewordedBindings = keys.applyingWords(state.context.activeBindings)
         self.init(
             bindings: rewordedBindings, priorities: keys.actions,
             commandLine: state.input.popup.commandLine)

@@ -22,15 +22,16 @@ struct Header {
 
     /// The width from which the header adds the word "speed". If the clients send a stream of
     /// values, the header also has their rate, and needs more room.
-    private var minColumnsForSpeedWord: Int { snapshot.scenario.workload.isStream ? 90 : 80 }
+    private var minColumnsForSpeedWord: Int { snapshot.scenario.workload.isRapidlyPaced ? 90 : 80 }
 
     func draw(on canvas: inout Canvas) {
         let width = canvas.columns
         // A mode may have a text of its own in place of the time.
-        let time = StyledText.metric(context.mode.traits.headerClock ?? cluster.now.fineClock)
+        let time = StyledText.metric(
+            context.mode.traits.headerClock ?? cluster.now.preciseClockText)
         let title = StyledText("GossipTUI", .title)
         let phrases = HeaderPhrases(context)
-        let essential = StyledText.label(phrases.essential)
+        let essential = StyledText.label(phrases.essentialPhrase)
         let gap = StyledText.label("  ")
         /// Returns true if `line` fits with a margin of one column on each side.
         func fits(_ line: StyledText) -> Bool { line.columns + 2 <= width }
@@ -49,7 +50,7 @@ struct Header {
         }
 
         // The left part takes the rest.
-        let choices = phrases.choices.map { title + gap + .label($0) }
+        let choices = phrases.wordings.map { title + gap + .label($0) }
         let left = (choices + [essential]).first { fits($0 + gap + right) } ?? .empty
 
         // On a screen no wider than the time, the time needs the margin's column too.
@@ -60,7 +61,7 @@ struct Header {
 
     /// Returns the state of the playback, after the word "past" if the user has gone back in time.
     private func playbackText(hasSpeedWord: Bool) -> StyledText {
-        let past = cluster.isPast ? StyledText.metric("past") + .label(" ") : .empty
+        let past = cluster.isRewound ? StyledText.metric("past") + .label(" ") : .empty
         if let stopReason { return past + stopReason }
         return past + motionText(speedWord: hasSpeedWord ? .label(" speed") : .empty)
     }
@@ -70,7 +71,7 @@ struct Header {
         let hasProtocolFileFailed = cluster.fileStatus.failure != nil
         if hasProtocolFileFailed { return StyledText("error", .fail) }
         if cluster.phase == .finished { return .metric("finished") }
-        if cluster.isFull { return StyledText("value limit reached", .warning) }
+        if cluster.hasReachedValueLimit { return StyledText("value limit reached", .warning) }
         return nil
     }
 
@@ -85,7 +86,7 @@ struct Header {
             return .metric("\(glyphs == .ascii ? "||" : "‖") \(clock.speed.label)") + speedWord
         case (.runningTo(let goal), _):
             // A step or a seek is under way, and ends at an event or at a time.
-            let destination = goal.milestone?.eventName ?? goal.limit.fineClock
+            let destination = goal.milestone?.eventName ?? goal.limit.preciseClockText
             return .metric(glyphs == .ascii ? ">>" : "▶▶") + .label(" to \(destination)")
         }
     }
@@ -102,7 +103,7 @@ struct Header {
         let isSimulated = cluster.realNodes == nil
         return switch cluster.phase {
         // A run that is full, with as many values as memory allows, ends early.
-        case .operating: cluster.isFull ? restartKeys : nil
+        case .operating: cluster.hasReachedValueLimit ? restartKeys : nil
         case .recovering: .label(isSimulated ? "no more requests" : "last reads")
         case .finished: restartKeys
         }

@@ -47,7 +47,7 @@ extension HeaderPhrases {
         var phrases = context.mode.behavior.headerPhrases(kept, isBrief: isBrief, in: cluster)
         rewordUniformLatency(in: &phrases, of: scenario)
         if scenario.network.loss > 0 { moveLossBeforeLatency(in: &phrases) }
-        if scenario.workload.isStream {
+        if scenario.workload.isRapidlyPaced {
             emphasizeLoad(in: &phrases, of: scenario, isBrief: isBrief)
         }
 

@@ -6,7 +6,7 @@ import Text
 /// The description of the scenario in the `Header`, in forms of several lengths.
 ///
 /// A description is a list of phrases, each with a topic such as the topology or the latency. The
-/// header shows the first of the `choices` that fits, for example:
+/// header shows the first of the `wordings` that fits, for example:
 ///
 /// ```
 /// grid · flood: forward to all neighbours · 100 ms per link · one value at a time
@@ -33,11 +33,13 @@ struct HeaderPhrases {
     }
 
     /// The phrase that is dropped last: the bandwidth limit, or else the first phrase.
-    var essential: String { (full.first { $0.topic == .bandwidth } ?? full.first)?.text ?? "" }
+    var essentialPhrase: String {
+        (full.first { $0.topic == .bandwidth } ?? full.first)?.text ?? ""
+    }
 
     /// The descriptions in order of preference. In a simple cluster, the word "flood" can get an
     /// explanation, and any form with it is preferred to the forms without it.
-    var choices: [String] {
+    var wordings: [String] {
         // The brief description only counts the faults, instead of naming them.
         let brief = Self.allPhrases(in: context, isBrief: true)
         let plain = [full] + shorterForms(of: brief)
@@ -72,7 +74,7 @@ struct HeaderPhrases {
         let hasRandomFaults = !scenario.nemesis.families.isEmpty
         let isUndisturbed =
             !scenario.network.hasBandwidthLimit && scenario.faults.isEmpty && !hasRandomFaults
-        let sendsOneValueAtATime = scenario.workload.rest != nil
+        let sendsOneValueAtATime = scenario.workload.pauseAfterSpread != nil
         return isPlainFlood && isUndisturbed && sendsOneValueAtATime
             && scenario.seed == Self.defaultSeed
     }

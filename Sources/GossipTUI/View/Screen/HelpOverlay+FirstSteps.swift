@@ -28,23 +28,23 @@ extension HelpOverlay {
 
     private var exampleCommands: Section {
         let context = state.context
-        // `typing` puts the key that opens the command line before a command.
+        // `typedCommand` puts the key that opens the command line before a command.
         var rows = [
             (context.partitionExample, "cut nodes off"),
-            (context.typing("cut n1|n2"), "cut one link"),
-            (context.typing("heal"), "end all cuts"),
-            (context.typing("latency 200"), "change a setting"),
+            (context.typedCommand("cut n1|n2"), "cut one link"),
+            (context.typedCommand("heal"), "end all cuts"),
+            (context.typedCommand("latency 200"), "change a setting"),
         ]
 
         // A refusal is the reason why an action is not possible in this run. The key for batches
         // stands for all changes of the protocol here.
         let canChangeProtocol = context.refusal(of: .cluster(.cycleBatchInterval)) == nil
         if canChangeProtocol {
-            rows.append((context.typing("gossip-mode none"), "switch gossip off"))
+            rows.append((context.typedCommand("gossip-mode none"), "switch gossip off"))
         }
         let canReset = context.refusal(of: .run(.reset)) == nil
         if canReset {
-            rows.append((context.typing("reset"), "back to the opening cluster"))
+            rows.append((context.typedCommand("reset"), "back to the opening cluster"))
         }
         return section("Commands to type", rows)
     }

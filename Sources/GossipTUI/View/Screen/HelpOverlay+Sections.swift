@@ -15,7 +15,7 @@ extension HelpOverlay {
         var all = keySections
         // The first group has the main keys.
         all.insert(contentsOf: firstSteps, at: 1)
-        all.append(Section(heading: "Words", entries: Self.words))
+        all.append(Section(heading: "Words", entries: Self.glossary))
         if isSimulated { all.append(challenge) }
         all.append(legend)
         if isSearching { all.append(commands) }
@@ -45,7 +45,7 @@ extension HelpOverlay {
     private func heading(of group: KeyBinding.Group) -> String {
         guard group == .partition else { return group.rawValue }
         let menuKey = keys.label(for: .cluster(.openPartitionMenu))
-        let cutKey = keys.label(for: .cluster(.toggleCut))
+        let cutKey = keys.label(for: .cluster(.togglePartition))
         return "\(group.rawValue), after \(menuKey) or \(cutKey)"
     }
 
@@ -53,7 +53,7 @@ extension HelpOverlay {
     /// configuration file. The keys that skip time are also found by `seek`, the similar command.
     private static func keywords(for binding: KeyBinding) -> String {
         let command: String? = if case .time(.skip) = binding.action { "seek" } else { nil }
-        return [binding.footer, binding.name, command].compactMap(\.self).joined(separator: " ")
+        return [binding.footerWord, binding.name, command].compactMap(\.self).joined(separator: " ")
     }
 
     /// The way to try the Fly.io broadcast challenge, an exercise that limits latency and messages.
@@ -77,7 +77,7 @@ extension HelpOverlay {
             let arguments = command.choices.isEmpty ? (command.example ?? "") : choices
             return Entry(label: StyledText(command.name, .key), summary: arguments)
         }
-        let openCommandLine = Action.input(.type(""))
+        let openCommandLine = Action.input(.openCommandLine(""))
         return Section(
             heading: "Commands, after \(keys.label(for: openCommandLine))", entries: entries)
     }

@@ -3,7 +3,7 @@ import Drawing
 extension HelpOverlay {
     /// The help's glossary: the words of the histogram, the statistics and the timeline, each with
     /// its meaning.
-    static let words: [Entry] = [
+    static let glossary: [Entry] = [
         ("delivery", "the arrival of one value at one node"),
         ("pending", "a delivery that has yet to happen"),
         ("blocked", "a fault keeps it from happening"),

@@ -57,8 +57,8 @@ struct HelpOverlay {
 
         let firstLine = min(max(0, skipped), page.framedHeight - rows)
         for (index, strip) in page.strips.enumerated() {
-            let area = PaneFrame.inside(of: box).droppingColumns(page.offset(ofStrip: index))
-            canvas.write(Array(strip.dropFirst(firstLine)), in: area.leftmost(page.stripWidth))
+            let area = PaneFrame.contentArea(of: box).droppingColumns(page.offset(ofStrip: index))
+            canvas.write(Array(strip.dropFirst(firstLine)), in: area.leftColumns(page.stripWidth))
         }
     }
 
@@ -71,14 +71,14 @@ struct HelpOverlay {
     }
 
     /// Returns the number of lines that do not fit on the screen.
-    func overflow() -> Int {
+    func overflowLineCount() -> Int {
         let screen = Rect(columns: state.columns, rows: state.rows)
         return page(in: screen).map { max(0, $0.framedHeight - screen.rows) } ?? 0
     }
 
     /// Returns the help as it is laid out inside a frame on `screen`; nil if there is no room.
     private func page(in screen: Rect) -> HelpLayout? {
-        HelpLayout(sections, in: screen.inner, areSearchResults: search != nil)
+        HelpLayout(sections, in: screen.insideBorder, areSearchResults: search != nil)
     }
 
     /// Returns the entries in lines of at most `width` columns, with their summaries aligned.

@@ -22,10 +22,10 @@ struct IntroScreen {
         let firstTextRow = canvas.rows - textRows
 
         // The map takes the rest, and shows when the newest value has reached each node.
-        let pictureArea = screen.highest(firstTextRow)
-        var pane = MapView.map(of: state)
+        let pictureArea = screen.topRows(firstTextRow)
+        var pane = MapView.plainMap(of: state)
         pane.focus = state.run.cluster.snapshot.recentValues.last
-        pane.arrivals = state.run.cluster.details.arrivals
+        pane.arrivals = state.run.cluster.details.shownValueArrivals
         pane.drawPicture(on: &canvas, in: pictureArea)
 
         var lines = caption.map(StyledText.metric)

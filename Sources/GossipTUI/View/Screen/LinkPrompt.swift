@@ -12,7 +12,7 @@ struct LinkPrompt {
     @Indirect var snapshot: ClusterSnapshot
     /// The effect of the gesture in the current mode: `.link` adds or removes a link, `.cutOrLink`
     /// also cuts or heals the topology's own links, and `.drop` drops a message.
-    let meaning: ModeTraits.Drag
+    let dragEffect: ModeTraits.Drag
     let keys: KeyMap
     /// False while a popup is open, which gets the key presses instead.
     let acceptsKeys: Bool
@@ -23,7 +23,7 @@ struct LinkPrompt {
     var text: String? {
         guard isDragging || acceptsKeys else { return nil }
 
-        if meaning == .drop { return dropPrompt }
+        if dragEffect == .drop { return dropPrompt }
         if let source = drag.node, isDragging { return mousePrompt(from: source) }
         if let start = selection.linkStart, acceptsKeys { return keyPrompt(from: start) }
         return nil
@@ -35,7 +35,7 @@ struct LinkPrompt {
         let name = snapshot.names[source]
         guard let target = drag.target, target != source else {
             return "drag from \(name) to another node"
-                + (meaning == .cutOrLink ? ", or across links to cut them" : "")
+                + (dragEffect == .cutOrLink ? ", or across links to cut them" : "")
         }
 
         let ends = "\(name) and \(snapshot.names[target])"
@@ -45,13 +45,13 @@ struct LinkPrompt {
 
         // A link that the user has added is removed, and not cut.
         let removesLink =
-            meaning == .link || snapshot.overlay.hasAddedLink(between: source, and: target)
+            dragEffect == .link || snapshot.overlay.hasAddedLink(between: source, and: target)
         return removesLink
             ? "release to unlink \(ends)" : "release to cut or heal the link between \(ends)"
     }
 
     private func keyPrompt(from start: NodeID) -> String {
-        let key = keys.label(for: .cluster(.toggleLink))
+        let key = keys.label(for: .cluster(.pickLinkEnd))
         let name = snapshot.names[start]
         let cancel = "\(keys.label(for: .close)) cancels"
         guard start != selection.node else {

@@ -20,11 +20,11 @@ struct NoticeLine {
         let lines = parts.flatMap { $0.wrapped(to: width, style: .notice) }
 
         let rows = min(lines.count, max(1, canvas.rows / 2))
-        var area = canvas.bounds.highest(row + 1).lowest(rows)
+        var area = canvas.bounds.topRows(row + 1).bottomRows(rows)
         if lines.count == 1, let timeline,
             let columns = Self.columnsToClear(for: lines[0], over: timeline)
         {
-            area = area.leftmost(columns)
+            area = area.leftColumns(columns)
         }
 
         canvas.fill(area, with: .blank)
@@ -53,7 +53,8 @@ struct NoticeLine {
         let isDrawingLink = run.selection.linkDraft != nil
         guard isDrawingLink else { return nil }
         return LinkPrompt(
-            selection: run.selection, snapshot: run.cluster.snapshot, meaning: run.mode.traits.drag,
+            selection: run.selection, snapshot: run.cluster.snapshot,
+            dragEffect: run.mode.traits.drag,
             keys: state.keys, acceptsKeys: !state.input.popup.isOpen
         ).text
     }

@@ -3,7 +3,7 @@ import Engine
 
 /// The outcome of a judged run, below the header in every view: in one line, or for a projector in
 /// large letters. Each `Outcome` has a word, such as `3d NOT PASSED`, and a reason.
-/// `DashboardState.hasOutcome` decides which runs are judged.
+/// `DashboardState.getsVerdict` decides which runs are judged.
 ///
 /// ```
 ///  challenge  3d NOT PASSED  77.6 msgs/op, limit 30
@@ -22,7 +22,7 @@ struct OutcomeBar {
 
     /// Returns the rows that the bar takes; 0 if the run has no outcome, or the screen is too low.
     static func rows(for state: DashboardState) -> Int {
-        guard state.hasOutcome, state.rows >= minScreenRows else { return 0 }
+        guard state.getsVerdict, state.rows >= minScreenRows else { return 0 }
         return LargeText.isOn(in: state) ? largeRows : 1
     }
 
@@ -42,7 +42,7 @@ struct OutcomeBar {
     private func drawLarge(on canvas: inout Canvas, in area: Rect) {
         let width = area.columns / outcomes.count
         for (index, outcome) in outcomes.enumerated() {
-            let part = area.droppingColumns(index * width).leftmost(width).inset(columns: 1)
+            let part = area.droppingColumns(index * width).leftColumns(width).inset(columns: 1)
             LargeText(outcome.word).draw(
                 on: &canvas, in: part, style: outcome.status.largeLetterStyle)
             let reason = StyledText.metric(outcome.reason)

@@ -33,7 +33,7 @@ struct ParameterMenuBox {
     /// Creates the menu at the lower edge of `area`, as tall as its content if that fits.
     init(_ menu: ParameterMenu, in area: Rect) {
         self.menu = menu
-        self.area = area.lowest(menu.rows.count + 2)
+        self.area = area.bottomRows(menu.rows.count + 2)
     }
 
     func draw(on canvas: inout Canvas) {
@@ -58,13 +58,13 @@ struct ParameterMenuBox {
             lines.append(line(for: parameter, groupLabel: startsGroup ? parameter.group : ""))
             groupAbove = parameter.group
         }
-        canvas.write(lines, in: PaneFrame.inside(of: area))
+        canvas.write(lines, in: PaneFrame.contentArea(of: area))
     }
 
     /// Returns the parameter at `point`; nil if there is none.
     func parameter(at point: Point) -> Parameter? {
-        guard area.inner.contains(point) else { return nil }
-        return visibleParameters.dropFirst(point.row - area.inner.row).first
+        guard area.insideBorder.contains(point) else { return nil }
+        return visibleParameters.dropFirst(point.row - area.insideBorder.row).first
     }
 
     /// The parameters that fit, centred on the selected parameter.
@@ -89,7 +89,7 @@ struct ParameterMenuBox {
         let isSelected = parameter == menu.selected
         let inactiveReason = menu.inactiveReason(of: parameter)
 
-        let hasGroups = PaneFrame.inside(of: area).columns >= Self.minColumnsForGroups
+        let hasGroups = PaneFrame.contentArea(of: area).columns >= Self.minColumnsForGroups
         let group = hasGroups ? StyledText.faint(groupLabel.padded(to: Self.groupColumns)) : .empty
         let usualStyle: Style = inactiveReason == nil ? .label : .faint
         let name = StyledText(

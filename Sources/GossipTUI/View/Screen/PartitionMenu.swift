@@ -38,7 +38,7 @@ struct PartitionMenu {
             arrangement = .packed
             lines = Self.packed(bindings, within: columns)
         }
-        self.area = area.lowest(lines.count + Self.borderRows)
+        self.area = area.bottomRows(lines.count + Self.borderRows)
     }
 
     /// Returns the number of the grid's cells on a line. The last cell needs no gap after it.
@@ -85,12 +85,12 @@ struct PartitionMenu {
         let title = "partitions ── or type \(command)"
         let fits = title.columns <= PaneFrame.titleColumns(in: area)
         canvas.drawFrame(area, title: fits ? title : "partitions")
-        canvas.write(lines, in: PaneFrame.inside(of: area))
+        canvas.write(lines, in: PaneFrame.contentArea(of: area))
     }
 
     /// Returns the action of the entry at `point`; nil if there is none.
     func action(at point: Point) -> Action? {
-        let inside = PaneFrame.inside(of: area)
+        let inside = PaneFrame.contentArea(of: area)
         guard case .grid(let entryColumns) = arrangement, inside.contains(point) else { return nil }
         let perLine = Self.entriesPerLine(entryColumns: entryColumns, within: inside.columns)
         let place = (point.column - inside.column) / entryColumns

@@ -6,7 +6,7 @@ import Text
 /// draws the pictures of the clusters again, over the canvas of the previous frame.
 extension Screen {
     /// Redraws only the clusters. Returns false if the whole screen must be redrawn instead.
-    func drawMotion(on canvas: inout Canvas) -> Bool {
+    func redrawClusters(on canvas: inout Canvas) -> Bool {
         let hasSameSize = canvas.columns == state.columns && canvas.rows == state.rows
         guard hasSameSize, !mayCoverPicture else { return false }
 
@@ -14,15 +14,15 @@ extension Screen {
         switch state.run.mode {
         case .intro, .lesson: return false
         case .race(let mode):
-            return RaceScreen(state: state, race: mode.race).drawMotion(
+            return RaceScreen(state: state, race: mode.race).redrawClusters(
                 on: &canvas, in: layout.body)
         case .playground, .minimalRun: break
         }
 
         guard let frame = layout.frame(of: .cluster) else { return false }
-        let area = ClusterPane.pictureArea(in: frame.inner)
+        let area = ClusterPane.pictureArea(in: frame.insideBorder)
         // The spread, the tree along which a value travelled, may take the place of the map.
-        if let spread = MapView.spreads(of: state).first {
+        if let spread = MapView.spreadPanes(of: state).first {
             spread.drawPicture(on: &canvas, in: area)
         } else {
             // The map needs a layout only for its caption, which is not redrawn.

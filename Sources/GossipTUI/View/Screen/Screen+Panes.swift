@@ -32,7 +32,7 @@ extension Screen {
             // The layout puts the unseen upper edge of the lesson's own map above the body.
             let isFramelessMap = slot.pane == .cluster && slot.frame.row < layout.body.row
             if isFramelessMap {
-                makePane(.cluster, in: layout).draw(on: &canvas, in: slot.frame.inner)
+                makePane(.cluster, in: layout).draw(on: &canvas, in: slot.frame.insideBorder)
             } else {
                 draw(slot, of: layout, on: &canvas)
             }
@@ -44,7 +44,8 @@ extension Screen {
         let title = pane.title(within: PaneFrame.titleColumns(in: slot.frame))
         canvas.drawFrame(slot.frame, title: title, isFirst: slot.isFirst)
         // The map uses the whole inside of its frame. Other panes have a column of padding.
-        let inside = slot.pane == .cluster ? slot.frame.inner : PaneFrame.inside(of: slot.frame)
+        let inside =
+            slot.pane == .cluster ? slot.frame.insideBorder : PaneFrame.contentArea(of: slot.frame)
         pane.draw(on: &canvas, in: inside)
     }
 
@@ -54,7 +55,7 @@ extension Screen {
             state.run.views.current == .map && Self.widthsWithKeyInViewBar.contains(canvas.columns)
         layout.viewBar?.draw(on: &canvas, key: needsKey ? state.keys.label(for: .view(.next)) : nil)
 
-        if let edge = layout.counterEdge {
+        if let edge = layout.trafficCounterArea {
             // The statistics and a comparison of batch intervals have their own count of messages.
             let comparesBatching = cluster.comparison?.change.kind == .batching
             let isCostShownElsewhere = layout.hasFrame(for: .statistics) || comparesBatching
@@ -66,8 +67,8 @@ extension Screen {
     // MARK: Small screens
 
     private func drawSummaryLines(of layout: ScreenLayout, on canvas: inout Canvas) {
-        let nameColumns = layout.lines.map { name(of: $0.pane).columns }.max() ?? 0
-        for line in layout.lines {
+        let nameColumns = layout.summaryLines.map { name(of: $0.pane).columns }.max() ?? 0
+        for line in layout.summaryLines {
             let heading = StyledText(name(of: line.pane).padded(to: nameColumns + 2), .title)
             let area = canvas.bounds.line(line.row).inset(columns: 1)
             let pane = makePane(line.pane, in: layout)
@@ -81,14 +82,14 @@ extension Screen {
 
     /// Writes a hint in the body's last row, if the summary lines leave that row free.
     private func askForLargerWindow(in layout: ScreenLayout, on canvas: inout Canvas) {
-        guard let lastLine = layout.lines.last, lastLine.row + 1 < layout.body.endRow else {
+        guard let lastLine = layout.summaryLines.last, lastLine.row + 1 < layout.body.endRow else {
             return
         }
 
         let size = canvas.columns >= Self.minColumnsToAskForHeight ? "taller" : "larger"
         let subject = state.run.views.current == .map ? "map needs" : "panes need"
         let hint = StyledText.faint("The \(subject) a \(size) window.")
-        canvas.writeLine(hint, in: layout.body.lowest(1).inset(columns: 1))
+        canvas.writeLine(hint, in: layout.body.bottomRows(1).inset(columns: 1))
     }
 
     // MARK: From kinds to panes
@@ -101,10 +102,10 @@ extension Screen {
 
     /// Returns the name before a pane's summary line.
     private func name(of kind: PaneKind) -> String {
-        chart(replacing: kind)?.name ?? kind.source.name(cluster) ?? kind.name
+        chart(replacing: kind)?.name ?? kind.factory.name(cluster) ?? kind.name
     }
 
     private func makePane(_ kind: PaneKind, in layout: ScreenLayout) -> any Pane {
-        chart(replacing: kind) ?? kind.source.pane(state, layout)
+        chart(replacing: kind) ?? kind.factory.pane(state, layout)
     }
 }

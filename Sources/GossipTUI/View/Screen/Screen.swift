@@ -29,11 +29,11 @@ struct Screen {
 
     var cluster: ClusterState { state.run.cluster }
 
-    /// The `drawing`, with the characters that the terminal cannot show replaced.
-    var canvas: Canvas { drawing.shown(with: state.glyphs) }
+    /// The `unicodeCanvas`, with the characters that the terminal cannot show replaced.
+    var canvas: Canvas { unicodeCanvas.shown(with: state.glyphs) }
 
     /// The whole screen in Unicode.
-    var drawing: Canvas {
+    var unicodeCanvas: Canvas {
         var canvas = Canvas(columns: state.columns, rows: state.rows)
         switch state.run.mode {
         case .intro:
@@ -69,7 +69,7 @@ struct Screen {
         let hasProtocolFileFailed = cluster.fileStatus.failure != nil
         let heading = isSimulated && !hasProtocolFileFailed ? "challenge" : ""
         OutcomeBar(outcomes: state.outcomes, heading: heading, hint: hint)
-            .draw(on: &canvas, in: layout.outcome)
+            .draw(on: &canvas, in: layout.outcomeArea)
 
         body(layout, &canvas)
         FailureBox(state)?.draw(on: &canvas, in: layout)

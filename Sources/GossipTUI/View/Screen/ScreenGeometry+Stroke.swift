@@ -19,7 +19,7 @@ extension ScreenGeometry {
         }
 
         let positions = layout.positions
-        let map = MapView.map(of: state)
+        let map = MapView.plainMap(of: state)
         func isCrossed(from source: NodeID, to destination: NodeID) -> Bool {
             let link = Segment(start: positions[source.index], end: positions[destination.index])
             if stroke.sharesEnd(with: link) { return false }

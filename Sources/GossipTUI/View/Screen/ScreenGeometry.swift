@@ -18,7 +18,7 @@ struct ScreenGeometry {
 
     /// The area of the cluster's picture; nil if there is none.
     var clusterArea: Rect? {
-        ScreenLayout(state).frame(of: .cluster).map { ClusterPane.pictureArea(in: $0.inner) }
+        ScreenLayout(state).frame(of: .cluster).map { ClusterPane.pictureArea(in: $0.insideBorder) }
     }
 
     /// The places of the nodes in `clusterArea` or, if there is none, on the whole screen.
@@ -37,7 +37,7 @@ struct ScreenGeometry {
 
         let maps = RaceScreen(state: state, race: mode.race).maps(in: areas)
         // Nodes may be moving to new places. The resting layout has the places where they stop.
-        return zip(areas, maps).map { area, map in (area, map.restingLayout(in: area)) }
+        return zip(areas, maps).map { area, map in (area, map.layoutWithoutAnimation(in: area)) }
     }
 
     /// Returns the next node in a direction in the first picture; `node` itself if there is none.
@@ -53,12 +53,12 @@ struct ScreenGeometry {
 
     /// The spreads on the screen; empty while it shows maps.
     private var spreads: [(pane: SpreadPane, area: Rect)] {
-        MapView.spreads(of: state, in: pictureAreas)
+        MapView.spreadPanes(of: state, in: pictureAreas)
     }
 
     private var pictureAreas: [Rect] {
         guard case .race(let mode) = run.mode else { return clusterArea.map { [$0] } ?? [] }
-        return RaceScreen(state: state, race: mode.race).pictures(in: ScreenLayout(state).body)
+        return RaceScreen(state: state, race: mode.race).pictureAreas(in: ScreenLayout(state).body)
     }
 
     // MARK: Hit testing
@@ -80,7 +80,8 @@ struct ScreenGeometry {
 
     /// Returns the message that the map shows at this cell or beside it; nil if there is none.
     func message(at point: Point) -> InFlightMessage? {
-        guard !run.views.showsSpread, let area = ScreenLayout(state).frame(of: .cluster)?.inner
+        guard !run.views.showsSpread,
+            let area = ScreenLayout(state).frame(of: .cluster)?.insideBorder
         else { return nil }
         return MapView.mainMap(of: state, in: nil)
             .message(atColumn: point.column, row: point.row, in: area)
@@ -94,9 +95,9 @@ struct ScreenGeometry {
 
         let layout = ScreenLayout(state)
         guard let frame = layout.frame(of: .values) else { return nil }
-        let area = PaneFrame.inside(of: frame)
+        let area = PaneFrame.contentArea(of: frame)
         guard area.contains(point) else { return nil }
-        return NodesView.valueSets(of: state, in: layout).value(at: point, in: area)
+        return NodesView.valueSetsPane(of: state, in: layout).value(at: point, in: area)
     }
 
     /// Returns the time at a position on the timeline; nil outside the timeline.

@@ -67,7 +67,7 @@ extension ScreenLayout {
         var rest = body
         for (index, claims) in stacks.enumerated() {
             let width = index == mainIndex ? mainWidth : sideWidth
-            stack(heights(for: claims), in: rest.leftmost(width))
+            stack(heights(for: claims), in: rest.leftColumns(width))
             rest = rest.droppingColumns(width)
         }
     }

@@ -13,7 +13,7 @@ extension ScreenLayout {
     }
 
     /// The content of the body.
-    enum Filling: Hashable {
+    enum BodyKind: Hashable {
         /// The panes of the current view.
         case view
         /// The same, and beside the map the events of the smallest run found that still fails.
@@ -31,7 +31,7 @@ extension ScreenLayout {
         /// The pane that the user asked for, which also determines the view.
         var mainPane = PaneKind.cluster
         /// True if the spread, the tree along which a value travelled, takes the place of the map.
-        var hasSpread = false
+        var showsBroadcastTree = false
         /// True if the main pane has the whole body.
         var isZoomed = false
         /// The rows for the `OutcomeBar` below the header; 0 if the screen has no such bar.
@@ -44,10 +44,10 @@ extension ScreenLayout {
         var hasAdvice = false
         /// The rows of the pane that counts each node's replies to clients. Only a run of real
         /// nodes that broadcast no values has that pane; nil in any other run.
-        var answerRows: Int?
+        var replyPaneRows: Int?
         /// True if real nodes store data under keys, such as registers. The pane of values then has
         /// a row for each key instead of each node.
-        var hasKeys = false
+        var hasKeyedData = false
         /// The rows that the whole table of topologies needs; 0 if there is no table.
         var topologyRows = 0
         /// True if the map has the effect of the latest change beside it.
@@ -57,7 +57,7 @@ extension ScreenLayout {
         /// True if the nodes keep member lists.
         var hasMembership = false
         /// True if a pane explains the path by which a value reached its last node.
-        var hasPath = false
+        var hasPathPane = false
         /// True if nodes have uplinks, the outgoing connections in which messages queue.
         var hasUplinks = false
         /// True if the map has the pane of an uplink beside it.
@@ -68,7 +68,7 @@ extension ScreenLayout {
         /// trade-off between latency and messages has something to show.
         var hasTradeOff = false
         var surroundings = Surroundings.main
-        var filling = Filling.view
+        var bodyKind = BodyKind.view
     }
 
     /// The `verdictRows` for real nodes, without and with a counterexample: the evidence of a
@@ -83,10 +83,10 @@ extension ScreenLayout {
 
         // The user's choices.
         content.mainPane = state.run.views.mainPane
-        let hasSearchResult = state.paretoSearch.choice != nil
+        let hasSearchResult = state.paretoSearch.selectedCombination != nil
         content.hasTradeOff = state.paretoSearch.isSearching || hasSearchResult
         content.isZoomed = state.run.views.isZoomed
-        content.hasSpread = state.run.views.spread.isShown
+        content.showsBroadcastTree = state.run.views.spread.isShown
 
         // The outcome of the run, and the reasons for it.
         content.outcomeRows = OutcomeBar.rows(for: state)
@@ -101,11 +101,11 @@ extension ScreenLayout {
         // The panes that only some runs have.
         if let answers = cluster.snapshot.answers {
             // There is a count for each node. Plan for two nodes in a row, rounding up.
-            content.answerRows = (answers.counts.count + 1) / 2
-            content.hasKeys = answers.haveKeys
+            content.replyPaneRows = (answers.counts.count + 1) / 2
+            content.hasKeyedData = answers.haveKeys
         }
         content.hasMembership = cluster.hasMembership
-        content.hasPath = cluster.showsHopTimes
+        content.hasPathPane = cluster.showsHopTimes
         content.measuresDeliveries = cluster.measuresDeliveries
         content.hasUplinks = cluster.hasUplinks
         content.hasUplinkBesideMap = state.run.hasUplinkBesideMap
@@ -119,13 +119,13 @@ extension ScreenLayout {
 
         switch state.run.mode {
         case .intro, .playground: break
-        case .minimalRun: content.filling = .minimalRun
-        case .race: content.filling = .clusters
+        case .minimalRun: content.bodyKind = .minimalRun
+        case .race: content.bodyKind = .clusters
         case .lesson(let mode):
-            let chapter = mode.shown
+            let chapter = mode.chapterState
             let hasSingleCluster = cluster.rivals.isEmpty
             content.surroundings = .lesson(LessonLayout(state, chapter))
-            content.filling = hasSingleCluster ? .chapter(chapter.paneView) : .clusters
+            content.bodyKind = hasSingleCluster ? .chapter(chapter.paneView) : .clusters
         }
         self.init(columns: state.columns, rows: state.rows, content)
     }

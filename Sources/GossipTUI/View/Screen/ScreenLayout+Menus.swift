@@ -11,7 +11,7 @@ extension ScreenLayout {
     /// The area for menus. To hide little of the cluster, the main screen offers the panes to the
     /// right of the map, if they are wide enough.
     var popupArea: Rect {
-        let showsSeveralClusters = content.filling == .clusters
+        let showsSeveralClusters = content.bodyKind == .clusters
         if showsSeveralClusters { return lowerPart }
 
         let isBodyHighEnough = body.rows >= Self.minMenuRows
@@ -23,7 +23,7 @@ extension ScreenLayout {
     }
 
     /// The lower two fifths of the body, or more if a menu needs more.
-    private var lowerPart: Rect { body.lowest(max(Self.minMenuRows, body.rows * 2 / 5)) }
+    private var lowerPart: Rect { body.bottomRows(max(Self.minMenuRows, body.rows * 2 / 5)) }
 
     /// The body without equal margins on the left and the right, for a menu in a lesson.
     private var middlePart: Rect {
@@ -36,7 +36,7 @@ extension ScreenLayout {
         let frames = slots.map(\.frame).filter { $0.column == map.endColumn }
         guard let top = frames.first, let bottom = frames.last, top.columns >= Self.minMenuColumns
         else { return nil }
-        return body.droppingColumns(top.column).leftmost(top.columns)
-            .highest(bottom.endRow - body.row)
+        return body.droppingColumns(top.column).leftColumns(top.columns)
+            .topRows(bottom.endRow - body.row)
     }
 }

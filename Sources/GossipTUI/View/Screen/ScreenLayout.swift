@@ -14,7 +14,7 @@ import Drawing
 /// ```
 ///
 /// The initializer lets the current `DashboardView` fill the body, with `stack`, `place` and
-/// `addLines`. A pane that does not fit is reduced to a summary line or omitted. The main pane,
+/// `addSummaryLines`. A pane that does not fit is reduced to a summary line or omitted. The main pane,
 /// which the user has asked for, is the last to give way. The pane `.cluster` is the map.
 struct ScreenLayout: Hashable {
     /// A pane with a frame.
@@ -50,14 +50,14 @@ struct ScreenLayout: Hashable {
     /// The facts about the run and the user's choices that the layout depends on.
     let content: Content
     private(set) var slots: [Slot] = []
-    private(set) var lines: [Line] = []
+    private(set) var summaryLines: [Line] = []
 
     init(columns: Int, rows: Int, _ content: Content) {
         self.columns = columns
         self.rows = rows
         self.content = content
 
-        switch content.filling {
+        switch content.bodyKind {
         case .view, .minimalRun: layOutView()
         case .chapter(let view): layOutLesson(view)
         // Several clusters side by side have a layout of their own, without panes.
@@ -68,7 +68,7 @@ struct ScreenLayout: Hashable {
     private mutating func layOutView() {
         let hasRoomForFrames =
             columns >= Self.minColumnsForFrames && body.rows >= Self.minRowsForFrames
-        guard hasRoomForFrames else { return addLines(summarizedPanes, row: body.row) }
+        guard hasRoomForFrames else { return addSummaryLines(summarizedPanes, row: body.row) }
 
         if content.isZoomed {
             fillWithMainPane()
@@ -105,13 +105,13 @@ struct ScreenLayout: Hashable {
         guard !isLesson, let lastFrame = slots.last?.frame else { return nil }
         return ViewBar(
             edge: Rect(row: lastFrame.endRow - 1, columns: columns, rows: 1),
-            current: content.mainPane.view, hasSpread: content.hasSpread)
+            current: content.mainPane.view, showsBroadcastTree: content.showsBroadcastTree)
     }
 
     /// The part of the lower edge for the `TrafficCounter`: below the last pane, and to the right
     /// of the views' names. It is nil unless the map view has a `viewBar` with room for the
     /// counter.
-    var counterEdge: Rect? {
+    var trafficCounterArea: Rect? {
         guard content.mainPane.view == .map, let bar = viewBar, let lastFrame = slots.last?.frame
         else { return nil }
         let endOfNames = bar.entries.last?.area.endColumn ?? 0
@@ -132,7 +132,7 @@ struct ScreenLayout: Hashable {
     var noticeRow: Int { (footerRow ?? rows) - 1 }
 
     /// The area of the outcome.
-    var outcome: Rect { Rect(row: 1, columns: columns, rows: content.outcomeRows) }
+    var outcomeArea: Rect { Rect(row: 1, columns: columns, rows: content.outcomeRows) }
 
     // MARK: Finding panes
 
@@ -142,7 +142,7 @@ struct ScreenLayout: Hashable {
     /// The frame of the map; nil if it is left out, or if the frame shows the spread instead, the
     /// tree along which a value travelled.
     var mapFrame: Rect? {
-        let showsSpread = content.hasSpread && content.mainPane.view == .map
+        let showsSpread = content.showsBroadcastTree && content.mainPane.view == .map
         return showsSpread ? nil : frame(of: .cluster)
     }
 
@@ -152,7 +152,7 @@ struct ScreenLayout: Hashable {
     /// Returns true if the pane is on the screen at all, with a frame or as a summary line. Some
     /// details, such as the log, are fetched only while their pane is visible.
     func isVisible(_ pane: PaneKind) -> Bool {
-        hasFrame(for: pane) || lines.contains { $0.pane == pane }
+        hasFrame(for: pane) || summaryLines.contains { $0.pane == pane }
     }
 
     // MARK: Placing panes
@@ -174,9 +174,9 @@ struct ScreenLayout: Hashable {
     }
 
     /// Gives panes one line each, from `row` down to the end of the body.
-    mutating func addLines(_ panes: [PaneKind], row: Int) {
+    mutating func addSummaryLines(_ panes: [PaneKind], row: Int) {
         for (offset, pane) in panes.enumerated() where row + offset < body.endRow {
-            lines.append(Line(pane: pane, row: row + offset))
+            summaryLines.append(Line(pane: pane, row: row + offset))
         }
     }
 }

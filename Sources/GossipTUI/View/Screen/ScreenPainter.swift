@@ -10,7 +10,7 @@ import Engine
 ///
 /// A frame `m` is a *partial redraw*. It must not contradict the rest of the canvas, which states
 /// the number of messages and lights the nodes that hold one value, the *shown value*. So
-/// `ClusterSnapshot.movingMessages` may leave out messages sent since the last full redraw:
+/// `ClusterSnapshot.withMessagesAdvanced` may leave out messages sent since the last full redraw:
 ///
 /// - If the messages are few enough to count by eye, it leaves out all new messages.
 /// - Otherwise, if the number of nodes with the shown value has changed, it leaves out at least the
@@ -20,7 +20,7 @@ struct ScreenPainter {
     private static let fullRedrawInterval = 0.09
     /// The wall-clock time from one full redraw to the next, at most, at the usual frame rate. It
     /// exceeds `fullRedrawInterval`, because a redraw waits for the next frame. It is a `TimeSpan`
-    /// because `clusterTime(of:)` takes one, to convert it to simulated time.
+    /// because `simulatedSpan(of:)` takes one, to convert it to simulated time.
     private static let nextRedrawDeadline = TimeSpan.milliseconds(120)
 
     /// The latest frame, in Unicode; nil if the next frame must be a full redraw.
@@ -43,13 +43,13 @@ struct ScreenPainter {
     private mutating func fullRedraw(of state: DashboardState, at time: Double) -> Canvas {
         fullRedrawState = state.run
         fullRedrawTime = time
-        return Screen(state: state).drawing
+        return Screen(state: state).unicodeCanvas
     }
 
     /// Returns the latest frame with its messages moved; nil if a full redraw is needed.
     private mutating func partialRedraw(of state: DashboardState, at time: Double) -> Canvas? {
         // While the simulated time stands still, each frame is a full redraw.
-        guard state.run.isMoving, time - fullRedrawTime < Self.fullRedrawInterval else {
+        guard state.run.isClockRunning, time - fullRedrawTime < Self.fullRedrawInterval else {
             return nil
         }
 
@@ -57,7 +57,7 @@ struct ScreenPainter {
         guard var canvas = latest.take(), let moved = movingOnlyMessages(of: state) else {
             return nil
         }
-        let isDrawn = Screen(state: moved).drawMotion(on: &canvas)
+        let isDrawn = Screen(state: moved).redrawClusters(on: &canvas)
         return isDrawn ? canvas : nil
     }
 
@@ -71,13 +71,14 @@ struct ScreenPainter {
 
         // The two instants are in simulated time.
         let lastRedraw = drawn.cluster.now
-        let nextRedraw = lastRedraw + state.run.clock.speed.clusterTime(of: Self.nextRedrawDeadline)
+        let nextRedraw =
+            lastRedraw + state.run.clock.speed.simulatedSpan(of: Self.nextRedrawDeadline)
         if wouldMissMessage(in: new, between: lastRedraw, and: nextRedraw) { return nil }
 
         // Keep each drawn snapshot, but give it the present time and the messages to draw.
         let shownValue = drawn.selection.value
         let moved = zip(old, new).map { drawnSnapshot, present in
-            drawnSnapshot.movingMessages(to: present, shownValue: shownValue)
+            drawnSnapshot.withMessagesAdvanced(to: present, shownValue: shownValue)
         }
 
         // The first snapshot is that of the user's cluster. Any others are its rivals in a race,
@@ -106,14 +107,14 @@ struct ScreenPainter {
 
     /// Returns true if a message that is now in flight needs a full redraw to be seen at all.
     ///
-    /// If the messages are few (`hasCountableMessages`), a partial redraw shows no new ones. A
+    /// If the messages are few (`hasFewMessages`), a partial redraw shows no new ones. A
     /// message that is sent after one full redraw and arrives before the next would then appear in
     /// no frame.
     private func wouldMissMessage(
         in snapshots: [ClusterSnapshot], between lastRedraw: Instant, and nextRedraw: Instant
     ) -> Bool {
         snapshots.contains { present in
-            present.hasCountableMessages
+            present.hasFewMessages
                 && present.messages.contains { $0.sentAt > lastRedraw && $0.arrivesAt < nextRedraw }
         }
     }

@@ -42,9 +42,9 @@ struct TimelineBar {
     private static func status(of cluster: ClusterState, _ clock: PlaybackClock, keys: KeyMap)
         -> StyledText
     {
-        if cluster.isPast {
-            return .metric(cluster.now.fineClock)
-                + .label(" of \(cluster.timeline.end.fineClock)  ")
+        if cluster.isRewound {
+            return .metric(cluster.now.preciseClockText)
+                + .label(" of \(cluster.timeline.end.preciseClockText)  ")
                 + .key(keys.label(for: .time(.goLive)), "back to now")
         }
 
@@ -73,7 +73,7 @@ struct TimelineBar {
         let here = offset(of: cluster.now)
         let line = Rect(column: start, row: row, columns: length, rows: 1)
         canvas.fill(line, with: Cell(glyph: "─", style: .frame))
-        canvas.fill(line.leftmost(here + 1), with: Cell(glyph: "━", style: .label))
+        canvas.fill(line.leftColumns(here + 1), with: Cell(glyph: "━", style: .label))
         let marks = TimelineMarks(cluster: cluster, preferences: preferences).all
         for (instant, cell) in marks { canvas[start + offset(of: instant), row] = cell }
         canvas[start + here, row] = Cell(glyph: "┃", style: .metric)
@@ -84,7 +84,7 @@ struct TimelineBar {
     /// Suggests the key for the next step of the tour for new users. The hint is written over the
     /// start of the line, like a notice, so that the line does not move when a hint comes or goes.
     func drawHint(for step: TourStep, on canvas: inout Canvas, row: Int) {
-        guard length > 0, !cluster.isPast else { return }
+        guard length > 0, !cluster.isRewound else { return }
 
         let hint =
             .label("next: ") + .key(preferences.keys.label(for: step.action), "\(step.words)  ")

@@ -46,7 +46,7 @@ struct TimelineMarks {
             case .changed(let change):
                 // Unless the topology has changed, the mark is the key that opens the command line.
                 let changesTopology = change.overlay != nil
-                let openCommandLine = Action.input(.type(""))
+                let openCommandLine = Action.input(.openCommandLine(""))
                 let action: Action = changesTopology ? .cluster(.nextTopology) : openCommandLine
                 marks.append((mark.instant, keyMark(of: action)))
             default:

@@ -21,11 +21,11 @@ struct TrafficCounter {
         // The Fly.io challenges limit the messages per client operation, so their runs count those.
         let isChallenge = ChallengeLimits.areMeant(for: snapshot.scenario)
         if isChallenge {
-            guard let perOperation = Cost(snapshot) else { return nil }
+            guard let perOperation = OperationCost(snapshot) else { return nil }
             return (perOperation.text, "operation")
         }
-        // The cost is `settled` once some value has finished spreading. Before that, it is too low.
-        guard let perValue = snapshot.settled(.messagesPerValue) else { return nil }
+        // The cost is `valueOnceSpread` once some value has finished spreading. Before that, it is too low.
+        guard let perValue = snapshot.valueOnceSpread(.messagesPerValue) else { return nil }
         return (perValue.whole, "value")
     }
 

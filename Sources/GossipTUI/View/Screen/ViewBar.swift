@@ -14,7 +14,7 @@ struct ViewBar {
     let current: ViewKind
     /// True if the map view shows the tree along which a value travelled, instead of the map. The
     /// row then calls that view `spread`.
-    let hasSpread: Bool
+    let showsBroadcastTree: Bool
 
     /// The views with their cells, left to right.
     var entries: [(view: ViewKind, area: Rect)] {
@@ -24,7 +24,7 @@ struct ViewBar {
         var entries: [(view: ViewKind, area: Rect)] = []
         for view in views(fitting: room.columns) {
             let width = columns(of: view)
-            entries.append((view, rest.leftmost(width)))
+            entries.append((view, rest.leftColumns(width)))
             rest = rest.droppingColumns(width)
         }
         return entries
@@ -55,7 +55,7 @@ struct ViewBar {
     }
 
     private func name(of view: ViewKind) -> String {
-        let isSpread = view == .map && hasSpread
+        let isSpread = view == .map && showsBroadcastTree
         return isSpread ? ViewKind.spread.rawValue : view.rawValue
     }
 

@@ -36,7 +36,7 @@ struct PathCause {
     /// The parts that the sentences blame. Flight is unavoidable, so if it is the largest part,
     /// they also name the *runner-up*: the next largest part, if it takes over a tenth of the time.
     ///
-    /// The pane shows a main sentence (`text`) and sometimes a second sentence (`remark`):
+    /// The pane shows a main sentence (`mainSentence`) and sometimes a second sentence (`secondSentence`):
     ///
     ///     case            main sentence                                  second sentence
     ///     largestPart     Queues took 287 of 572 ms…
@@ -73,7 +73,7 @@ struct PathCause {
 
     /// The index of the hop that the pane highlights: the hop in which the `culprit` took longest,
     /// if that is a queue, a wait or a pause; otherwise nil.
-    var slowHop: Int? {
+    var blamedHopIndex: Int? {
         let part = culprit
         return [.queue, .waiting, .pause].contains(part) ? path.worstHop(for: part) : nil
     }
@@ -82,14 +82,14 @@ struct PathCause {
 
     /// The main sentence: `Queues took 287 of 572 ms…`, or `Flight took 120 of 320 ms, and queues
     /// 100…`.
-    var text: String {
+    var mainSentence: String {
         let part = path.largestPart
         let times = path.times
         let share =
-            "\(subject(of: part)) took \(milliseconds(times[part])) of \(milliseconds(times.total)) ms"
+            "\(subject(of: part)) took \(millisecondsText(times[part])) of \(millisecondsText(times.total)) ms"
         guard case .flightAnd(let runnerUp) = blame else { return share + reason(for: part) }
         return
-            "\(share), and \(subject(of: runnerUp).lowercased()) \(milliseconds(times[runnerUp]))"
+            "\(share), and \(subject(of: runnerUp).lowercased()) \(millisecondsText(times[runnerUp]))"
             + reason(for: runnerUp)
     }
 
@@ -99,11 +99,11 @@ struct PathCause {
     /// 2. If the blame is `mostlyFlight`, the sentence names the runner-up.
     /// 3. Otherwise there is no second sentence.
     ///
-    /// The choice does not affect `slowHop`, which goes by the `culprit` alone.
-    var remark: String? {
+    /// The choice does not affect `blamedHopIndex`, which goes by the `culprit` alone.
+    var secondSentence: String? {
         if let hop = repairWorthRemark { return "\(causeOfWait(before: hop))." }
         guard case .mostlyFlight(let runnerUp) = blame else { return nil }
-        return "\(subject(of: runnerUp)) added \(milliseconds(path.times[runnerUp])) ms"
+        return "\(subject(of: runnerUp)) added \(millisecondsText(path.times[runnerUp])) ms"
             + reason(for: runnerUp)
     }
 
@@ -139,7 +139,8 @@ struct PathCause {
 
         switch part {
         case .validation:
-            return ": \(spans.count.grouped("node")) checked the value for \(milliseconds(mean)) ms"
+            return
+                ": \(spans.count.grouped("node")) checked the value for \(millisecondsText(mean)) ms"
                 + (spans.count > 1 ? " each." : ".")
         case .waiting: return "\(opening) \(causeOfWait(before: hop))."
         case .queue: return "\(opening) \(causeOfQueue(before: hop))."
@@ -151,16 +152,16 @@ struct PathCause {
             // No link is singled out if each takes at least 90 % of the slowest link's time.
             let areLinksAlike = spans.allSatisfy { $0 * 10 >= hop.times[.flight] * 9 }
             if areLinksAlike {
-                return ": \(path.hops.count.grouped("link")) of \(milliseconds(mean)) ms."
+                return ": \(path.hops.count.grouped("link")) of \(millisecondsText(mean)) ms."
             }
             return
                 "\(opening) the message from \(name(hop.source)) to \(name(hop.destination)) took "
-                + "\(milliseconds(hop.times[.flight])) ms."
+                + "\(millisecondsText(hop.times[.flight])) ms."
         }
     }
 
     /// Returns a time without its unit, with a decimal if the whole path takes less than 20 ms.
-    func milliseconds(_ span: TimeSpan) -> String {
+    func millisecondsText(_ span: TimeSpan) -> String {
         path.times.total < .milliseconds(20)
             ? span.inMilliseconds.withOneDecimal : span.wholeMilliseconds
     }
@@ -203,7 +204,7 @@ struct PathCause {
                 "\(destination) got no push in time, and \(source) supplied the value (\(repair))"
         }
 
-        let wait = "\(source) kept the value for \(milliseconds(hop.times[.waiting])) ms"
+        let wait = "\(source) kept the value for \(millisecondsText(hop.times[.waiting])) ms"
         let sendsInRounds = broadcastProtocol.roundInterval != nil || spreadsByGossipAlone
         if sendsInRounds { return "\(wait), until a round of gossip" }
         return sendsBatches ? "\(wait), until its next batch" : wait

@@ -30,7 +30,7 @@ struct PathChart {
     func plot(rowCount: Int) -> (rows: [StyledText], axis: StyledText) {
         let groups = hopGroups(count: rowCount)
         let labels = groups.map(label)
-        let times = groups.map { cause.milliseconds(HopTimes(sumOf: $0.map(\.times)).total) }
+        let times = groups.map { cause.millisecondsText(HopTimes(sumOf: $0.map(\.times)).total) }
 
         // The bars get the width between the labels and the times, less a space on each side.
         let labelColumns = (labels.map(\.columns).max() ?? 0) + 1
@@ -38,7 +38,7 @@ struct PathChart {
         let barColumns = max(1, columns - labelColumns - timeColumns)
         let bars = staggeredBars(of: groups, within: barColumns)
 
-        let slowHop = cause.slowHop
+        let slowHop = cause.blamedHopIndex
         let rows = groups.indices.map { row -> StyledText in
             let isHighlighted = groups[row].indices.contains { $0 == slowHop }
             let style: Style = isHighlighted ? .metric : .label
@@ -51,7 +51,7 @@ struct PathChart {
         // is followed by its unit.
         let unit = " ms"
         let zero = "0".rightAligned(to: labelColumns + 1)
-        let total = cause.milliseconds(path.times.total) + unit
+        let total = cause.millisecondsText(path.times.total) + unit
         return (rows, .faint(zero + total.rightAligned(to: barColumns - 1 + unit.columns)))
     }
 
@@ -117,13 +117,13 @@ struct PathChart {
 
     /// The lines with the symbol and the sum of each part whose time does not round to 0.
     var legend: [StyledText] {
-        let zero = cause.milliseconds(.zero)
-        let parts = path.times.parts.filter { cause.milliseconds($0.span) != zero }
+        let zero = cause.millisecondsText(.zero)
+        let parts = path.times.parts.filter { cause.millisecondsText($0.span) != zero }
         let entries = parts.map { part, span in
             let cell = symbol(of: part)
             let style: Style = part == path.largestPart ? .metric : .label
             return .sign(cell.glyph, cell.style)
-                + StyledText(" \(part.rawValue) \(cause.milliseconds(span))", style)
+                + StyledText(" \(part.rawValue) \(cause.millisecondsText(span))", style)
         }
         return StyledText.packing(entries, within: columns)
     }

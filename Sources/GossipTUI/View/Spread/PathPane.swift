@@ -55,7 +55,7 @@ struct PathPane: Pane {
 
     func summary(within columns: Int) -> StyledText {
         guard let path else { return .label(placeholder.abridged(to: columns)) }
-        return .label(PathCause(path: path, snapshot: snapshot).text.abridged(to: columns))
+        return .label(PathCause(path: path, snapshot: snapshot).mainSentence.abridged(to: columns))
     }
 
     /// The number of values in the statistics that have reached every node.
@@ -74,7 +74,7 @@ struct PathPane: Pane {
 
         // Rows are granted to the sentence first, then to the legend, and then to the hops.
         var rest = area
-        let sentence = cause.text.wrapped(to: area.columns, style: .metric)
+        let sentence = cause.mainSentence.wrapped(to: area.columns, style: .metric)
         canvas.append(sentence.abridged(toRows: area.rows), to: &rest)
         let chart = PathChart(cause: cause, glyphs: glyphs, columns: area.columns)
         let legend = chart.legend
@@ -91,7 +91,8 @@ struct PathPane: Pane {
         }
         let plot = chart.plot(rowCount: rowCount)
         let axis = takeIfRoom([plot.axis])
-        let remark = takeIfRoom(cause.remark?.wrapped(to: area.columns, style: .label) ?? [])
+        let remark = takeIfRoom(
+            cause.secondSentence?.wrapped(to: area.columns, style: .label) ?? [])
         let gap = takeIfRoom([.empty])
         canvas.write(remark + gap + plot.rows + axis + legend, in: rest)
     }

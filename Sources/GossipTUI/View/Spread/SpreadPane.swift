@@ -21,7 +21,7 @@ struct SpreadPane: Pane {
     var caption = StyledText.empty
     /// The most rows for the hops; unlimited by default. `MapView` sets it to the height of the
     /// shortest picture on the screen, so that all pictures get the same scale.
-    var commonLines = Int.max
+    var maxTreeRows = Int.max
 
     /// The most hops that the summary considers. It shows those of them that fit into its line.
     private static let maxHopsInSummary = 200
@@ -84,9 +84,9 @@ struct SpreadPane: Pane {
 
     private func scale(in area: Rect) -> HopScale {
         // After a change of topology, the picture marks the depth of the tree in the previous
-        // topology, its `rival`. The scale must leave room for that mark.
-        let previousDepth = picture?.rival?.depth ?? 0
-        return HopScale(plans, lines: min(area.rows, commonLines), otherDepth: previousDepth)
+        // topology, its `comparedTopology`. The scale must leave room for that mark.
+        let previousDepth = picture?.comparedTopology?.depth ?? 0
+        return HopScale(plans, lines: min(area.rows, maxTreeRows), otherDepth: previousDepth)
     }
 }
 
@@ -104,7 +104,8 @@ extension SpreadPane {
         _ shown: ShownValue, _ spread: SpreadState, in context: ActionContext,
         map: (_ side: Int) -> ClusterPane
     ) -> [SpreadPane] {
-        var pictures: [SpreadPicture?] = shown.arrivals.enumerated().map { side, arrivals in
+        var pictures: [SpreadPicture?] = shown.arrivalsByCluster.enumerated().map {
+            side, arrivals in
             // While a requested value has yet to start, the placeholder announces that value.
             guard let arrivals, shown.cluster.awaitedValue == nil else { return nil }
             let forecast = side < spread.forecasts.count ? spread.forecasts[side] : nil
@@ -113,9 +114,9 @@ extension SpreadPane {
 
         // Pictures beside each other must take the same form, so each gets to know all plans,
         // including its own.
-        let plans = pictures.compactMap { $0?.plan }
+        let plans = pictures.compactMap { $0?.finalTree }
         if plans.count > 1 {
-            for side in pictures.indices { pictures[side]?.otherPlans = plans }
+            for side in pictures.indices { pictures[side]?.comparedFinalTrees = plans }
         }
 
         let value = shown.selection.value
@@ -132,7 +133,7 @@ extension SpreadPane {
         on map: ClusterPane
     ) -> SpreadPicture {
         var markedMap = map
-        markedMap.selectedNode = shown.selection.markedNode
+        markedMap.selectedNode = shown.selection.highlightedNode
 
         // A forecast includes the arrivals still to come, so that nodes keep their places as the
         // tree grows. It is used only if it agrees with the arrivals so far.
@@ -140,7 +141,7 @@ extension SpreadPane {
         if let forecast, forecast.agrees(with: arrivals) { expected = forecast.arrivals }
 
         var picture = SpreadPicture(arrivals, expected: expected, on: markedMap)
-        picture.rival = previousTopology(floodedFrom: arrivals.origin, in: shown.cluster)
+        picture.comparedTopology = previousTopology(floodedFrom: arrivals.origin, in: shown.cluster)
         // If the dashboard explains the path of this value to a node, highlight that path.
         if let path = shown.cluster.details.path, path.value == arrivals.value {
             picture.highlightedNode = path.destination
@@ -186,7 +187,7 @@ extension SpreadPane {
         let hasAnyValueStarted = !cluster.snapshot.recentValues.isEmpty
         if value == nil, hasAnyValueStarted {
             return "At this speed, no value is followed."
-                + hint(.selection(.toggleValue), "shows the tree of the newest value")
+                + hint(.selection(.toggleFollowing), "shows the tree of the newest value")
         }
         return "No value has started yet. Its tree will grow here, a row for each hop."
             + hint(.cluster(.broadcast(at: nil)), "broadcasts a value")

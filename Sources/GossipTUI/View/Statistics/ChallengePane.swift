@@ -57,7 +57,9 @@ struct ChallengePane: Pane {
     private var text: String {
         if let textOnMissingValues { return textOnMissingValues }
 
-        let verdicts = challenges.map { $0.result(of: [ChallengeEvidence(snapshot)]).verdict }
+        let verdicts = challenges.map {
+            $0.result(of: [ChallengeEvidence(snapshot)]).overallVerdict
+        }
         if let text = textOnExcesses(in: verdicts) { return text }
 
         // 3d and 3e prescribe the same cluster and load, so the first verdict speaks for both.
@@ -107,9 +109,9 @@ struct ChallengePane: Pane {
 
     /// The largest group of values that are waiting at nodes to be sent later; nil if there are
     /// none. Values in flight, or in validation, count as moving.
-    private var heldBackValues: ValueStates.Group? {
+    private var heldBackValues: ValueStates.StateCount? {
         // The groups are ordered largest first.
-        snapshot.valueStates.groups.first { $0.state.isUnderWay && !$0.state.isMoving }
+        snapshot.valueStates.countsByState.first { $0.state.isUnderWay && !$0.state.isMoving }
     }
 
     /// Returns the text for a run that exceeds no limit. The first case that applies decides:
@@ -136,11 +138,12 @@ struct ChallengePane: Pane {
 
     /// Returns a sentence on what keeps the run from being judged; nil if nothing is worth naming.
     private func textOnGaps(in verdict: ChallengeVerdict) -> String? {
-        // `groups` lists the values that have not reached every node, by state, the largest group
+        // `countsByState` lists the values that have not reached every node, by state, the largest group
         // first. If there are such values and a limited metric has no figure yet, the code assumes
         // that the first values are still spreading. That is a guess: the sentence is wrong if some
         // value has reached every node without yielding a figure.
-        if verdict.gaps.contains(.unmeasured), let largestGroup = snapshot.valueStates.groups.first
+        if verdict.gaps.contains(.unmeasured),
+            let largestGroup = snapshot.valueStates.countsByState.first
         {
             return "No value has reached every node yet; \(largestGroup.text)."
         }
@@ -172,7 +175,7 @@ extension ClusterSnapshot {
 
     /// True if values have stopped, and switching on gossip may deliver them.
     var needsGossip: Bool {
-        if needsRejoin || scenario.broadcastProtocol.repairsLosses { return false }
+        if needsRejoin || scenario.broadcastProtocol.hasFullLossRepair { return false }
 
         // A value that has stopped can be sent again only if some node still holds it.
         return valueStates.incomplete.contains { $0.state.hasStopped && !$0.holders.isEmpty }

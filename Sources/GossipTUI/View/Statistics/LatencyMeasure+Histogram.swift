@@ -20,16 +20,16 @@ extension LatencyMeasure {
 
 extension RunFigures {
     /// The suffix of a title if the statistics were reset by a change: `, since 1:12`.
-    var sinceNote: String { since > .zero ? ", since \(since.briefClock)" : "" }
+    var sinceNote: String { since > .zero ? ", since \(since.briefClockText)" : "" }
 }
 
-extension LatencyChart.Growth {
+extension LatencyChart.Expectations {
     /// Creates the expectations that keep the axes of a histogram of `measure` steady while it
     /// fills:
     ///
     /// - `expectedLatency`: how far the time axis should reach from the start;
     /// - `samplesPerValue`: how many samples each value will add;
-    /// - `hop`: the time over one link, if it is constant. Latencies are then multiples of it, such
+    /// - `hopTime`: the time over one link, if it is constant. Latencies are then multiples of it, such
     ///   as 100, 200 and 300 ms, so the chart aims at one bar for each multiple.
     init(of measure: LatencyMeasure, in scenario: Scenario) {
         // Fly.io's broadcast challenges are standard tests, of which "3d" and "3e" set limits on
@@ -41,11 +41,11 @@ extension LatencyChart.Growth {
         let samplesPerValue = measure == .delivery ? scenario.nodeCount - 1 : 1
         self.init(
             expectedLatency: marksLimits
-                ? ChallengeLimits.challenge3d.median : scenario.expectedTime(),
+                ? ChallengeLimits.challenge3d.median : scenario.expectedPropagationTime(),
             samplesPerValue: samplesPerValue)
 
         // Stable latencies depend on when clients read, so they are not multiples of a hop.
-        if measure != .stable { hop = scenario.constantHop }
+        if measure != .stable { hopTime = scenario.constantHopTimeOrZero }
     }
 }
 
@@ -53,8 +53,9 @@ extension Scenario {
     /// The time in which a value moves on to the next node; zero if it varies. It is the latency of
     /// a link if all links always take the same time, and nodes send at once: they wait neither for
     /// a batch, nor for bandwidth, nor to validate the value.
-    var constantHop: TimeSpan {
-        let areLinksUniform = network.latency.distribution == .constant && network.hasEqualLinks
+    var constantHopTimeOrZero: TimeSpan {
+        let areLinksUniform =
+            network.latency.distribution == .constant && network.hasSingleMeanLatency
         let sendsAtOnce = broadcastProtocol.batching == .eager && !hasSlowSenders
         return areLinksUniform && sendsAtOnce ? network.latency.mean : .zero
     }

@@ -33,11 +33,11 @@ extension LatencyPane {
     /// True if the stable latency and another measure are given side by side. That needs:
     ///
     /// - a run that is rated by the clients' reads: it has the load of Fly.io's challenges
-    ///   (`isChallengeLoad`), or it tests real programs and has its verdict (`isJudged`);
+    ///   (`isChallengeLoad`), or it tests real programs and has its verdict (`hasVerdict`);
     /// - the full pane, and not the short one of the map view (`isBrief`);
     /// - known times of arrival (`areTrueLatenciesKnown`).
     private var showsTwoMeasures: Bool {
-        (isChallengeLoad || isJudged) && !isBrief && areTrueLatenciesKnown
+        (isChallengeLoad || hasVerdict) && !isBrief && areTrueLatenciesKnown
     }
 
     /// Returns the label of a line of quantiles, padded so that the lines of two measures align.
@@ -63,7 +63,7 @@ extension LatencyPane {
         // A line on held-up deliveries says that values are not getting through. So does the
         // warning, and one such line is enough. The quantiles do not take the free place, because
         // they would still be too low.
-        let heldUpCount = firstValues?.backlog.heldUp.deliveries ?? 0
+        let heldUpCount = progressOfFirstValues?.backlog.blocked.deliveries ?? 0
         let isCoveredByWarning = hasWarning && heldUpCount > 0
         return isCoveredByWarning ? nil : outstandingDeliveriesLine
     }
@@ -74,21 +74,21 @@ extension LatencyPane {
     /// It stands in for the quantiles at the start of a run and after a change of the settings.
     /// Only the quickest deliveries have happened then, so quantiles would be too low.
     ///
-    /// `firstValues` describes the values sent under the present settings, and becomes nil once one
+    /// `progressOfFirstValues` describes the values sent under the present settings, and becomes nil once one
     /// of them has reached every node. Its `backlog` counts the deliveries that are still due.
     var outstandingDeliveriesLine: StyledText? {
-        guard let firstValues else { return nil }
-        let pending = firstValues.backlog.pending
-        let heldUp = firstValues.backlog.heldUp
+        guard let progressOfFirstValues else { return nil }
+        let pending = progressOfFirstValues.backlog.pending
+        let heldUp = progressOfFirstValues.backlog.blocked
         func words(_ count: Backlog.Count, _ state: String) -> String {
             "\(count.deliveries.grouped("delivery", plural: "deliveries")) \(state)"
         }
 
         if heldUp.deliveries > 0 {
-            return StyledText(words(heldUp, firstValues.heldUpWord), .lagging)
+            return StyledText(words(heldUp, progressOfFirstValues.blockedDeliveriesWord), .lagging)
         }
 
-        let isSpreading = pending.deliveries > 0 && !firstValues.hasFinishedValue
+        let isSpreading = pending.deliveries > 0 && !progressOfFirstValues.hasFinishedValue
         return isSpreading ? .label(words(pending, "pending")) : nil
     }
 
@@ -109,7 +109,7 @@ extension LatencyPane {
             ? maximum(of: latencies)
             : fittingQuantiles(of: latencies, after: .label(ownName(width: width)), width: width)
 
-        let lateCount = snapshot.statistics.lateCount
+        let lateCount = snapshot.statistics.lateDeliveryCount
         guard measure == .delivery, lateCount > 0, !isInLesson else { return figures }
         let late = StyledText("\(lateCount.grouped) late", .lagging)
         // The count is dropped if it does not fit, but the figures always stay.
@@ -165,7 +165,7 @@ extension LatencyPane {
         // differ, so this warning has no number. It explains why the two measures may disagree. A
         // true latency needs an arrival at every node, which a lost value lacks. The stable
         // latencies go by the clients' reads instead, so they alone can include such a value.
-        if isJudged { return StyledText("lost values are only in stable", .fail) }
+        if hasVerdict { return StyledText("lost values are only in stable", .fail) }
 
         let count = groups.reduce(0) { $0 + $1.count }
         let detailed = groups.map(\.text).joined(separator: ", ")

@@ -28,7 +28,7 @@ struct LatencyPane: Pane {
     var earlierRun: EarlierRun?
     /// True if real nodes (programs under test) have got their verdict. The figures then add a
     /// second measure, and leave it to the verdict to count the lost values.
-    var isJudged = false
+    var hasVerdict = false
     /// The measure that the user has chosen; nil to let the scenario decide.
     var chosenMeasure: LatencyMeasure?
 
@@ -47,7 +47,7 @@ struct LatencyPane: Pane {
     var measuresDeliveries = false
     /// The progress of the values sent under the present settings; nil once one of them has reached
     /// every node.
-    var firstValues: ComparedValues?
+    var progressOfFirstValues: ComparedValues?
 
     /// The measure of the histogram.
     var measure: LatencyMeasure { chosenMeasure ?? .standard(for: snapshot.scenario) }
@@ -91,7 +91,7 @@ struct LatencyPane: Pane {
         }
 
         // Without room for the chart and one line below it, show the lines alone.
-        let smallestChart = LatencyChart.smallestLive
+        let smallestChart = LatencyChart.minLiveSize
         let lines = figureLines(width: area.columns)
         guard area.rows > smallestChart.rows && area.columns >= smallestChart.columns else {
             return canvas.write(lines, in: area)
@@ -101,10 +101,10 @@ struct LatencyPane: Pane {
         var chart = LatencyChart(
             latencies: latencies, hasLimits: isChallengeLoad && measure == .stable, scale: scale,
             comparison: earlierLatencies)
-        chart.growth = LatencyChart.Growth(of: measure, in: snapshot.scenario)
-        chart.noun = measure == .delivery ? "deliveries" : "values"
-        chart.draw(on: &canvas, in: area.highest(area.rows - shown.count))
-        canvas.write(shown, in: area.lowest(shown.count))
+        chart.expectations = LatencyChart.Expectations(of: measure, in: snapshot.scenario)
+        chart.sampleNoun = measure == .delivery ? "deliveries" : "values"
+        chart.draw(on: &canvas, in: area.topRows(area.rows - shown.count))
+        canvas.write(shown, in: area.bottomRows(shown.count))
     }
 
     /// The text in place of the chart if values are *hidden*: real nodes passed them on, but we
@@ -136,11 +136,11 @@ extension LatencyPane {
         let hasNoSteadyLoad = cluster.snapshot.scenario.workload.rate == 0
         self.init(
             snapshot: cluster.snapshot, scale: preferences.latencyScale,
-            earlierRun: cluster.details.earlierRun, isJudged: cluster.realNodes?.verdict != nil,
+            earlierRun: cluster.details.earlierRun, hasVerdict: cluster.realNodes?.verdict != nil,
             chosenMeasure: preferences.measure(of: cluster, in: mode), isBrief: view == .map,
             isNarrated: mode.traits.isNarrated,
             omitsMedian: mode.traits.withholdsAnswer && hasNoSteadyLoad,
             measuresDeliveries: cluster.measuresDeliveries,
-            firstValues: cluster.details.firstValues)
+            progressOfFirstValues: cluster.details.firstValues)
     }
 }

@@ -50,15 +50,15 @@ extension StatisticsView {
         init(in layout: ScreenLayout) {
             let content = layout.content
 
-            // `answerRows` is set if the latency pane shows replies, for lack of broadcast values.
-            let broadcastsValues = content.answerRows == nil
-            if let answerRows = content.answerRows {
+            // `replyPaneRows` is set if the latency pane shows replies, for lack of broadcast values.
+            let broadcastsValues = content.replyPaneRows == nil
+            if let answerRows = content.replyPaneRows {
                 latency = PaneClaim(.latency, rows: min(max(2, answerRows), 12))
             } else {
                 latency = PaneClaim(.latency, rows: 8, weight: 3)
             }
             value = PaneClaim(.value, rows: broadcastsValues ? 6 : 0, weight: 2)
-            path = PaneClaim(.path, rows: content.hasPath ? PathPane.rows.usual : 0, weight: 1)
+            path = PaneClaim(.path, rows: content.hasPathPane ? PathPane.rows.usual : 0, weight: 1)
 
             // A run that is measured per delivery needs more rows, for the table of message kinds.
             traffic = PaneClaim(.traffic, rows: content.measuresDeliveries ? 8 : 4, weight: 1)

@@ -15,17 +15,17 @@ enum StatisticsView: DashboardView {
     /// The recipes of the panes. Each gets the dashboard's state, and the layout, which none of
     /// them needs. A `name` replaces the label of the pane on a small screen, unless it is nil.
     static let panes = [
-        PaneSource(
+        PaneFactory(
             .latency, name: { cluster in cluster.snapshot.hasSpreadingWorkload ? nil : "replies" }
         ) { state, _ in latencyOrRepliesPane(in: state) },
-        PaneSource(.traffic) { state, _ in
+        PaneFactory(.traffic) { state, _ in
             TrafficPane(
                 snapshot: state.run.cluster.snapshot,
                 measuresDeliveries: state.run.cluster.measuresDeliveries)
         },
         // A simulated cluster is judged by challenges. Real nodes, which are programs under test,
         // get advice on their mistakes instead.
-        PaneSource(.challenge, name: { cluster in cluster.realNodes == nil ? nil : "advice" }) {
+        PaneFactory(.challenge, name: { cluster in cluster.realNodes == nil ? nil : "advice" }) {
             state, _ in
             guard let nodes = state.run.cluster.realNodes else {
                 return ChallengePane(
@@ -33,20 +33,20 @@ enum StatisticsView: DashboardView {
             }
             return VerdictPane(nodes: nodes, keys: state.keys)
         },
-        PaneSource(.topologies) { state, _ in
+        PaneFactory(.topologies) { state, _ in
             TopologiesPane(state.run.exploration.topologies, of: state.run.cluster)
         },
-        PaneSource(.value) { state, _ in
+        PaneFactory(.value) { state, _ in
             ValuePane(
                 snapshot: state.run.cluster.snapshot, value: state.run.selection.value,
-                arrivals: state.run.cluster.details.arrivals, glyphs: state.glyphs,
-                keys: state.keys, earlierRun: state.run.cluster.details.earlierRun?.arrivals)
+                arrivals: state.run.cluster.details.shownValueArrivals, glyphs: state.glyphs,
+                keys: state.keys, earlierArrivals: state.run.cluster.details.earlierRun?.arrivals)
         },
-        PaneSource(.tradeOff) { state, _ in
+        PaneFactory(.tradeOff) { state, _ in
             TradeOffPane(
                 snapshot: state.run.cluster.snapshot, search: state.paretoSearch,
                 glyphs: state.glyphs, keys: state.keys,
-                isMain: state.run.views.mainPane == .tradeOff)
+                isMainPane: state.run.views.mainPane == .tradeOff)
         },
     ]
 
@@ -99,7 +99,7 @@ enum StatisticsView: DashboardView {
     private static func showsFront(in state: DashboardState) -> Bool {
         guard state.run.views.mainPane == .tradeOff else { return false }
         // The search has a chosen point as soon as it has found a front.
-        let hasFront = state.paretoSearch.choice != nil
+        let hasFront = state.paretoSearch.selectedCombination != nil
         return hasFront && ScreenLayout(state).hasFrame(for: .tradeOff)
     }
 }

@@ -5,7 +5,7 @@ import Engine
 /// The chart of `TradeOffPane`: its points, their signs and labels, and the ranges of its axes. A
 /// *combination* is a set of settings that the search has tried. The *Pareto front* consists of the
 /// combinations that no other beats in both messages and latency. On the front, `best` is the one
-/// that the search recommends, and `choice` the one under the user's cursor.
+/// that the search recommends, and `selectedCombination` the one under the user's cursor.
 ///
 /// A chart that shows the limits of the challenges (`showsLimits`) has the *stable* latency, an
 /// estimate from the clients' reads. Any other has the *true* time until the last node has a value.
@@ -76,7 +76,7 @@ extension TradeOffPane {
                 isBackground: layer == .dominated)
         }
 
-        let places = series.flatMap(\.points).map(\.place)
+        let places = series.flatMap(\.points).map(\.tradeOff)
         let ranges =
             showsLimits
             ? Self.challengeRanges
@@ -96,16 +96,16 @@ extension TradeOffPane {
         case .dominated: signs.pick("◦", "°", ".")
         case .front: dot
         case .best: star
-        case .chosen: search.choice == search.best ? star : dot
+        case .chosen: search.selectedCombination == search.best ? star : dot
         case .run: signs.pick("◆", "♦", "@")
         }
     }
 
     private func points(of layer: Layer, isNarrow: Bool) -> [TradeOffChart.Point] {
         let best = search.best
-        let choice = search.choice
+        let choice = search.selectedCombination
         switch layer {
-        case .dominated: return search.others.map { TradeOffChart.Point($0) }
+        case .dominated: return search.dominatedPoints.map { TradeOffChart.Point($0) }
         case .front:
             let front = search.combinations
             return front.filter { $0 != best && $0 != choice }
@@ -119,22 +119,24 @@ extension TradeOffPane {
             let label = choice == best ? "best: \(choice.label)" : choice.label
             return [Self.point(at: choice.place, label: label, claim: .absolute)]
         case .run:
-            guard let runPlace else { return [] }
+            guard let currentRunTradeOff else { return [] }
             let nodeCount = snapshot.scenario.nodeCount
             let differsFromFront = hasFront && nodeCount != searchedNodeCount
             let label = differsFromFront ? "now, \(nodeCount) nodes" : "now"
-            return [Self.point(at: runPlace, label: label, claim: .high)]
+            return [Self.point(at: currentRunTradeOff, label: label, claim: .high)]
         }
     }
 
     /// Returns a labelled point. `claim` is the priority of its label. The point gets the rank of
     /// the front, even if it is the run, so that it is drawn on top of the dominated points.
-    private static func point(at place: TradeOff, label: String, claim: TradeOffChart.Point.Claim)
+    private static func point(
+        at place: TradeOff, label: String, claim: TradeOffChart.Point.LabelPriority
+    )
         -> TradeOffChart.Point
     {
         var point = TradeOffChart.Point(place, label: label)
         point.rank = .front
-        point.claim = claim
+        point.labelPriority = claim
         return point
     }
 }

@@ -16,7 +16,7 @@ extension TradeOffPane {
     private static let progressColumns = 8
 
     func statusLine(within columns: Int) -> StyledText {
-        if let choice = search.choice { return line(about: choice, within: columns) }
+        if let choice = search.selectedCombination { return line(about: choice, within: columns) }
         if search.isSearching { return .joining([progressBar], within: columns) }
         let hint = hints.first { $0.columns <= columns }
         return .joining([.faint(hint ?? "")], within: columns)
@@ -62,11 +62,11 @@ extension TradeOffPane {
     }
 
     /// True if the latest search still applies to the run's cluster and load.
-    private var isSearchCurrent: Bool { search.plan.isAbout(snapshot.scenario) }
+    private var isSearchCurrent: Bool { search.plan.appliesTo(snapshot.scenario) }
 
     /// The reason why the search found nothing, in ever shorter forms.
     private var reasonsForFailure: [String] {
-        guard snapshot.scenario.broadcastProtocol.repairsLosses else {
+        guard snapshot.scenario.broadcastProtocol.hasFullLossRepair else {
             return [
                 "every choice loses values: turn on repair in the menu",
                 "every choice loses values",
@@ -80,7 +80,7 @@ extension TradeOffPane {
 
     /// The key that starts a search, and what it does, in ever shorter forms.
     private var invitationsToSearch: [String] {
-        let wouldSearchForChallenge = ParetoPlan.isChallenge(snapshot.scenario)
+        let wouldSearchForChallenge = ParetoPlan.usesChallengePlan(snapshot.scenario)
         let short =
             "\(keys.label(for: .pareto(.toggleSearch))) finds the best "
             + (wouldSearchForChallenge ? "combinations" : "settings")
@@ -95,7 +95,7 @@ extension TradeOffPane {
     }
 
     private var progressBar: StyledText {
-        let progress = search.share
+        let progress = search.finishedFraction
         let filled = Int(progress * Double(Self.progressColumns))
         return .bar(filled, of: Self.progressColumns, .bar, isThin: true)
             + .metric(" \(Int(progress * 100))") + .label(" %")

@@ -6,7 +6,7 @@ import Text
 
 /// A chart of messages against latency, with the current run and the Pareto front of all
 /// combinations of settings: those that no other combination beats in both. `ParetoSearch` finds
-/// the front, and holds two points on it: the `best`, which it recommends, and the `choice`, which
+/// the front, and holds two points on it: the `best`, which it recommends, and the `selectedCombination`, which
 /// is under the user's cursor.
 ///
 /// ```
@@ -36,7 +36,7 @@ struct TradeOffPane: Pane {
     let glyphs: GlyphSet
     let keys: KeyMap
     /// True if the user has asked for this pane. Only then do the arrow keys and Enter act on it.
-    let isMain: Bool
+    let isMainPane: Bool
 
     /// The smallest size of a readable chart.
     private static let smallest = (columns: 24, rows: 7)
@@ -44,22 +44,22 @@ struct TradeOffPane: Pane {
     var title: String {
         guard hasFront else { return "trade-off ── messages against latency" }
         let key = keys.label(for: .view(.show(.tradeOff)))
-        let hint = isMain ? "← → choose, Enter runs" : "press \(key) to choose"
+        let hint = isMainPane ? "← → choose, Enter runs" : "press \(key) to choose"
         return "best for \(searchedNodeCount) nodes ── \(hint)"
     }
 
     /// The size of the cluster that the search is about. The run may have another size by now.
-    var searchedNodeCount: Int { search.plan.subject.nodeCount }
+    var searchedNodeCount: Int { search.plan.baseScenario.nodeCount }
 
     /// True once the search has found a front, which always has a chosen point.
-    var hasFront: Bool { search.choice != nil }
+    var hasFront: Bool { search.selectedCombination != nil }
 
     /// True if the current run has the cluster and the load of the challenges.
     private var runHasChallengeLoad: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
 
     /// True if the chart has the challenges' limits, and so an axis of stable latency. Once there
     /// is a front, that depends on the scenario that was searched, and not on the current run.
-    var showsLimits: Bool { hasFront ? search.isChallenge : runHasChallengeLoad }
+    var showsLimits: Bool { hasFront ? search.showsChallengeLimits : runHasChallengeLoad }
 
     /// True if the point "now" has the run's stable latency, and false if it has its true latency.
     private var placesRunByStableLatency: Bool {
@@ -74,7 +74,7 @@ struct TradeOffPane: Pane {
 
     /// The position of the point "now"; nil until both figures are above zero, as the logarithmic
     /// axes require.
-    var runPlace: TradeOff? {
+    var currentRunTradeOff: TradeOff? {
         let statistics = snapshot.statistics
         let latencies = placesRunByStableLatency ? statistics.stable : statistics.propagation
         guard let latency = latencies.maximum, latency > .zero,
@@ -84,7 +84,7 @@ struct TradeOffPane: Pane {
     }
 
     func summary(within columns: Int) -> StyledText {
-        guard let place = runPlace else { return .faint("nothing measured yet") }
+        guard let place = currentRunTradeOff else { return .faint("nothing measured yet") }
         let verdicts = (runHasChallengeLoad ? BroadcastChallenge.withLimits : []).map { challenge in
             let status = Outcome(of: snapshot, in: challenge).status
             // A proviso qualifies a pass, as in "without partitions".
@@ -117,7 +117,7 @@ struct TradeOffPane: Pane {
             return canvas.writeLine(summary(within: area.columns), in: area)
         }
 
-        drawChart(on: &canvas, in: area.highest(area.rows - 1))
-        canvas.writeLine(statusLine(within: area.columns), in: area.lowest(1))
+        drawChart(on: &canvas, in: area.topRows(area.rows - 1))
+        canvas.writeLine(statusLine(within: area.columns), in: area.bottomRows(1))
     }
 }

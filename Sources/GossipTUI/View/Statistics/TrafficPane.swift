@@ -100,7 +100,7 @@ struct TrafficPane: Pane {
         if isHeadlinePerValue, let count = messagesPerValue {
             return .joining([Self.perValue(count), lost])
         }
-        guard let cost = Cost(snapshot) else { return nil }
+        guard let cost = OperationCost(snapshot) else { return nil }
         return .joining([.metric(cost.text) + .label(" messages per operation"), lost])
     }
 
@@ -111,7 +111,7 @@ struct TrafficPane: Pane {
     private var isHeadlinePerValue: Bool {
         // The figures differ under a steady load. Some values are then always still spreading, and
         // only the figure per operation includes them.
-        if snapshot.scenario.workload.isConcurrent { return false }
+        if snapshot.scenario.workload.sendsAtRandomTimes { return false }
 
         // The two figures also differ if clients read, since a read is an operation too.
         let traffic = statistics.traffic
@@ -120,7 +120,7 @@ struct TrafficPane: Pane {
     }
 
     /// The messages per value; nil until some value has finished spreading.
-    private var messagesPerValue: Double? { snapshot.settled(.messagesPerValue) }
+    private var messagesPerValue: Double? { snapshot.valueOnceSpread(.messagesPerValue) }
 
     private static func perValue(_ count: Double) -> StyledText {
         .metric(count.withOneDecimal) + .label(" messages per value")
@@ -214,7 +214,7 @@ struct TrafficPane: Pane {
     /// Draws the current rate, and a bar for each quarter of a second, newest last.
     private func drawRate(on canvas: inout Canvas, in area: Rect) {
         let rate = rateText
-        canvas.writeLine(rate, in: area.lowest(1))
+        canvas.writeLine(rate, in: area.bottomRows(1))
         let chart = area.droppingColumns(max(Self.minRateColumns, rate.columns + 1))
         let newest = Array(statistics.sentPerQuarterSecond.suffix(chart.columns))
         ColumnChart(heights: newest, peak: newest.max() ?? 0).draw(

@@ -38,7 +38,8 @@ extension ValuePane {
         let link = names[slowest.arrival.source ?? origin] + arrow + names[slowest.arrival.node]
         let hop: StyledText =
             .label("slowest hop: ") + .metric(link) + .label(", \(time.wholeMilliseconds) ms")
-        let timed: StyledText = hop + .label(", until ") + .metric(slowest.arrival.at.fineClock)
+        let timed: StyledText =
+            hop + .label(", until ") + .metric(slowest.arrival.at.preciseClockText)
         let sending = sendingLine(of: slowest.arrival, slowest.times, within: columns)
         return [routeLine, timed.columns <= columns ? timed : hop, sending]
     }
@@ -67,7 +68,7 @@ extension ValuePane {
         let wait = times[.validation] + times[.waiting] + times[.queue]
         // A message that has been sent still waits in the queue of its sender's uplink.
         let departure = sentAt + times[.queue]
-        let start = StyledText.label("\(verb) at ") + .metric(departure.fineClock)
+        let start = StyledText.label("\(verb) at ") + .metric(departure.preciseClockText)
         guard wait >= .milliseconds(1) else { return start + .label(", at once") }
         let end = StyledText.label(" after ") + .metric("\(wait.wholeMilliseconds) ms")
         let whole = start + .label(",") + end

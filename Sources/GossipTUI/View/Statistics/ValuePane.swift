@@ -28,7 +28,7 @@ struct ValuePane: Pane {
     var keys = KeyMap.standard
     /// The value's arrivals in the run as it was before the user rewound and changed it; nil if
     /// there are none.
-    var earlierRun: ValueArrivals?
+    var earlierArrivals: ValueArrivals?
 
     /// The fewest rows in which the route to the last node is followed by its slowest hop.
     private static let minRowsForSlowestHop = 8
@@ -76,9 +76,9 @@ struct ValuePane: Pane {
 
         // The chart takes what is left, below a free line.
         let rest = area.droppingRows(lines.count + 1)
-        let smallestChart = CoverageChart.smallest
+        let smallestChart = CoverageChart.minSize
         if rest.rows >= smallestChart.rows && rest.columns >= smallestChart.columns {
-            CoverageChart(arrivals: arrivals, snapshot: snapshot, comparison: earlierRun)
+            CoverageChart(arrivals: arrivals, snapshot: snapshot, comparison: earlierArrivals)
                 .draw(on: &canvas, in: rest)
         }
         canvas.write(lines, in: area)
@@ -88,13 +88,13 @@ struct ValuePane: Pane {
     /// reserved only for the sake of an earlier run, which no other part of the pane shows, and
     /// only if the text keeps enough rows for the slowest hop.
     private func reservedChartRows(in area: Rect) -> Int {
-        guard earlierRun != nil else { return 0 }
-        let chartRows = CoverageChart.smallest.rows + 1
+        guard earlierArrivals != nil else { return 0 }
+        let chartRows = CoverageChart.minSize.rows + 1
         return area.rows - chartRows >= Self.minRowsForSlowestHop ? chartRows : 0
     }
 
     private var placeholder: String {
-        let key = keys.label(for: .selection(.toggleValue))
+        let key = keys.label(for: .selection(.toggleFollowing))
         guard let value else {
             return "Press \(key) to follow the newest value, or click on another one. This tab "
                 + "then shows its path: the nodes of each hop, and those that lack it."
@@ -132,7 +132,7 @@ struct ValuePane: Pane {
 
     /// Returns the live nodes that lack the value.
     private func lackingNodes(of arrivals: ValueArrivals) -> [NodeID] {
-        let arrivalByNode = arrivals.held(by: snapshot.nodeStates)
+        let arrivalByNode = arrivals.latestAtLiveNodes(by: snapshot.nodeStates)
         return arrivalByNode.indices
             .filter { arrivalByNode[$0] == nil && snapshot.nodeStates[$0] != .down }
             .map(NodeID.init)

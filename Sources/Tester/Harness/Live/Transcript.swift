@@ -39,7 +39,7 @@ package struct Transcript: Sendable {
         switch news {
         case .event(let entry, let text, let message):
             var event = event(entry, message)
-            event?.words = words(for: entry.event, text, message)
+            event?.shortDescription = words(for: entry.event, text, message)
             event?.body = MessageBody(entry.event, text: text, message)
             event?.outcome = outcome
             event?.hasHiddenValues = !reader.hiddenValues.isEmpty

@@ -45,14 +45,14 @@ package struct Judgement: Hashable, Sendable {
 
     /// The missed limits that keep the run from passing; empty if it may still pass a challenge.
     package var excesses: [ChallengeLimits.Excess] {
-        let all = decisiveResults.map(\.verdict.excesses)
+        let all = decisiveResults.map(\.overallVerdict.excesses)
         return all.contains([]) ? [] : all.flatMap(\.self)
     }
 
     /// The reasons why the run is not judged; empty if it has passed or failed. A run without a
     /// challenge need not resemble one, so only a busy machine counts there.
     package var gaps: [ChallengeVerdict.Gap] {
-        let verdicts = decisiveResults.map(\.verdict)
+        let verdicts = decisiveResults.map(\.overallVerdict)
         guard !verdicts.contains(.passed) else { return [] }
         let open = verdicts.map(\.gaps).filter { !$0.isEmpty }
         guard challenge == nil else { return open.first ?? [] }

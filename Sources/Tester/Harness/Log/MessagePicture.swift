@@ -25,7 +25,8 @@ struct MessagePicture {
             guard count <= Self.maxMessages else { return }
             var body = MessageBody(entry.event, text: text, message)
             if !hasValues, let text = body?.text {
-                body?.words = (try? JSONValue(parsing: Array(text.utf8)[...]))?.object?.words
+                body?.shortDescription =
+                    (try? JSONValue(parsing: Array(text.utf8)[...]))?.object?.words
             }
             bodies.append(body)
         default: break
@@ -35,12 +36,12 @@ struct MessagePicture {
 
     func svg(of plan: TestPlan) -> String {
         var records = log.records(Self.maxMessages)
-        for index in records.indices { records[index].body = bodies[records[index].event] }
+        for index in records.indices { records[index].body = bodies[records[index].eventNumber] }
         var diagram = SequenceDiagram(
             title: "\(plan.workload.name), \(plan.names.count.of("node"))", records,
             names: NodeNames(plan.names, services: Services.names))
         if count > records.count, let last = records.last {
-            diagram.omission =
+            diagram.omissionNote =
                 "The first \(records.count) of \(count.grouped) messages, up to "
                 + "\(last.sentAt.timestamp) s. 'gossip-tui --replay' with this folder shows the others."
         }

@@ -18,7 +18,7 @@ extension TestRecord {
         var values: [Metric: Double] = [:]
         values[.messagesPerOperation] = measurements.traffic.messagesPerOperation
         for entry in Quantiles(sorted: findings.stableLatencies).entries {
-            values[.stable(entry.share)] = Double(entry.value)
+            values[.stableLatency(entry.share)] = Double(entry.value)
         }
         return challenges.map { challenge in
             var evidence = ChallengeEvidence(

@@ -178,10 +178,10 @@ extension TestRecord {
             "total-us": JSONValue(lateness.total.microseconds),
             "peak-us": JSONValue(lateness.peak.microseconds),
             "cpu-wait-us": JSONValue(cpuWait.microseconds),
-            "hidden-median-us": JSONValue(lateness.hidden.median.microseconds),
-            "hidden-maximum-us": JSONValue(lateness.hidden.maximum.microseconds),
-            "hidden-msgs-per-op": JSONValue(lateness.hidden.messagesPerOperation),
-            "timed-msgs-per-op": JSONValue(lateness.timedMessagesPerOperation),
+            "hidden-median-us": JSONValue(lateness.possibleUnderstatement.median.microseconds),
+            "hidden-maximum-us": JSONValue(lateness.possibleUnderstatement.maximum.microseconds),
+            "hidden-msgs-per-op": JSONValue(lateness.possibleUnderstatement.messagesPerOperation),
+            "timed-msgs-per-op": JSONValue(lateness.timerMessagesPerOperation),
         ]
     }
 
@@ -201,20 +201,20 @@ extension TestRecord {
         trafficFindings = TrafficFindings(line.value(at: "traffic"))
         let delays = ["total-us", "peak-us"].compactMap { line.value(at: "lateness", $0)?.integer }
         if delays.count == 2 {
-            lateness = Lateness(
+            lateness = MachineLateness(
                 total: .microseconds(Int64(delays[0])), peak: .microseconds(Int64(delays[1])))
         }
         let span = { (key: String) in
             TimeSpan.microseconds(Int64(line.value(at: "lateness", key)?.integer ?? 0))
         }
         cpuWait = span("cpu-wait-us")
-        lateness?.hidden.median = span("hidden-median-us")
-        lateness?.hidden.maximum = span("hidden-maximum-us")
+        lateness?.possibleUnderstatement.median = span("hidden-median-us")
+        lateness?.possibleUnderstatement.maximum = span("hidden-maximum-us")
         if case .number(let amount) = line.value(at: "lateness", "hidden-msgs-per-op") {
-            lateness?.hidden.messagesPerOperation = Double(amount.text) ?? 0
+            lateness?.possibleUnderstatement.messagesPerOperation = Double(amount.text) ?? 0
         }
         if case .number(let amount) = line.value(at: "lateness", "timed-msgs-per-op") {
-            lateness?.timedMessagesPerOperation = Double(amount.text)
+            lateness?.timerMessagesPerOperation = Double(amount.text)
         }
         let path = ["hops", "wait-us"].compactMap { line.value(at: "slowest-path", $0)?.integer }
         if path.count == 2, path.allSatisfy((0..<1 << 40).contains) {

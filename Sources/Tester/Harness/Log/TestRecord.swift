@@ -38,7 +38,7 @@ package struct TestRecord: Sendable {
     /// The longest total time that a node waited for a CPU; zero unless the run is too slow.
     var cpuWait = TimeSpan.zero
     /// The delays of the machine; nil before the end, and if an old log does not have them.
-    var lateness: Lateness?
+    var lateness: MachineLateness?
     /// The roles of the messages; nil before the end, in old logs, and without messages or values.
     package internal(set) var trafficFindings: TrafficFindings?
     private var finalReads = FinalReads()

@@ -152,7 +152,7 @@ struct PrintedLines {
     /// Returns the next complete line, if any. At the end of the output, the remainder counts as a
     /// line.
     mutating func next(atEnd isAtEnd: Bool) -> Line? {
-        guard let line = splitter.next() ?? (isAtEnd ? splitter.takeRest() : nil) else {
+        guard let line = splitter.next() ?? (isAtEnd ? splitter.takeUnterminatedLine() : nil) else {
             if unfinishedLength > Self.longLength { extendOutline(to: unfinishedLine) }
             return nil
         }

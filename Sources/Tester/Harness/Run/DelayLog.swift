@@ -35,9 +35,9 @@ struct DelayLog {
 
     /// Returns the lateness of a run whose slowest value took `maxLatency`. `cpuWait` is the
     /// longest time that a node is known to have waited for a CPU.
-    func lateness(maxLatency: TimeSpan, cpuWait: TimeSpan) -> Lateness {
+    func lateness(maxLatency: TimeSpan, cpuWait: TimeSpan) -> MachineLateness {
         let peak = max(peak(of: \.length, within: maxLatency), cpuWait - Self.tolerance)
-        return Lateness(total: max(sum(of: \.length), peak), peak: peak)
+        return MachineLateness(total: max(sum(of: \.length), peak), peak: peak)
     }
 
     /// The time that the run's clock has left out.

@@ -119,7 +119,7 @@ extension ProcessRun {
     func receiveRead(_ line: ArraySlice<UInt8>, from nodeIndex: Int) -> Bool {
         guard !plan.workload.valueKeys.isEmpty, !plan.reportsClientMessages,
             line.count <= maxReplyLength, let parts = ReadListParser.Parts(line),
-            let message = try? PrintedMessage(parsing: parts.rest[...]), !message.hasRest,
+            let message = try? PrintedMessage(parsing: parts.rest[...]), !message.hasTrailingText,
             message.source == plan.names[nodeIndex], numbers[message.destination] == nil,
             case .reply(let call) = tracker.disposition(of: message.body, by: message.destination),
             let job = call.job, job.operation.action == .read,
@@ -296,7 +296,7 @@ extension ProcessRun {
             let isReplaced = !isReadOnly(job) && !clients.keepNames
             tracker.end(call, isReplaced: isReplaced, hasTimedOut: true)
             continueClient(after: job, isLost: !isReadOnly(job))
-            simulation?.giveUp(job.operation)
+            simulation?.timeOut(job.operation)
             noteTimeout(of: call)
             noteEvents()
         }

@@ -5,7 +5,9 @@ import Engine
 extension ProcessRun {
     /// Returns the lateness of the finished run. `cpuWait` is the longest time that a node is known
     /// to have waited for a CPU.
-    func lateness(_ diagnosis: Diagnosis, traffic: TrafficCounts, cpuWait: TimeSpan) -> Lateness {
+    func lateness(_ diagnosis: Diagnosis, traffic: TrafficCounts, cpuWait: TimeSpan)
+        -> MachineLateness
+    {
         let wholeRun = diagnosis.trafficLog.timing.end.sinceStart
         let duration = plan.scenario.workload.timeLimit ?? wholeRun
         let whileClientsWork = delays.prefix(until: .zero + duration)
@@ -25,12 +27,13 @@ extension ProcessRun {
 
             // The nodes' timers have run faster than the run's clock, by this share on average.
             let lead = whileClientsWork.suspension.inSeconds / duration.inSeconds
-            lateness.hidden.median = .microseconds(Int64(Double(medianWait.microseconds) * lead))
+            lateness.possibleUnderstatement.median = .microseconds(
+                Int64(Double(medianWait.microseconds) * lead))
 
             // The worst case calls for a second attempt. It would never let a fast node pass on a
             // machine that keeps stalling, so that attempt assumes that slow values recur. It can
             // therefore miss a single slow value.
-            lateness.hidden.maximum =
+            lateness.possibleUnderstatement.maximum =
                 plan.isSecondAttempt
                 ? whileClientsWork.lowSuspension(within: longestWait, of: duration)
                 : whileClientsWork.peakSuspension(within: max(.zero, maximum - hop))
@@ -40,14 +43,14 @@ extension ProcessRun {
         let stalledShare = max(
             whileClientsWork.stall.inSeconds / duration.inSeconds,
             delays.stall.inSeconds / max(duration, wholeRun).inSeconds)
-        lateness.hidden.messagesPerOperation = diagnosis.hiddenMessagesPerOperation(
+        lateness.possibleUnderstatement.messagesPerOperation = diagnosis.hiddenMessagesPerOperation(
             in: traffic, stalledShare: stalledShare)
 
         // Searching all messages for values takes time, so only a doubtful miss is worth it.
         let costs = [Metric.messagesPerOperation: traffic.messagesPerOperation ?? 0]
         let misses = ChallengeLimits.all.flatMap { $0.excesses(measuring: { costs[$0] }) }
         if misses.contains(where: { lateness.canExplain($0, in: duration) }) {
-            lateness.timedMessagesPerOperation = diagnosis.timedMessagesPerOperation(in: traffic)
+            lateness.timerMessagesPerOperation = diagnosis.timedMessagesPerOperation(in: traffic)
         }
         return lateness
     }

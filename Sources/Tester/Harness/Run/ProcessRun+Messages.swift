@@ -45,7 +45,7 @@ extension ProcessRun {
 
     private func receive(_ message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>)
     {
-        if message.hasRest && monitor.mergedLines[nodeIndex] == nil {
+        if message.hasTrailingText && monitor.mergedLines[nodeIndex] == nil {
             monitor.mergedLines[nodeIndex] = Array(line)[...]
         }
         guard isSenderKnown(message, at: nodeIndex, line) else { return }
@@ -193,11 +193,11 @@ extension ProcessRun {
         }
     }
 
-    private func text(of delivery: LiveSimulation.Delivery) -> [UInt8] {
+    private func text(of delivery: LiveSimulation.DueInput) -> [UInt8] {
         if case .message(let number, _, _) = delivery { texts[number] } else { [] }
     }
 
-    private func perform(_ delivery: LiveSimulation.Delivery, _ text: [UInt8]) {
+    private func perform(_ delivery: LiveSimulation.DueInput, _ text: [UInt8]) {
         switch delivery {
         case .message(let number, let source, let destination):
             trafficLog.arrive(number: number, at: now)

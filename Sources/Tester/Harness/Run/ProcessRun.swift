@@ -252,7 +252,7 @@ package final class ProcessRun {
         // Otherwise, with fast nodes, the first client of a large group would do nearly everything.
         scenario.workload.hasRandomTurns = clients.takeRandomTurns
         simulation = LiveSimulation(scenario, serviceCount: Services.names.count)
-        simulation?.areClientsTimed = false
+        simulation?.doClientsTimeOut = false
         setStress(plan.isStressed)
         state = .running
     }

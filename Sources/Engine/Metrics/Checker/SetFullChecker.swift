@@ -1,0 +1,231 @@
+/// The checker with which the test harness Maelstrom judges a broadcast run. It has the names and
+/// rules of Jepsen's "set-full", and judges by the clients' reads, each of which returns all values
+/// of one node.
+///
+/// A value is *known* to the clients once its broadcast, or a read that shows it, has completed.
+/// The reads at all nodes together, in the order of their invocations, give the verdict:
+///
+/// * *stable* if the last read shows the value;
+/// * *lost* if the last read lacks it, although it was known before that read began;
+/// * *never read* otherwise.
+///
+/// So three facts about a value suffice, and its `ValueReads` keeps them: when it became known, the
+/// last read that lacked it, and the last read that showed it.
+///
+///     ── broadcast ── known ────────────── last absent ── present ── last present ──▶ time
+///                       └─ stable latency ─┘
+///
+/// Comparing each read with each value would be slow. But a node keeps its values until it crashes,
+/// so its reads first lack a value, and then show it:
+///
+///     reads at one node:   absent  absent  ABSENT  (learns the value)  present  PRESENT
+///
+/// Only the last of each kind can affect the three facts:
+///
+/// 1. The last read before the node learned the value. `learn` records it as absent.
+/// 2. The node's latest read of all. Each new read replaces it, so it is evaluated only at a crash
+///    or for the results. The checker does not store the values that this read showed. They are the
+///    values that the node holds now, minus those that it has learned since (`unread`).
+///
+/// Recording is thus linear in the number of operations and learned values, except that a crash
+/// visits every value.
+///
+/// The *history* is the sequence of the clients' invocations and completions, and a history index
+/// is a position in it.
+struct SetFullChecker: Sendable {
+    /// Returns the nodes that hold a value.
+    typealias Holders = (ValueID) -> NodeSet
+
+    /// The fact that `node` holds `value`.
+    private struct Holding: Sendable {
+        let node: NodeID
+        let value: ValueID
+    }
+
+    /// The reads at one node. Its clients are not told apart: if two of their reads overlap, a
+    /// reply is paired with the node's latest invocation.
+    private struct NodeReads: Sendable {
+        /// The time and the history index of the latest invocation of a read.
+        var invocation: (instant: Instant, historyIndex: Int32)?
+        /// The latest completed read since the node last started.
+        var latest: ValueReads.Read?
+    }
+
+    /// The number of invocations and completions so far.
+    private var historyCount: Int32 = 0
+    /// The three facts of each value. A node's latest read is recorded here in two stages. `learn`
+    /// records it as absent for a value that the node learns afterwards. For the other values, it
+    /// is evaluated later, by `crash` or `reads`. Recording a read twice is harmless, because a
+    /// read only replaces an older one.
+    private var values = ValueTable<ValueReads>()
+    /// Entry i holds the reads at node i.
+    private var nodeReads: [NodeReads]
+    /// True if a client has ever got the reply to a read.
+    private var hasReads = false
+    /// The values that each node has learned since its latest read.
+    ///
+    /// All nodes share one list of learnings, from which a read removes nothing. The log instead
+    /// notes the place in the history of each learning and of each node's latest read, and ignores
+    /// the learnings before that read.
+    private var unread: UnreadLog
+
+    /// The holders of the values that are not known yet. A read at a holder makes its value known.
+    private var unknownHoldings: [Holding] = []
+    /// The number of broadcast values that are not known yet, with or without a holder.
+    private var unknownValueCount = 0
+
+    init(nodeCount: Int) {
+        nodeReads = Array(repeating: NodeReads(), count: nodeCount)
+        unread = UnreadLog(nodeCount: nodeCount)
+    }
+
+    // MARK: Requests and replies
+
+    /// Records that a client sent a request. Values are numbered in the order of their broadcasts.
+    mutating func recordRequest(_ operation: ClientOperation, at instant: Instant) {
+        let historyIndex = nextHistoryIndex()
+        switch operation.action {
+        case .broadcast:
+            values.append(ValueReads(invocation: historyIndex))
+            unknownValueCount += 1
+        case .read: nodeReads[operation.node.index].invocation = (instant, historyIndex)
+        case .call: break
+        }
+    }
+
+    /// Records that a client got its reply. The reply to a read showed all values that the node
+    /// holds.
+    mutating func recordReply(_ operation: ClientOperation, at instant: Instant) {
+        let historyIndex = nextHistoryIndex()
+        let node = operation.node
+        switch operation.action {
+        case .broadcast(let value):
+            markKnown(value, at: instant, historyIndex, reader: nil)
+            unknownHoldings.removeAll { $0.value == value }
+        case .read:
+            guard let invocation = nodeReads[node.index].invocation else { return }
+            hasReads = true
+            unread.recordRead(at: node, completion: historyIndex)
+            nodeReads[node.index].latest = ValueReads.Read(
+                node: node, invokedAt: invocation.instant, completedAt: instant,
+                invocation: invocation.historyIndex, completion: historyIndex)
+
+            // The reply has shown the node's values, so clients know of them now.
+            for holding in unknownHoldings where holding.node == node {
+                markKnown(holding.value, at: instant, historyIndex, reader: node)
+            }
+            unknownHoldings.removeAll { values[$0.value.index].isKnown }
+        case .call: break
+        }
+    }
+
+    /// Advances the history by an event that has no other effect, such as a client's time-out.
+    mutating func skipHistoryEvent() { historyCount += 1 }
+
+    private mutating func nextHistoryIndex() -> Int32 {
+        defer { historyCount += 1 }
+        return historyCount
+    }
+
+    /// Records that clients know of `value`, unless they did before. `reader` is the node whose
+    /// read has shown the value; nil if its broadcast has completed.
+    private mutating func markKnown(
+        _ value: ValueID, at instant: Instant, _ historyIndex: Int32, reader: NodeID?
+    ) {
+        if !values[value.index].isKnown { unknownValueCount -= 1 }
+        values.update(value.index) { $0.markKnown(at: instant, historyIndex, reader: reader) }
+    }
+
+    // MARK: Learning and crashes
+
+    /// Records that `node` got a value that it did not hold.
+    @inline(__always)
+    mutating func learn(_ value: ValueID, at node: NodeID) {
+        // This test is only a shortcut. Step 1 below needs a completed read, and step 2 needs a
+        // value that is not known yet.
+        if hasReads || unknownValueCount > 0 { recordLearning(of: value, at: node) }
+    }
+
+    private mutating func recordLearning(of value: ValueID, at node: NodeID) {
+        // 1. If the node has answered a read, its latest read lacked the value.
+        if let readCompletion = unread.latestReadIndex(at: node) {
+            unread.recordLearning(of: value, at: node, historyCount: historyCount)
+
+            // The absence counts only if the broadcast began before the read completed. An earlier
+            // read could not have shown the value.
+            if values[value.index].wasBroadcast(before: readCompletion),
+                let latest = nodeReads[node.index].latest
+            {
+                values.update(value.index) { $0.noteAbsence(latest) }
+            }
+        }
+
+        // 2. If no client knows of the value yet, the node's next read makes it known.
+        if unknownValueCount > 0, !values[value.index].isKnown {
+            unknownHoldings.append(Holding(node: node, value: value))
+        }
+    }
+
+    /// Records that `nodes` crashed and lost all values. `holders` must give the holders as they
+    /// were before the crash.
+    mutating func crash(_ nodes: NodeSet, holders: Holders) {
+        // Evaluate the latest reads of these nodes now, while `holders` still tells what they held.
+        // `recordLatestReads` records a read as present if its node holds the value and did not learn it after
+        // the read, and otherwise as absent.
+        let reads = ValueReads.LatestReads(
+            of: nodes.compactMap { nodeReads[$0.index].latest }, unread.valuesByNode)
+        for index in values.indices {
+            let value = ValueID(index)
+            let holdersOfValue = holders(value)
+            values.update(index) { $0.recordLatestReads(reads, of: value, holdersOfValue) }
+        }
+
+        for node in nodes {
+            nodeReads[node.index].latest = nil
+            unread.recordCrash(of: node)
+        }
+        unknownHoldings.removeAll { nodes.contains($0.node) }
+    }
+
+    // MARK: Results
+
+    /// Returns the `ValueReads` of each value as of now. O(nodes × values).
+    func reads(holders: Holders) -> [ValueReads] {
+        let latestReads = ValueReads.LatestReads(
+            of: nodeReads.compactMap(\.latest), unread.valuesByNode)
+        return values.indices.map { index in
+            var reads = values[index]
+            reads.recordLatestReads(latestReads, of: ValueID(index), holders(ValueID(index)))
+            return reads
+        }
+    }
+
+    /// Returns the stable latency of a value that every live node holds. As in Maelstrom's report,
+    /// it is rounded down to whole milliseconds.
+    ///
+    /// The latest reads need not be evaluated for this, because only absent reads affect the
+    /// latency, and those are all recorded: by `learn` for the live nodes, which have all learned
+    /// the value, and by `crash` for the others.
+    func stableLatency(ofComplete value: ValueID) -> TimeSpan {
+        .milliseconds(values[value.index].stableLatency.microseconds / 1_000)
+    }
+
+    /// Returns the results as if the run ended now. O(nodes × values).
+    func results(holders: Holders) -> SetFullResults {
+        var results = SetFullResults(attemptCount: values.count)
+        for (index, reads) in reads(holders: holders).enumerated() {
+            switch reads.verdict {
+            case .stable(let latency):
+                results.stableLatencies.append(Int(latency.microseconds / 1_000))
+            case .lost: results.lost.append(ValueID(index))
+            case .neverRead: results.neverReadCount += 1
+            }
+        }
+        results.stableLatencies.sort()
+        return results
+    }
+
+    /// An estimate of the bytes that each copy of the checker needs for itself. It leaves out the
+    /// reads of the values, which copies share.
+    var unsharedBytes: Int { unread.estimatedBytes }
+}

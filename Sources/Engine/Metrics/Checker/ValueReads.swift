@@ -1,0 +1,154 @@
+/// The client reads that determine Maelstrom's verdict on one value. `SetFullChecker` keeps them
+/// for each value.
+///
+/// A value is *known* once its broadcast, or a read that shows it, has completed. Events are
+/// ordered by their *history index*: their position among all requests and replies of clients.
+public struct ValueReads: Sendable {
+    /// A completed read.
+    public struct Read: Hashable, Sendable {
+        /// The node that was asked.
+        public let node: NodeID
+        /// The time of the request.
+        public let invokedAt: Instant
+        /// The time of the reply, which showed the values that the node held then.
+        public let completedAt: Instant
+        /// The history indices of the request and the reply.
+        let invocation: Int32
+        let completion: Int32
+    }
+
+    /// The event by which a value became known to clients.
+    public struct Knowledge: Hashable, Sendable {
+        /// The time of that event.
+        public let at: Instant
+        /// The node whose read showed the value; nil if the broadcast completed first.
+        public let reader: NodeID?
+        /// The history index of the event.
+        fileprivate let completion: Int32
+    }
+
+    /// Maelstrom's verdict on a value.
+    public enum Verdict: Hashable, Sendable {
+        /// Every read from some point on showed the value. The stable latency runs from when the
+        /// value became known until the last read without it was invoked.
+        case stable(TimeSpan)
+        /// The value was known, but the latest read that could have shown it did not.
+        case lost
+        /// No read shows the value or proves that it was lost.
+        case neverRead
+    }
+
+    /// The event by which the value became known; nil before.
+    public private(set) var known: Knowledge?
+    /// The read without the value that was invoked last; nil if there is none.
+    public private(set) var lastAbsent: Read?
+    /// The read with the value that was invoked last; nil if there is none.
+    public private(set) var lastPresent: Read?
+    /// The history index at which a client invoked the broadcast of the value.
+    private let broadcastIndex: Int32
+
+    init(invocation: Int32) { broadcastIndex = invocation }
+
+    /// The reads of a value that was not broadcast. Its broadcast is later than any event.
+    static let none = ValueReads(invocation: .max)
+
+    var isKnown: Bool { known != nil }
+
+    // The history indices at which `lastAbsent` and `lastPresent` were invoked. A read that does
+    // not exist counts as earlier than all events.
+    private var lastAbsentIndex: Int32 { lastAbsent?.invocation ?? Self.beforeAllEvents }
+    private var lastPresentIndex: Int32 { lastPresent?.invocation ?? Self.beforeAllEvents }
+    private static var beforeAllEvents: Int32 { -1 }
+
+    /// Maelstrom's verdict at this moment.
+    public var verdict: Verdict {
+        let isInLastRead = lastAbsentIndex < lastPresentIndex
+        if isInLastRead { return .stable(stableLatency) }
+
+        // A read without the value proves a loss only if it began after the value was known.
+        if let known, known.completion < lastAbsentIndex { return .lost }
+        return .neverRead
+    }
+
+    /// The time from the moment when the value was known until the last read without it was
+    /// invoked; zero if there is none.
+    var stableLatency: TimeSpan {
+        guard let known, let lastAbsent else { return .zero }
+        return max(.zero, lastAbsent.invokedAt - known.at)
+    }
+
+    // MARK: Recording
+
+    /// Records that the value is known, unless it was known before.
+    mutating func markKnown(at instant: Instant, _ historyIndex: Int32, reader: NodeID?) {
+        known = known ?? Knowledge(at: instant, reader: reader, completion: historyIndex)
+    }
+
+    /// Records a read without the value. A read that ended before the broadcast began does not
+    /// count.
+    mutating func noteAbsence(_ read: Read) {
+        if wasBroadcast(before: read.completion), read.invocation > lastAbsentIndex {
+            lastAbsent = read
+        }
+    }
+
+    /// True if the broadcast of the value began before the event at `historyIndex`.
+    func wasBroadcast(before historyIndex: Int32) -> Bool { broadcastIndex < historyIndex }
+
+    /// Records the latest reads of some nodes. A node's read showed `value` if the node is one of
+    /// the `holders`, and did not learn the value only after that read.
+    mutating func recordLatestReads(_ latest: LatestReads, of value: ValueID, _ holders: NodeSet) {
+        // This is a shortcut for the usual case: every node of the cluster holds the value, and has
+        // held it since its latest read. All reads then showed it, and only the newest matters.
+        let isInAllReads =
+            holders.count == latest.nodeCount && !latest.allUnreadValues.contains(value)
+        if isInAllReads {
+            if let newest = latest.newest { notePresence(newest) }
+            return
+        }
+
+        for read in latest.reads {
+            if holders.contains(read.node), !latest.wasLearned(value, after: read) {
+                notePresence(read)
+            } else {
+                noteAbsence(read)
+            }
+        }
+    }
+
+    private mutating func notePresence(_ read: Read) {
+        if read.invocation > lastPresentIndex { lastPresent = read }
+    }
+}
+
+extension ValueReads {
+    /// The latest read of each of some nodes, with the facts that tell which values it showed.
+    struct LatestReads {
+        let reads: [ValueReads.Read]
+        /// Entry i holds the values that node i has learned since its latest read. There is an
+        /// entry for every node of the cluster.
+        let unreadValues: [ValueSet]
+        /// The values in any of `unreadValues`.
+        let allUnreadValues: ValueSet
+        /// The read that was invoked last; nil if there is none.
+        let newest: ValueReads.Read?
+
+        /// The number of nodes in the cluster.
+        var nodeCount: Int { unreadValues.count }
+
+        init(of reads: [ValueReads.Read], _ unreadValues: [ValueSet]) {
+            self.reads = reads
+            self.unreadValues = unreadValues
+            var union = ValueSet()
+            for value in unreadValues.joined() { _ = union.insert(value) }
+            allUnreadValues = union
+            newest = reads.max { $0.invocation < $1.invocation }
+        }
+
+        /// True if the node of `read`, one of the `reads`, has learned `value` since that read.
+        @inline(__always)
+        func wasLearned(_ value: ValueID, after read: ValueReads.Read) -> Bool {
+            unreadValues[read.node.index].contains(value)
+        }
+    }
+}

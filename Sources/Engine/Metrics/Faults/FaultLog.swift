@@ -1,0 +1,231 @@
+/// The cuts, crashes, pauses and dropped messages of a run, which say why a value was late or lost.
+///
+/// `Measurements` and `ValueJourney` each keep a log, and pass it events through `record`. It has
+/// two main queries: `stoppedState` says why a value no longer spreads, and `obstacle` finds the
+/// fault to blame for a slow hop.
+///
+/// A *cut* is a set of blocked links, and an *outage* is a crash or a pause of one node.
+///
+/// "n3 was cut off" is easier to read than "the link from n1 to n3 was cut". So the queries name
+/// the *isolated node* of a blocked link, if it has one: its source or its destination, if the cut
+/// separates that node from enough other nodes. The caller's `Isolation` says how many are enough:
+/// half of the cluster (`fromHalf`), or all other nodes (`fromAll`).
+package struct FaultLog: Sendable {
+    /// The duration of one cut, pause or crash. Its `obstacle` tells which of the three it is.
+    package struct Period: Hashable, Sendable {
+        package let obstacle: ValueState.Obstacle
+        package let start: Instant
+        /// `distantFuture` while the fault lasts.
+        package internal(set) var end = Instant.distantFuture
+
+        /// True while the fault lasts.
+        var isOngoing: Bool { end == .distantFuture }
+
+        /// Returns the length of the overlap with `times`; negative if there is a gap between them.
+        fileprivate func overlap(with times: ClosedRange<Instant>) -> TimeSpan {
+            min(end, times.upperBound) - max(start, times.lowerBound)
+        }
+    }
+
+    /// The nodes that may have missed one value because messages were dropped for one reason.
+    private struct Drops: Sendable {
+        let reason: DropReason
+        var nodes = NodeSet()
+    }
+
+    /// The number of cuts that are kept. Each takes memory for all nodes.
+    private static let maxCutCount = 64
+
+    /// The latest sets of blocked links, oldest first.
+    package private(set) var cuts: [Cut] = []
+    /// Entry i holds the crashes and pauses of node i, oldest first. The array reaches only as far
+    /// as it needs to, so read it through `outages(of:)`.
+    private var outages: [[Period]] = []
+    /// Entry i holds the drops of value i, with one element for each reason that has occurred.
+    private var drops = ValueTable<[Drops]>()
+
+    // MARK: Recording
+
+    /// Records a cut, a change of nodes or a dropped message, and ignores other events. A drop is
+    /// only recorded for the values for which `reserveDropRecords` has made room.
+    mutating func record(_ event: RunEvent, at instant: Instant) {
+        switch event {
+        case .cut(let links):
+            // The new set of blocked links replaces the previous set.
+            if let last = cuts.indices.last, cuts[last].period.isOngoing {
+                cuts[last].period.end = instant
+            }
+            if !links.isEmpty { cuts.append(Cut(links, from: instant)) }
+            if cuts.count > Self.maxCutCount { cuts.removeFirst() }
+        case .nodes(let nodes, let change):
+            for node in nodes { record(change, of: node.index, at: instant) }
+        case .dropped(let message, let reason):
+            recordDrop(of: message, reason)
+        default: break
+        }
+    }
+
+    private mutating func record(_ change: NodeChange, of node: Int, at instant: Instant) {
+        while outages.count <= node { outages.append([]) }
+
+        // Any change ends the node's present outage, and a crash or a pause begins the next.
+        if let last = outages[node].indices.last, outages[node][last].isOngoing {
+            outages[node][last].end = instant
+        }
+        guard change == .killed || change == .paused else { return }
+        outages[node].append(Period(obstacle: change == .killed ? .crash : .pause, start: instant))
+    }
+
+    private mutating func recordDrop(of message: Message, _ reason: DropReason) {
+        // A node's whole set is sent again in the next round of anti-entropy, so no value depends
+        // on this message.
+        if case .all = message.content.payload { return }
+        for value in message.content.values {
+            recordDrop(of: value, to: message.destination, reason)
+        }
+
+        // A control message names values without carrying them. If it offers them, its receiver
+        // misses them; if it requests them, its sender does. Record the drop for both nodes.
+        for value in message.content.controlMessage?.namedValues ?? [] {
+            recordDrop(of: value, to: message.destination, reason)
+            recordDrop(of: value, to: message.source, reason)
+        }
+    }
+
+    private mutating func recordDrop(of value: ValueID, to node: NodeID, _ reason: DropReason) {
+        // A control message may name a number that belongs to no value, even a negative number.
+        guard (0..<drops.count).contains(value.index) else { return }
+
+        drops.update(value.index) { dropsOfValue in
+            if let index = dropsOfValue.firstIndex(where: { $0.reason == reason }) {
+                dropsOfValue[index].nodes.insert(node)
+            } else {
+                var newDrops = Drops(reason: reason)
+                newDrops.nodes.insert(node)
+                dropsOfValue.append(newDrops)
+            }
+        }
+    }
+
+    /// Makes room for the drops of the values below `count`.
+    mutating func reserveDropRecords(valueCount count: Int) {
+        while drops.count < count { drops.append([]) }
+    }
+
+    // MARK: Queries
+
+    /// Returns true if a node has crashed or restarted after `instant`.
+    package func hasCrashOrRestart(after instant: Instant) -> Bool {
+        outages.joined().contains { outage in
+            let latestChange = outage.isOngoing ? outage.start : outage.end
+            return outage.obstacle == .crash && latestChange > instant
+        }
+    }
+
+    /// Returns the crashes and pauses of `node`, oldest first.
+    package func outages(of node: NodeID) -> [Period] {
+        node.index < outages.count ? outages[node.index] : []
+    }
+
+    /// Returns true if `node` had crashed and not restarted at `instant`.
+    func isDown(_ node: NodeID, at instant: Instant) -> Bool {
+        guard let outage = outages(of: node).last(where: { $0.start <= instant }) else {
+            return false
+        }
+        return outage.obstacle == .crash && instant < outage.end
+    }
+
+    /// Returns the periods in which the link from `source` to `destination` was blocked, oldest
+    /// first. Cuts that follow each other without a gap form one period.
+    ///
+    /// `node` is the link's isolated node. It is nil unless the same node was isolated throughout
+    /// the period.
+    package func cuts(from source: NodeID, to destination: NodeID, isolation: Isolation)
+        -> [(node: NodeID?, period: Period)]
+    {
+        var found: [(node: NodeID?, period: Period)] = []
+        for cut in cuts where cut.links.contains(from: source, to: destination) {
+            let isolatedNode = cut.cutOffEnd(from: source, to: destination, isolation)
+            if let last = found.last, last.period.end == cut.period.start {
+                // One cut has replaced another without a break, so join their periods.
+                if last.node != isolatedNode { found[found.count - 1].node = nil }
+                found[found.count - 1].period.end = cut.period.end
+            } else {
+                found.append((isolatedNode, cut.period))
+            }
+        }
+        return found
+    }
+
+    /// The crashes of all nodes.
+    var crashes: [Period] { outages.joined().filter { $0.obstacle == .crash } }
+
+    // MARK: Explanations
+
+    /// Returns the state of a value that no node will send again, and that the `lacking` nodes do
+    /// not hold. The first rule that applies decides:
+    ///
+    /// 1. A drop of the value concerned a lacking node: lost, for the reason of that drop.
+    /// 2. A lacking node has lost or missed the value in a crash: lost in a crash.
+    /// 3. Otherwise it died out. `isCutOff` tells whether there was a cut at `start`, when the
+    ///    first node accepted the value from a client.
+    func stoppedState(of value: ValueID, acceptedAt start: Instant, missingAt lacking: NodeSet)
+        -> ValueState
+    {
+        let dropsOfValue = value.index < drops.count ? drops[value.index] : []
+        if let drop = dropsOfValue.first(where: { !$0.nodes.intersection(lacking).isEmpty }) {
+            return .lost(drop.reason)
+        }
+
+        // A run without outages needs no search through the nodes.
+        if !outages.isEmpty, lacking.contains(where: { mayHaveLostValue($0, acceptedAt: start) }) {
+            return .lost(.down)
+        }
+
+        let beganDuringCut = cuts.contains { $0.period.start <= start && start < $0.period.end }
+        return .diedOut(isCutOff: beganDuringCut)
+    }
+
+    /// Returns true if `node` has crashed or restarted since a value was accepted at `start`. A
+    /// node that has been down all that time does not count.
+    private func mayHaveLostValue(_ node: NodeID, acceptedAt start: Instant) -> Bool {
+        guard let crash = outages(of: node).last(where: { $0.obstacle == .crash }) else {
+            return false
+        }
+        // The crash ends with the restart.
+        return crash.isOngoing ? crash.start >= start : crash.end > start
+    }
+
+    /// Returns the fault to blame for a slow hop, with the node that it struck. `times` is the
+    /// duration of the hop, in which `source` had a value that `destination` lacked.
+    ///
+    /// The candidates are the cuts of the link and the outages of the two nodes. The one that
+    /// overlaps `times` the most is blamed, provided that it covers more than a quarter of `times`;
+    /// otherwise the result is nil. For a cut, `node` is the link's isolated node, if it has one.
+    package func obstacle(
+        from source: NodeID, to destination: NodeID, during times: ClosedRange<Instant>,
+        isolation: Isolation = .fromHalf
+    ) -> (node: NodeID?, period: Period)? {
+        var candidates = cuts(from: source, to: destination, isolation: isolation)
+        for node in [destination, source] { candidates += outages(of: node).map { (node, $0) } }
+
+        let longest = candidates.max {
+            $0.period.overlap(with: times) < $1.period.overlap(with: times)
+        }
+        guard let longest else { return nil }
+        let duration = times.upperBound - times.lowerBound
+        let coversQuarter = longest.period.overlap(with: times) * 4 > duration
+        return coversQuarter ? longest : nil
+    }
+}
+
+extension ValueState.Obstacle {
+    /// The condition of a node that the fault has struck.
+    package var adjective: String {
+        switch self {
+        case .cut: "cut off"
+        case .pause: "paused"
+        case .crash: "down"
+        }
+    }
+}

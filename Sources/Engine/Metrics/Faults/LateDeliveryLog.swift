@@ -1,0 +1,126 @@
+/// The record of the deliveries that faults hold up. A *delivery* is the arrival of one value at
+/// one node. This log is the only place that decides what is *late*: a delivery is late if it was
+/// held up before it arrived. `Measurements` feeds the log, and the dashboard shows its verdicts.
+///
+/// The log works from causes, because no threshold suits all protocols: a second is late for a
+/// flood, and early for an epidemic. A fault holds up the delivery of a value to a node if
+///
+/// * it blocks all of the value's `Routes` to the node;
+/// * it drops a copy for the node that would have arrived sooner;
+/// * the node has lost or missed the value in a crash; or
+/// * the node gets the value from a node that was late.
+///
+/// Sometimes the log cannot tell which nodes a fault delays, as when a message is lost or peers are
+/// chosen at random. It then falls back on time limits, such as the `usualLatency`.
+///
+/// A fault can also slow down values that begin after its end. Nodes with a *failure detector*
+/// declare silent peers dead, and keep avoiding those peers for a while. The log allows for this
+/// with `valueCountToRecover`. It tracks no other effect of an ended fault on new values.
+///
+/// This file has the log's state: the active faults, and an `Entry` for each value that has met a
+/// fault. `LateDeliveryLog+Faults.swift` records the faults, and `LateDeliveryLog+Verdicts.swift` judges
+/// the deliveries. The `delay` command for a single message does not count as a fault.
+///
+/// The log searches the graph for each value that starts during a fault, and for each incomplete
+/// value when a fault begins or ends.
+///
+/// Only a `WatchedRun`, such as the dashboard's, keeps this log. A value is *complete* once every
+/// live node holds it.
+struct LateDeliveryLog: Sendable {
+    /// Nodes that restarted at the same time.
+    struct Restart: Sendable {
+        let nodes: NodeSet
+        let at: Instant
+    }
+
+    /// The routes that values take without faults. The cluster updates them before a fault or a
+    /// broadcast is recorded.
+    var routes = Routes() {
+        didSet {
+            guard routes != oldValue else { return }
+            routeVersion += 1
+            cachedMap = nil
+        }
+    }
+
+    /// The message that arrived last. The cluster sets it before it reports the values that the
+    /// message brought. The verdict on those deliveries needs two facts. `sentAt` tells whether the
+    /// message was under way before a fault began, and so may have escaped it. `kind` tells whether
+    /// it is a repair, such as anti-entropy, for which there is a separate time limit.
+    var latestMessage = (sentAt: Instant.zero, kind: Message.Kind.dissemination)
+
+    let nodeCount: Int
+    /// The active faults.
+    var obstacles = Obstacles()
+    var downNodes = NodeSet()
+    /// The latest restart of each node that has had one, oldest first.
+    var restarts: [Restart] = []
+    /// The number of values that existed when a fault last ended or changed; `record` sets it.
+    /// Until all those values are complete, the cluster is *recovering*: a new value's deliveries
+    /// are late if they exceed the `usualLatency`, although no fault may be active. The count stays
+    /// 0 unless the nodes have a failure detector.
+    var valueCountToRecover = 0
+
+    /// The longest latency, with some tolerance, of the values under the present settings that have
+    /// met no fault; nil if there is none.
+    private(set) var usualLatency: TimeSpan?
+    /// The number of times that `routes` has changed.
+    private(set) var routeVersion = 0
+    private var entries = ValueTable<Entry?>()
+
+    /// The latest result of `routeMap(from:)`, while the routes stay the same.
+    private var cachedMap: RouteMap?
+    /// The cache that the network model uses to look up the latency of a link.
+    var latencyCache = RouteCache()
+
+    init(nodeCount: Int) { self.nodeCount = nodeCount }
+
+    // MARK: The usual latency
+
+    /// Records that a value has reached every live node after `latency`. If the value has met no
+    /// fault, its latency counts towards `usualLatency`.
+    mutating func recordCompletion(
+        _ value: ValueID, after latency: TimeSpan, over network: NetworkModel
+    ) {
+        guard !isAffectedByFault(value) else { return }
+        let tolerance = network.tolerance(onLinkOf: network.meanLatencies.lowerBound)
+        usualLatency = max(usualLatency ?? .zero, latency + tolerance)
+    }
+
+    /// Forgets the usual latency, because the settings have changed.
+    mutating func resetUsualLatency() { usualLatency = nil }
+
+    // MARK: Entries and routes
+
+    /// The entry of `value`; nil if the value has met no fault.
+    subscript(value: ValueID) -> Entry? {
+        value.index < entries.count ? entries[value.index] : nil
+    }
+
+    func isAffectedByFault(_ value: ValueID) -> Bool { self[value] != nil }
+
+    /// Changes the entry of `value`, and creates the entry first if there is none.
+    mutating func update(_ value: ValueID, _ change: (inout Entry) -> Void) {
+        while entries.count <= value.index { entries.append(nil) }
+        entries.update(value.index) { stored in
+            var entry = stored.take() ?? Entry()
+            change(&entry)
+            stored = entry
+        }
+    }
+
+    mutating func routeMap(from origin: NodeID) -> RouteMap {
+        if let cachedMap, cachedMap.origin == origin { return cachedMap }
+        let map = RouteMap(routes, from: origin, nodeCount: nodeCount)
+        cachedMap = map
+        return map
+    }
+}
+
+extension NetworkModel {
+    /// Returns the time by which a message may be slower than expected without counting as late:
+    /// half of the link's `latency`, plus the usual jitter.
+    func tolerance(onLinkOf latency: TimeSpan) -> TimeSpan {
+        .microseconds(latency.microseconds / 2) + delivery.longestUsualDelay
+    }
+}

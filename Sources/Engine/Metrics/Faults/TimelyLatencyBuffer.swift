@@ -1,0 +1,53 @@
+/// The delivery latencies of the values that are still spreading, and that no fault has disturbed
+/// so far. A *delivery* is the arrival of a value at one node, and `DeliveryLog` decides whether a
+/// fault has made it *late*.
+///
+/// The dashboard has a histogram of the latencies before a cut (a network partition), which shows
+/// only values without any late delivery.
+///
+/// Whether a value qualifies is not settled until it is *complete*: held by every live node. So
+/// `Measurements` collects the value's latencies here in the meantime:
+///
+/// 1. `begin` starts an empty list, with room for a latency from each node.
+/// 2. `record` adds each delivery. The first late delivery discards the list for good.
+/// 3. `take` hands the list over once the value is complete.
+struct TimelyLatencyBuffer: Sendable {
+    /// The number of newest values whose latencies are kept. Without a limit, the latencies of a
+    /// value that dies out would stay for ever, since it never completes.
+    private static let keptValueCount = 4_096
+
+    /// Entry i is the list of value i; nil before `begin`, and once it is discarded or taken.
+    private var table = ValueTable<[TimeSpan]?>()
+
+    /// The latencies of `value`; nil if it is complete, too old, or has had a late delivery.
+    subscript(value: ValueID) -> [TimeSpan]? {
+        value.index < table.count ? table[value.index] : nil
+    }
+
+    /// Makes room for the deliveries of a new value in a cluster of `nodeCount` nodes.
+    mutating func begin(_ value: ValueID, nodeCount: Int) {
+        while table.count <= value.index { table.append(nil) }
+        table.update(value.index) { latencies in
+            latencies = []
+            latencies?.reserveCapacity(nodeCount)
+        }
+
+        // Discard the list of the value that is now too old.
+        let expiredIndex = value.index - Self.keptValueCount
+        if expiredIndex >= 0 { table.update(expiredIndex) { $0 = nil } }
+    }
+
+    /// Adds the latency of a delivery. If the delivery is late, discards the value's list instead.
+    mutating func record(_ latency: TimeSpan, of value: ValueID, isLate: Bool) {
+        guard value.index < table.count else { return }
+        table.update(value.index) { latencies in
+            if isLate { latencies = nil } else { latencies?.append(latency) }
+        }
+    }
+
+    /// Removes and returns the latencies of `value`.
+    mutating func take(_ value: ValueID) -> [TimeSpan]? {
+        guard value.index < table.count else { return nil }
+        return table.update(value.index) { $0.take() }
+    }
+}

@@ -1,0 +1,93 @@
+/// The status that each node's failure detector gives to each other node, at one instant: alive,
+/// suspect or dead. The dashboard draws it, and `DetectorLog` computes metrics from samples of it.
+package struct MembershipMatrix: Hashable, Sendable {
+    /// The membership list of one node. Any node that is in neither set counts as alive.
+    package struct Row: Hashable, Sendable {
+        package var suspects: NodeSet
+        package var dead: NodeSet
+
+        package init(suspects: NodeSet = NodeSet(), dead: NodeSet = NodeSet()) {
+            self.suspects = suspects
+            self.dead = dead
+        }
+
+        package func status(of node: NodeID) -> MemberStatus {
+            if dead.contains(node) { return .dead }
+            return suspects.contains(node) ? .suspect : .alive
+        }
+    }
+
+    /// A probe whose ping has timed out, so that other nodes have been asked to ping the target.
+    package struct IndirectProbe: Hashable, Sendable {
+        package let source: NodeID
+        package let target: NodeID
+        package let helpers: [NodeID]
+        /// The time at which the target becomes suspect unless it has answered.
+        package let deadline: Instant
+    }
+
+    /// Entry i is the list of node i; nil if the node is down.
+    package let rows: [Row?]
+    /// The indirect probes of running nodes, earliest deadline first.
+    package let probes: [IndirectProbe]
+    /// The union of all rows: the nodes that at least one node suspects, or has declared dead.
+    package let unionOfRows: Row
+    /// The sides of a *split brain*, in which each live node has declared all nodes of the other
+    /// sides dead. Each side is ascending, and the sides are in the order of their first nodes.
+    /// Empty if there is no split brain.
+    package let splitBrainSides: [[NodeID]]
+
+    /// Creates the matrix. O(nodes²) in a split brain.
+    package init(rows: [Row?], probes: [IndirectProbe] = []) {
+        self.rows = rows
+        self.probes = probes
+
+        var doubts = Row()
+        for case let row? in rows {
+            if !row.suspects.isEmpty { doubts.suspects = doubts.suspects.union(row.suspects) }
+            if !row.dead.isEmpty { doubts.dead = doubts.dead.union(row.dead) }
+        }
+        self.unionOfRows = doubts
+
+        // If nobody is declared dead, all nodes are connected, so the search is not needed.
+        let components = doubts.dead.isEmpty ? [] : Self.components(of: rows)
+        let isSplitBrain = components.count > 1
+        splitBrainSides = isSplitBrain ? components : []
+    }
+
+    /// True if no node suspects another node or has declared it dead.
+    package var isAllAlive: Bool { unionOfRows.suspects.isEmpty && unionOfRows.dead.isEmpty }
+
+    /// Returns the number of nodes that give `node` this status, without `node` itself.
+    package func count(_ status: MemberStatus, of node: NodeID) -> Int {
+        rows.indices.count { $0 != node.index && rows[$0]?.status(of: node) == status }
+    }
+
+    /// Returns the connected components of the live nodes, where two nodes are connected unless
+    /// each has declared the other dead.
+    private static func components(of rows: [Row?]) -> [[NodeID]] {
+        var unassigned = rows.indices.filter { rows[$0] != nil }.map(NodeID.init)
+        var components: [[NodeID]] = []
+        while !unassigned.isEmpty {
+            // A breadth-first search, in which `component[next...]` is the queue.
+            var component = [unassigned.removeFirst()]
+            var next = 0
+            while next < component.count, !unassigned.isEmpty {
+                let node = component[next]
+                let deadToNode = rows[node.index]?.dead ?? NodeSet()
+                // Move the nodes that are connected to `node` from `unassigned` to `component`, in
+                // one pass: the closure appends each node that it tells `removeAll` to remove.
+                unassigned.removeAll { other in
+                    let areDeadToEachOther =
+                        deadToNode.contains(other) && rows[other.index]?.status(of: node) == .dead
+                    if areDeadToEachOther { return false }
+                    component.append(other)
+                    return true
+                }
+                next += 1
+            }
+            components.append(component.sorted())
+        }
+        return components
+    }
+}

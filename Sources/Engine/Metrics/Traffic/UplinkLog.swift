@@ -1,0 +1,156 @@
+/// The latest busy period of each node's uplink: its outgoing connection, in which messages queue
+/// under a bandwidth limit. `WatchLog` keeps this log, and the dashboard shows a period as an
+/// `Uplink`. A period is often over before a user could read it, so it is kept until the node's
+/// next period begins.
+///
+/// Each message is passed to `add` when it is sent, and to `finish` when it arrives or is lost. A
+/// message with values is called a *copy*. A period consists of copies alone. Other messages take
+/// time in the uplink too, but the dashboard does not list them.
+///
+/// Two separate limits apply to the copies of a period:
+///
+/// * To save memory, a period with 32 copies or more discards its oldest when it gets a new one
+///   (`discardThreshold`). But a copy that has not left the uplink is never discarded. So an
+///   overloaded uplink, with its long queue, can still have hundreds of copies.
+/// * Of the remaining copies, the dashboard shows the first 128 (`Uplink.maxCopyCount`). These are
+///   the *listed* copies, and the log records arrivals and losses only for them.
+///
+/// The second limit has a price. A copy may arrive while it is not listed, and move up into the
+/// first 128 later. The dashboard then shows it as if it were still under way.
+struct UplinkLog: Sendable {
+    /// The time from the first copy in an idle uplink until the last copy has left.
+    struct BusyPeriod: Sendable {
+        var start = Instant.zero
+        var end = Instant.zero
+        /// The kept copies, in sending order.
+        var copies: ArraySlice<Uplink.Copy> = []
+        /// The number of copies that have been discarded from the front of `copies`.
+        var discardedCount = 0
+    }
+
+    /// The number of copies at which a period begins to discard its oldest. Only copies that have
+    /// left the uplink are discarded, so a period with a long queue holds more copies than this.
+    private static let discardThreshold = 32
+
+    /// Entry i is the period of node i.
+    private var periods: [BusyPeriod] = []
+    /// The messages that have not arrived, by their numbers.
+    private var pending: [Int: (source: NodeID, transmission: Transmission)] = [:]
+
+    /// The approximate size in memory. O(nodes).
+    var estimatedBytes: Int {
+        let copyCount = periods.reduce(0) { $0 + $1.copies.count }
+        let bytesPerPendingMessage = 32
+        return periods.bufferBytes + copyCount * MemoryLayout<Uplink.Copy>.stride
+            + bytesPerPendingMessage * pending.capacity
+    }
+
+    /// True if no message is in an uplink or on its way from one.
+    var isEmpty: Bool { pending.isEmpty }
+
+    subscript(node: NodeID) -> BusyPeriod {
+        node.index < periods.count ? periods[node.index] : BusyPeriod()
+    }
+
+    /// Returns the transmission of a message that has not arrived; nil for any other.
+    func transmission(of number: Int) -> Transmission? { pending[number]?.transmission }
+
+    // MARK: Sending
+
+    /// Adds a message that is sent now. If it is a copy, it starts or extends a period.
+    mutating func add(_ message: Message, _ transmission: Transmission) {
+        var transmission = transmission
+        if message.content.valueCount > 0 {
+            let node = message.source.index
+            let now = message.sentAt
+            preparePeriod(of: node, at: now)
+
+            // A node that forwards the same values to several peers queues the copies at one
+            // instant. Number them 0, 1, 2 and so on.
+            if let last = periods[node].copies.last, last.message.sentAt == now,
+                last.message.content.payload == message.content.payload
+            {
+                transmission.earlierCopyCount = last.transmission.earlierCopyCount + 1
+            }
+
+            periods[node].copies.append(Uplink.Copy(message: message, transmission: transmission))
+            periods[node].end = max(periods[node].end, now + transmission.total)
+        }
+        pending[message.number] = (message.source, transmission)
+    }
+
+    /// Makes the period of `node` ready for a further copy.
+    private mutating func preparePeriod(of node: Int, at now: Instant) {
+        while periods.count <= node { periods.append(BusyPeriod()) }
+
+        // If the last byte of the previous period has left, a new period begins.
+        let isIdle = periods[node].end <= now
+        if isIdle { periods[node] = BusyPeriod(start: now) }
+
+        // In a long period, discard the oldest copies, if they have left.
+        while periods[node].copies.count >= Self.discardThreshold,
+            let first = periods[node].copies.first, first.end <= now
+        {
+            periods[node].copies.removeFirst()
+            periods[node].discardedCount += 1
+        }
+    }
+
+    // MARK: Arrivals and losses
+
+    /// Records that a message has arrived or is lost. Returns its transmission; nil if the message
+    /// is not pending, as in a network without a bandwidth limit.
+    mutating func finish(message number: Int, as status: Uplink.Status, at now: Instant)
+        -> Transmission?
+    {
+        // `isEmpty` is only a shortcut, for the usual run without a bandwidth limit.
+        guard !isEmpty, let (source, transmission) = pending.removeValue(forKey: number) else {
+            return nil
+        }
+        setStatus(status, ofMessage: number, from: source, at: now)
+        return transmission
+    }
+
+    /// Sets the status of a copy that has arrived or is lost, if it is one of the listed copies.
+    mutating func setStatus(
+        _ status: Uplink.Status, ofMessage number: Int, from source: NodeID, at now: Instant
+    ) {
+        guard source.index < periods.count else { return }
+        let index = periods[source.index].copies.prefix(Uplink.maxCopyCount)
+            .firstIndex { $0.message.number == number }
+        guard let index else { return }
+        periods[source.index].copies[index].status = status
+        periods[source.index].copies[index].finishedAt = now
+    }
+
+    /// Records a *notice*: a control message with which a peer declines values, such as GossipSub's
+    /// IDONTWANT ("I have these already"). A notice cannot stop a copy that the node has already
+    /// queued for that peer. The dashboard tells the user by how much the notice came too late for
+    /// such a copy.
+    ///
+    /// A listed copy from the node to the peer gets the notice if
+    ///
+    /// * it has no notice yet;
+    /// * it had not arrived when the peer sent the control message; and
+    /// * the control message names all its values.
+    mutating func recordNotice(_ message: Message, at now: Instant) {
+        guard let control = message.content.controlMessage else { return }
+        let peer = message.source
+        let node = message.destination
+        guard node.index < periods.count, !control.namedValues.isEmpty else { return }
+
+        for index in periods[node.index].copies.indices.prefix(Uplink.maxCopyCount) {
+            guard periods[node.index].copies[index].message.destination == peer else { continue }
+            let copy = periods[node.index].copies[index]
+            // `finishedAt` is `distantFuture` until the copy arrives or is lost.
+            let wasUnderWay = message.sentAt <= copy.finishedAt
+            guard copy.notice == nil, wasUnderWay else { continue }
+            guard copy.message.content.values.allSatisfy(control.namedValues.contains) else {
+                continue
+            }
+
+            periods[node.index].copies[index].notice = Uplink.DeclineNotice(
+                verb: control.verb, delay: now - copy.message.sentAt)
+        }
+    }
+}

@@ -1,0 +1,202 @@
+/// The nodes that hold each value, and the time that it took to reach every live node.
+/// `Measurements` keeps the ledger, and reports read their propagation latencies from it.
+///
+/// A value is *accepted* when its first node, the origin, learns it. It is *complete* while every
+/// live node holds it. A crash can complete a value, and a restart makes it incomplete again, but
+/// its latency remains that of the first completion.
+///
+/// This file records the changes, and `SpreadLedger+Queries.swift` reads them. Unless it
+/// `keepsHolders`, the ledger only counts the holders. The queries for sets of nodes then return
+/// empty sets, and the simulation's `Holdings`, its table of who holds what, has the real ones.
+public struct SpreadLedger: Sendable {
+    /// The record of one value.
+    struct Entry: Sendable {
+        /// The node that accepted the value from a client; nil before.
+        var origin: NodeID?
+        var acceptedAt = Instant.zero
+        /// The nodes that hold the value; empty if they are only counted.
+        var holders = NodeSet()
+        /// The number of nodes that hold the value.
+        var holderCount = 0
+        /// The time from acceptance until every live node held the value for the first time; nil
+        /// before.
+        var latency: TimeSpan?
+        /// The time until 99 % of the live nodes held the value; nil before.
+        var nearlyCompleteAfter: TimeSpan?
+        /// The times and the messages until 90 % and 95 % of the live nodes held the value.
+        var ninety = Coverage.Progress()
+        var ninetyFive = Coverage.Progress()
+
+        var isAccepted: Bool { origin != nil }
+
+        /// Records the time for each threshold that `holderCount` has reached for the first time.
+        fileprivate mutating func reach(_ thresholds: Thresholds, at instant: Instant) {
+            if holderCount >= thresholds.ninety { ninety.reach(at: instant) }
+            if holderCount >= thresholds.ninetyFive { ninetyFive.reach(at: instant) }
+            if holderCount >= thresholds.nearlyAll, nearlyCompleteAfter == nil {
+                nearlyCompleteAfter = instant - acceptedAt
+            }
+        }
+
+        /// Sets the latency and returns it; nil if the value has been complete before.
+        fileprivate mutating func complete(at instant: Instant) -> TimeSpan? {
+            guard latency == nil else { return nil }
+            latency = instant - acceptedAt
+            return latency
+        }
+    }
+
+    /// The numbers of nodes that are 90, 95 and 99 % of the live nodes, rounded up.
+    fileprivate struct Thresholds: Sendable {
+        let ninety: Int
+        let ninetyFive: Int
+        let nearlyAll: Int
+
+        init(liveCount: Int) {
+            ninety = Coverage.Level.ninety.nodeCount(of: liveCount)
+            ninetyFive = Coverage.Level.ninetyFive.nodeCount(of: liveCount)
+            nearlyAll = liveCount - liveCount / 100
+        }
+    }
+
+    let nodeCount: Int
+    /// False if the owner tracks the holders, so that counts are enough.
+    private let keepsHolders: Bool
+    private(set) var liveCount: Int {
+        didSet { thresholds = Thresholds(liveCount: liveCount) }
+    }
+    private var thresholds: Thresholds
+    /// Entry i is the record of value i.
+    private(set) var entries = ValueTable<Entry>()
+    /// A lower bound on the numbers of the incomplete values: every live node holds all values
+    /// before it. A search for incomplete values can start here.
+    private(set) var firstPossiblyIncomplete = 0
+    /// The number of values that a node has accepted.
+    private(set) var acceptedCount = 0
+
+    init(nodeCount: Int, keepsHolders: Bool = true) {
+        self.nodeCount = nodeCount
+        self.keepsHolders = keepsHolders
+        liveCount = nodeCount
+        thresholds = Thresholds(liveCount: nodeCount)
+    }
+
+    // MARK: Spreading
+
+    /// Records that `node` learned `value`, which it did not hold. Returns the value's latency if
+    /// every live node now holds it for the first time.
+    mutating func learn(_ value: ValueID, at node: NodeID, instant: Instant) -> TimeSpan? {
+        while value.index >= entries.count { entries.append(Entry()) }
+        let keepsHolders = keepsHolders
+        var isOrigin = false
+        let holderCount = entries.update(value.index) { entry in
+            if !entry.isAccepted {
+                isOrigin = true
+                entry.origin = node
+                entry.acceptedAt = instant
+            }
+            if keepsHolders { entry.holders.insert(node) }
+            entry.holderCount += 1
+            return entry.holderCount
+        }
+        if isOrigin { acceptedCount += 1 }
+
+        // Below the lowest threshold, there is no progress to record.
+        guard holderCount >= thresholds.ninety else { return nil }
+        return recordProgress(of: value, holderCount: holderCount, at: instant)
+    }
+
+    /// Records that `count` more nodes learned `value`, which some node had accepted. Returns the
+    /// value's latency if every live node now holds it for the first time.
+    ///
+    /// The nodes are not named, so this updates only the count of holders, and not their set.
+    @inline(__always)
+    mutating func learn(_ value: ValueID, count: Int, instant: Instant) -> TimeSpan? {
+        let holderCount = entries.update(value.index) { entry in
+            entry.holderCount += count
+            return entry.holderCount
+        }
+        guard holderCount >= thresholds.ninety else { return nil }
+        return recordProgress(of: value, holderCount: holderCount, at: instant)
+    }
+
+    /// Adds `count` sent messages to the cost of spreading `value`. If `value` is nil, as for an
+    /// acknowledgement, they are added to the cost of the newest value.
+    @inline(__always)
+    mutating func countSent(_ count: Int, towards value: ValueID?, at instant: Instant) {
+        let index = value?.index ?? entries.count - 1
+        guard index >= 0, index < entries.count else { return }
+        entries.update(index) { entry in
+            entry.ninety.countSent(count, at: instant)
+            entry.ninetyFive.countSent(count, at: instant)
+        }
+    }
+
+    /// Records the thresholds that `value` has reached. Returns its latency if it is complete for
+    /// the first time.
+    private mutating func recordProgress(
+        of value: ValueID, holderCount: Int, at instant: Instant
+    ) -> TimeSpan? {
+        entries.update(value.index) { [thresholds] in $0.reach(thresholds, at: instant) }
+        return holderCount == liveCount ? complete(value, at: instant) : nil
+    }
+
+    /// Records that every live node holds `value`. Returns its latency if that is the first time.
+    private mutating func complete(_ value: ValueID, at instant: Instant) -> TimeSpan? {
+        guard let latency = entries.update(value.index, { $0.complete(at: instant) }) else {
+            return nil
+        }
+
+        // Move the bound past the values that are complete now.
+        while firstPossiblyIncomplete < entries.count
+            && entries[firstPossiblyIncomplete].holderCount == liveCount
+        {
+            firstPossiblyIncomplete += 1
+        }
+        return latency
+    }
+
+    // MARK: Crashes and restarts
+
+    /// Records that `nodes` crashed and lost all their values. Returns the values that the crash
+    /// completes, because only those nodes lacked them. O(values).
+    ///
+    /// `holdings` supplies the holders if the ledger only counts.
+    mutating func crash(
+        _ nodes: NodeSet, at instant: Instant, _ holdings: Holdings? = nil
+    ) -> [(value: ValueID, latency: TimeSpan)] {
+        liveCount -= nodes.count
+        let thresholds = thresholds
+        var completed: [(value: ValueID, latency: TimeSpan)] = []
+        for index in entries.indices {
+            let value = ValueID(index)
+            let latency: TimeSpan? = entries.update(index) { entry in
+                for node in nodes {
+                    let wasHolder =
+                        holdings?.contains(value, at: node) ?? entry.holders.contains(node)
+                    guard wasHolder else { continue }
+                    entry.holders.remove(node)
+                    entry.holderCount -= 1
+                }
+
+                // There are fewer live nodes now, so the remaining holders may suffice to reach a
+                // threshold, or to complete the value. A value without holders does neither, not
+                // even if no node is left.
+                guard entry.holderCount > 0 else { return nil }
+                entry.reach(thresholds, at: instant)
+                guard entry.holderCount == liveCount else { return nil }
+                return entry.complete(at: instant)
+            }
+            if let latency { completed.append((value, latency)) }
+        }
+        return completed
+    }
+
+    /// Records that `nodes` restarted without any values.
+    mutating func restart(_ nodes: NodeSet) {
+        liveCount += nodes.count
+
+        // The restarted nodes are live and hold nothing, so no value is complete any more.
+        firstPossiblyIncomplete = 0
+    }
+}

@@ -1,0 +1,167 @@
+/// The estimates and the mass of a push-sum cluster at one instant, as `PushSumMonitor` sees them.
+///
+/// In push-sum, the nodes estimate the mean of their inputs. Each holds a mass, which is a sum and
+/// a weight, and estimates sum / weight. Messages only move mass around, so the sums should add up
+/// to the total of the inputs, and the weights to the number of nodes. The shortfall is `lostMass`.
+///
+/// Three numbers are easy to confuse: `trueMean` is the right answer, `eventualEstimate` is the answer that the
+/// nodes are heading for, and `meanOfAll` would be the right answer if no node were down.
+struct PushSumSnapshot {
+    /// The range of the estimates at one instant.
+    struct EstimateRange: Hashable, Sendable {
+        let instant: Instant
+        let estimates: ClosedRange<Double>
+        /// The true mean at that time.
+        let trueMean: Double
+
+        /// The largest error of an estimate, relative to the true mean.
+        var error: Double {
+            max(trueMean - estimates.lowerBound, estimates.upperBound - trueMean) / trueMean
+        }
+
+        /// The middle of the range.
+        var middle: Double { (estimates.lowerBound + estimates.upperBound) / 2 }
+
+        /// True if every estimate is within the tolerance.
+        var isWithinTolerance: Bool { error <= PushSumSnapshot.tolerance }
+
+        /// True if the estimates are so close to each other that they will hardly change again:
+        /// they differ by at most a tenth of the tolerance.
+        var isSettled: Bool {
+            estimates.upperBound - estimates.lowerBound <= trueMean * PushSumSnapshot.tolerance / 10
+        }
+    }
+
+    /// The relative error up to which an estimate counts as right: 0.1 %.
+    static let tolerance = 0.001
+
+    /// The lost weight, and the lost sum as a share of the mean, that count as a rounding error.
+    private static let roundingError = 1e-6
+
+    /// Entry i is the estimate of node i; nil if the node is down.
+    let estimates: [Double?]
+    /// The present range of the estimates; nil if no live node runs push-sum.
+    let latest: EstimateRange?
+    /// The true mean: that of the live nodes' inputs. It is `meanOfAll` if no node is live, or if
+    /// the results also count the nodes that are down (`--legacy-convergence`).
+    let trueMean: Double
+    /// The mean of all inputs, including those of nodes that are down.
+    let meanOfAll: Double
+    /// The number of nodes that are down; 0 if the results count them like live nodes.
+    let downCount: Int
+    /// The mass that neither a live node nor a message holds. It is negative if duplicates have
+    /// added more than was lost.
+    let lostMass: PushSumMass
+    /// The value that the estimates approach if no more mass is lost; nil if none is left.
+    let eventualEstimate: Double?
+
+    /// True if mass was lost or added, beyond rounding errors.
+    var isMassChanged: Bool {
+        abs(lostMass.weight) > Self.roundingError
+            || abs(lostMass.sum) > trueMean * Self.roundingError
+    }
+
+    /// Adds up the mass of the nodes of `cluster` and of `messages`. O(nodes + messages).
+    init(_ cluster: MonitoredCluster, messages: [Message]) {
+        let nodes = NodeTotals(of: cluster)
+        let nodeCount = Double(cluster.nodes.count)
+        estimates = nodes.estimates
+
+        // 1. The true mean, which leaves out the inputs of `downCount` nodes.
+        downCount = cluster.countsDownNodes ? 0 : nodes.downCount
+        let leavesOutDownNodes = downCount > 0
+        let areAllDown = downCount == cluster.nodes.count
+        meanOfAll = nodes.inputs / nodeCount
+        if leavesOutDownNodes && !areAllDown {
+            trueMean = (nodes.inputs - nodes.inputsOfDownNodes) / (nodeCount - Double(downCount))
+        } else {
+            trueMean = meanOfAll
+        }
+
+        if let range = nodes.estimateRange {
+            latest = EstimateRange(instant: cluster.now, estimates: range, trueMean: trueMean)
+        } else {
+            latest = nil
+        }
+
+        // 2. The remaining mass: at live nodes, and in flight to any node that is not left out.
+        var remaining = nodes.liveMass
+        for message in messages {
+            if leavesOutDownNodes, cluster.nodeStates[message.destination.index] == .down {
+                continue
+            }
+            if let share = message.content.controlMessage.flatMap(PushSumShare.init) {
+                remaining.add(share.mass)
+            }
+        }
+        lostMass = PushSumMass(
+            sum: nodes.inputs - remaining.sum, weight: nodeCount - remaining.weight)
+        eventualEstimate = remaining.weight > 0 ? remaining.estimate : nil
+    }
+
+    /// Returns true if the estimates in `part`, a connected group of nodes, will hardly change
+    /// again. Only the nodes with enough weight to send can change an estimate, so it is enough
+    /// that those agree, or that all of them are *dormant*: restarted, and idle until a message
+    /// arrives.
+    func isSettled(_ part: [NodeID], of cluster: MonitoredCluster) -> Bool {
+        let senders = part.filter { id in
+            guard let node = cluster.nodes[id.index].strategy(as: PushSumNode.self) else {
+                return false
+            }
+            return node.mass.isDivisible
+        }
+        let sendersEstimates = senders.compactMap { estimates[$0.index] }
+        guard let lowest = sendersEstimates.min(), let highest = sendersEstimates.max() else {
+            return true
+        }
+
+        let sample = EstimateRange(
+            instant: cluster.now, estimates: lowest...highest, trueMean: trueMean)
+        return sample.isSettled || senders.allSatisfy(cluster.dormantNodes.contains)
+    }
+}
+
+/// The inputs, the mass and the estimates of the nodes of a cluster, collected in one pass.
+private struct NodeTotals {
+    /// The total of the inputs of all nodes, including those that are down.
+    private(set) var inputs = 0.0
+    private(set) var inputsOfDownNodes = 0.0
+    private(set) var downCount = 0
+    private(set) var liveMass = PushSumMass(sum: 0, weight: 0)
+    /// Entry i is the estimate of node i; nil if the node is down.
+    private(set) var estimates: [Double?]
+    /// The range of the estimates of the live nodes that run push-sum; nil if there are none.
+    private(set) var estimateRange: ClosedRange<Double>?
+
+    init(of cluster: MonitoredCluster) {
+        estimates = Array(repeating: nil, count: cluster.nodes.count)
+        var lowest = Double.infinity
+        var highest = -Double.infinity
+        for index in cluster.nodes.indices {
+            // A node that was stopped when the cluster switched protocols does not run push-sum
+            // yet. It counts with the input and the mass that it will start with.
+            let node = cluster.nodes[index].strategy(as: PushSumNode.self)
+            let runsPushSum = node != nil
+            let initialInput = Double(index + 1)
+            let input = node?.input ?? initialInput
+            let mass = node?.mass ?? PushSumMass(sum: initialInput, weight: 1)
+
+            inputs += input
+            if cluster.nodeStates[index] == .down {
+                inputsOfDownNodes += input
+                downCount += 1
+                continue
+            }
+
+            liveMass.add(mass)
+            estimates[index] = mass.estimate
+            if runsPushSum {
+                lowest = min(lowest, mass.estimate)
+                highest = max(highest, mass.estimate)
+            }
+        }
+
+        let hasFoundEstimates = lowest <= highest
+        if hasFoundEstimates { estimateRange = lowest...highest }
+    }
+}

@@ -1,0 +1,193 @@
+/// One side of a `ControlledExperiment`, with or without the changed setting: a cluster that nobody
+/// watches, and a `ValueRecord` for each of its values.
+///
+/// `PairedRun` drives two arms. It advances each with `run`, calls `giveUpIdleValues` to close the
+/// records of values that no longer spread, and removes finished records with `takeRecords` once
+/// `hasSettled` is true.
+///
+/// A value that meets a *fault* is left out of the comparison. Faults are cuts, pauses and the
+/// like, and also the user's *message commands*, such as "drop the next message from n1 to n2". A
+/// crash or a restart affects the values that are spreading at that moment. Values that begin at a
+/// running node while another is down are compared: both sides simply have one node less.
+///
+/// Some methods that only read are `mutating`, for speed. A mutating method works in place, whereas
+/// an unoptimized build makes a temporary copy of the large `cluster` struct to read from it.
+struct ExperimentSide: Sendable {
+    /// The time without a delivery after which the arm checks whether a value can still spread.
+    private static let idleTime = TimeSpan.milliseconds(500)
+    /// The time without a delivery after which a value counts as stalled. It depends on whether the
+    /// value is known to be under way, or its state is unknown.
+    private static let stallTime = (underWay: TimeSpan.seconds(120), unknown: TimeSpan.seconds(10))
+    /// The most events that one call of `run` handles. A protocol file gets fewer, because each of
+    /// its events runs the user's Python code, which may be slow.
+    private static let stepLengths = (builtIn: 64, protocolFile: 2)
+
+    var cluster: SimulatedCluster
+    var recorder: ValueRecorder
+    /// The entry of `stepLengths` for this cluster's protocol.
+    private let stepLength: Int
+
+    /// Continues a copy of the dashboard's cluster, without the measurements that only the
+    /// dashboard needs.
+    init(continuing watched: SimulatedCluster) {
+        var cluster = watched
+        cluster.stopMeasuring()
+        self.init(cluster, checker: watched.measurements.checker)
+    }
+
+    /// Starts `scenario`.
+    init(_ scenario: Scenario) {
+        self.init(
+            SimulatedCluster(scenario, isMeasured: false),
+            checker: SetFullChecker(nodeCount: scenario.nodeCount))
+    }
+
+    private init(_ cluster: SimulatedCluster, checker: SetFullChecker) {
+        self.cluster = cluster
+        recorder = ValueRecorder(after: checker, in: cluster.phase)
+        let isProtocolFile = cluster.current.broadcastProtocol.traits.file != nil
+        stepLength = isProtocolFile ? Self.stepLengths.protocolFile : Self.stepLengths.builtIn
+        updateConditions()
+    }
+
+    /// Handles some of the events up to `instant`. Returns true if none is left, and the clock is
+    /// then at `instant`. Returns false if it must be called again.
+    mutating func run(until instant: Instant) -> Bool {
+        // `faultChangeCount` grows whenever a fault begins or ends. The loop then stops, so that the
+        // recorder's conditions are updated before the next value begins.
+        let faultCountBefore = cluster.simulation.workCounts.faultChangeCount
+        var handledCount = 0
+        var mustPause = false
+        while !mustPause, cluster.step(until: instant) {
+            handledCount += 1
+            mustPause =
+                handledCount == stepLength
+                || cluster.simulation.workCounts.faultChangeCount != faultCountBefore
+        }
+
+        readTrace()
+        let haveFaultsChanged = cluster.simulation.workCounts.faultChangeCount != faultCountBefore
+        // A message command ends when its message comes, and `faultChangeCount` does not show that. So as
+        // long as the recorder knows of any fault, look again after every call.
+        let mayFaultHaveEnded = recorder.conditions.hasFault
+        if haveFaultsChanged || mayFaultHaveEnded { updateConditions() }
+
+        if mustPause { return false }
+        cluster.moveClock(to: instant)
+        return true
+    }
+
+    /// Carries out a command of the user.
+    mutating func apply(_ command: LiveCommand) {
+        cluster.apply(command)
+        readTrace()
+        if case .message = command { recorder.disturbSpreadingValues() }
+        updateConditions()
+    }
+
+    private mutating func readTrace() {
+        for next in cluster.takeTrace() { recorder.fold(next.event, at: next.instant) }
+    }
+
+    /// Tells the recorder what a new value would meet now.
+    private mutating func updateConditions() {
+        let broadcastProtocol = cluster.simulation.currentScenario.broadcastProtocol
+        let hasFaultOtherThanKill = cluster.simulation.activeFaults.contains {
+            $0.killedNodes == nil
+        }
+        // A command such as "drop" may still be waiting for its message.
+        let hasMessageCommand = !cluster.simulation.pendingMessageCommands.isEmpty
+        // The screen points out when anti-entropy has overtaken the protocol's own forwarding, as
+        // that helps to explain the latencies. So the recorder watches for it, unless the protocol
+        // forwards nothing that could be overtaken.
+        let forwardsValues = !broadcastProtocol.rule.sendsNothing
+        let antiEntropyBesideForwarding = forwardsValues ? broadcastProtocol.antiEntropy : nil
+
+        // In a *stream*, clients send values at a short fixed interval. The recorder then charges
+        // messages to values in another way.
+        recorder.conditions = ValueRecorder.Conditions(
+            nodeStates: cluster.simulation.outages.states,
+            hasFault: hasFaultOtherThanKill || hasMessageCommand,
+            antiEntropy: antiEntropyBesideForwarding,
+            isStream: cluster.simulation.currentScenario.workload.isRapidlyPaced)
+    }
+
+    // MARK: Closing records
+
+    /// Gives up the values that have made no progress for `idleTime`: as stopped if they cannot get
+    /// any further, or as stalled once their `timeout` has passed.
+    mutating func giveUpIdleValues(at now: Instant) {
+        let isFinished = cluster.simulation.phase == .finished
+        let idle = recorder.records.filter { record in
+            let isIdle =
+                record.outcome == .spreading && now >= record.lastDeliveryAt + Self.idleTime
+            // A request that no node has accepted yet is given up only at the end of the run.
+            return isIdle && (record.acceptedAt != nil || isFinished)
+        }
+        guard !idle.isEmpty else { return }
+
+        let states = surveyStates(of: idle)
+        for record in idle {
+            guard let index = recorder.index(of: record.value) else { continue }
+            let state = states.state(of: record.value)
+            let mayContinue = state.isUnderWay || state == .unknown
+            let hasStopped = isFinished || !mayContinue
+            guard hasStopped || now >= record.lastDeliveryAt + timeout(in: state) else { continue }
+
+            recorder.records[index].outcome = hasStopped ? .stopped : .stalled
+            recorder.records[index].givenUpAt = now
+        }
+    }
+
+    /// Returns the state of each value of `records`, such as in flight or blocked. `ValueSurvey`
+    /// works that out from the cluster's messages and nodes.
+    ///
+    /// It also serves the dashboard, and so takes two inputs that do not matter here:
+    ///
+    /// * The time of a value's acceptance, with which it searches the log of past faults. An arm
+    ///   passes an empty log, so the time of the request will do.
+    /// * The number of accepted values, which it merely copies into its result.
+    private mutating func surveyStates(of records: [ValueRecord]) -> ValueStates {
+        let spreads = records.map {
+            ValueSpread(
+                value: $0.value, origin: $0.origin, acceptedAt: $0.requestedAt,
+                holders: cluster.simulation.holdings.holders(of: $0.value))
+        }
+        return ValueSurvey.states(
+            of: spreads, among: spreads.count, in: cluster, faults: FaultLog())
+    }
+
+    /// Returns the time without a delivery after which a value in `state` counts as stalled. Values
+    /// are compared in order, so without a timeout one value could hold up all later values for
+    /// ever.
+    private mutating func timeout(in state: ValueState) -> TimeSpan {
+        let stallTime = state == .unknown ? Self.stallTime.unknown : Self.stallTime.underWay
+
+        // Add the time of one hop, which is long in itself with slow links or rare batches.
+        let latency = cluster.simulation.currentScenario.network.meanLatencies.upperBound
+        return stallTime + batchWait + latency
+    }
+
+    /// The longest time for which a node keeps a value for its next batch.
+    private var batchWait: TimeSpan {
+        mutating get {
+            cluster.simulation.currentScenario.broadcastProtocol.batching.interval ?? .zero
+        }
+    }
+
+    /// Returns true if the first `count` values have their outcomes, and if their last nodes have
+    /// had the time to send their own batches by `now`.
+    mutating func hasSettled(_ count: Int, at now: Instant) -> Bool {
+        let wait = batchWait
+        return recorder.records.prefix(count).allSatisfy {
+            $0.outcome != .spreading && $0.lastDeliveryAt + wait <= now
+        }
+    }
+
+    /// Removes and returns the records of the first `count` values, as far as there are any.
+    mutating func takeRecords(_ count: Int) -> [ValueRecord] {
+        let taken = Array(recorder.records.prefix(count))
+        recorder.records.removeFirst(taken.count)
+        return taken
+    }
+}

@@ -1,0 +1,145 @@
+/// The commands that a user or a script gives to a running simulation: broadcasts, changes of
+/// settings such as the protocol, and the start and end of faults.
+extension Simulation {
+    /// Carries out a command immediately; ignored if the run is over.
+    mutating func apply(_ command: LiveCommand, _ nodes: inout some ClusterNodes) {
+        guard phase != .finished else { return }
+        switch command {
+        case .broadcast(let node):
+            broadcastManually(at: node, &nodes)
+        case .change(let change):
+            changeScenario(change, &nodes)
+        case .partition(let kind):
+            // The new partition replaces the cuts that `heal` would end. Remove them from `activeFaults`
+            // without updating the network. `begin` does that next, so that the links go from the
+            // old partition to the new one in a single change.
+            activeFaults.removeAll { $0.blockedLinks != nil && $0.isManuallyHealable }
+            begin(.partition(kind), cause: .command, &nodes)
+        case .strike(let fault):
+            begin(fault, cause: .command, &nodes)
+        case .message(let command):
+            alterMessage(command)
+        case .heal:
+            endFaults(&nodes, where: \.isManuallyHealable)
+        case .healLinks(let links):
+            endFaults(&nodes) { active in
+                guard active.cause == .command, let faultyLinks = active.fault.links else {
+                    return false
+                }
+                return links.isSame(as: faultyLinks)
+            }
+        case .restart(let node):
+            release(node, from: .kill, &nodes)
+        case .resume(let node):
+            release(node, from: .pause, &nodes)
+        }
+    }
+
+    /// Takes `node` out of all kills or out of all pauses. The other nodes of those faults stay
+    /// stopped.
+    private mutating func release(
+        _ node: NodeID, from stoppage: ActiveFault.Stoppage, _ nodes: inout some ClusterNodes
+    ) {
+        // The command `restart` without a node calls this method once for every node. The work
+        // below is O(nodes), so skip it for the nodes that are running.
+        guard outages.isStopped(node) else { return }
+
+        for index in activeFaults.indices {
+            activeFaults[index].release(node, from: stoppage, nodeCount: initialScenario.nodeCount)
+        }
+        activeFaults.removeAll(where: \.isEmpty)
+
+        // The dashboard marks the deliveries that a fault delays. For that it needs the *routes*,
+        // the links that values take while nothing goes wrong. A protocol may choose new links at
+        // any time, without a change of settings. So read the routes again whenever the faults
+        // change.
+        updateRoutes(of: nodes)
+        applyNodeFaults(&nodes)
+    }
+
+    // MARK: Changes of settings
+
+    /// Changes a setting of the `currentScenario` scenario, and puts it into effect.
+    private mutating func changeScenario(_ change: LiveChange, _ nodes: inout some ClusterNodes) {
+        let previousOverlay = currentScenario.overlay
+        let previousProtocol = currentScenario.broadcastProtocol
+        change.apply(to: &currentScenario)
+        record(.changed(change))
+
+        if currentScenario.overlay != previousOverlay {
+            // The messages of a flood travel in a `RelayBatch`, which keeps the links with which it
+            // began. Close it, so that later messages take the new links.
+            relayBatches.close()
+            buildLinks()
+        }
+        putIntoEffect(change, &nodes)
+        adaptRounds(after: previousProtocol)
+    }
+
+    /// Passes a change of `currentScenario` on to the part of the simulation that it concerns.
+    private mutating func putIntoEffect(_ change: LiveChange, _ nodes: inout some ClusterNodes) {
+        switch change {
+        case .overlay, .broadcastProtocol:
+            notifyNodes(&nodes)
+        case .network(let model):
+            precondition(
+                (model.delivery == .ideal) == isNetworkIdeal,
+                "deliveries are scheduled in one way throughout a run")
+            network.model = model
+        case .rate, .pace:
+            adoptWorkload()
+        case .nemesis(let nemesis):
+            endFaults(&nodes, where: \.isFromNemesis)
+            if phase == .operating { startNemesis(nemesis) }
+        }
+    }
+
+    /// Times the operations by the current workload. The wait for the next operation begins now.
+    private mutating func adoptWorkload() {
+        // A *pacer* schedules values that are sent one at a time. It is nil for other workloads.
+        pacer = ValuePacer(currentScenario)
+        // A new pacer assumes the start of a run, so let its wait begin now.
+        pacer?.restartWait(at: now)
+        // A pacer may wait until its latest value has reached all live nodes. So it counts the live
+        // nodes, and the holders of that value. A new pacer has no such value, and so no holders.
+        pacer?.recountNodes(outages.states, holdings)
+        clients.setRate(currentScenario.workload.rate, at: now)
+
+        // Queue the next operation. One that was queued for another time will then be ignored. If
+        // an operation is already overdue because all clients are busy, there is nothing to do: it
+        // begins when a client is free, and then queues the next by the new workload.
+        if phase == .operating && !isOperationOverdue { scheduleOperation() }
+    }
+
+    /// Tells every running node about a change. Paused nodes learn of it when they resume, and
+    /// crashed nodes restart with the new protocol.
+    private mutating func notifyNodes(_ nodes: inout some ClusterNodes) {
+        for index in 0..<initialScenario.nodeCount {
+            let node = NodeID(index)
+            switch outages.states[index] {
+            case .running: notifyOfProtocol(node, of: &nodes)
+            case .paused: outdatedNodes.insert(node)
+            case .down: break
+            }
+        }
+    }
+
+    /// Tells `node` the current protocol. It need not be told a new topology, because it gets its
+    /// neighbours from the simulation.
+    mutating func notifyOfProtocol(_ node: NodeID, of nodes: inout some ClusterNodes) {
+        makeActingNode(node, of: &nodes)
+        nodes.change(node, to: currentScenario.broadcastProtocol, at: now, on: &self)
+    }
+
+    /// Starts a nemesis, the source of random faults. Its timelines (schedules of faults) are
+    /// appended to those of the previous nemesis, which are retired: their events stay in the
+    /// queue, but have no effect.
+    private mutating func startNemesis(_ nemesis: Nemesis) {
+        let firstNew = nemesisTimelines.count
+        retiredTimelineCount = firstNew
+        nemesisTimelines += NemesisTimeline.timelines(of: nemesis)
+        for timeline in firstNew..<nemesisTimelines.count {
+            queue.insert(.fault(.nemesisTurn(timeline)), at: now)
+        }
+    }
+}

@@ -1,0 +1,70 @@
+/// The test that ends a run whose only value can get no further because of faults.
+///
+/// It applies to a run that waits until the value has reached the *live* nodes, those that are not
+/// down. The *holders* are the nodes that have the value. Faults are *final* if none is due to end.
+extension Simulation {
+    /// Returns the ending of a run whose value can get no further because of faults; nil if the
+    /// value may still reach another node, or has reached all live nodes.
+    ///
+    /// The value has died out if no node holds it. The ending is `.unreachable` if its holders
+    /// cannot pass it on. The numbered steps are the ways in which the value may still spread.
+    func endingByDeadEnd() -> RunEnding? {
+        // The value is broadcast by an *extra* client, one that is created for a single request.
+        // Until that client has its reply, the value may not have reached its first node.
+        let isBroadcastOpen = clients.openExtraOperationCount > 0
+        let hasHadFault = workCounts.faultChangeCount > 0
+        guard initialScenario.convergesOnLiveNodes, hasHadFault, !isBroadcastOpen else {
+            return nil
+        }
+
+        let value = ValueID(0)
+        let isFinal = areFaultsPermanent
+        let holders = holdings.holders(of: value)
+
+        // 1. A durable node recovers the value from its disk when it starts again. A dormant node
+        //    has restarted, but has yet to start its code.
+        let mayNodeStartAgain = !isFinal || !dormantNodes.isEmpty
+        let areNodesDurable = !durableStores.isEmpty
+        if areNodesDurable && mayNodeStartAgain { return nil }
+
+        // 2. A holder may pass the value on, now or after a fault has ended.
+        if !holders.isEmpty && (!isFinal || canSpread(from: holders)) { return nil }
+
+        // 3. A message in flight may bring the value to another node.
+        let isOnItsWay = messagesInFlight().messages.contains { transfer in
+            let receiver = transfer.message.destination
+            let isStoppedForGood = isFinal && outages.isStopped(receiver)
+            return transfer.message.content.carries(value) && !holders.contains(receiver)
+                && !isStoppedForGood
+        }
+        if isOnItsWay { return nil }
+
+        if holders.isEmpty { return .diedOut }
+        // If all live nodes hold the value, this is no dead end. The run may just be waiting for
+        // its last messages, and the ordinary test for convergence will end it.
+        let liveCount = outages.states.count { $0 != .down }
+        return holders.count < liveCount ? .unreachable : nil
+    }
+
+    /// Returns true if one of `holders` can push its value to another node, or that node can pull
+    /// it.
+    private func canSpread(from holders: NodeSet) -> Bool {
+        let broadcastProtocol = currentScenario.broadcastProtocol
+        let antiEntropyMode = broadcastProtocol.antiEntropy?.mode
+
+        // Holders push, unless the protocol consists of nothing but anti-entropy by pull.
+        let onlyPulls = antiEntropyMode == .pull && broadcastProtocol.rule.sendsNothing
+        let holdersPush = !onlyPulls
+
+        // Nodes ask for what they lack only as part of a repair, such as anti-entropy.
+        let repairOnlyPushes = antiEntropyMode == .push
+        let othersPull = broadcastProtocol.hasFullLossRepair && !repairOnlyPushes
+
+        // `canTransferValue` tries the pairs of running nodes of which just one is a holder, and in which
+        // the first, the initiator, can send to the second. If the initiator is the holder, it must
+        // push the value. Otherwise it must pull it, which also needs the link back for the reply.
+        return canTransferValue(across: holders) { isInitiatorHolder, canReply in
+            isInitiatorHolder ? holdersPush : (othersPull && canReply)
+        }
+    }
+}

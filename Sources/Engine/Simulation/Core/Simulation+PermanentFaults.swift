@@ -1,0 +1,89 @@
+/// The faults that will not end, in a run that broadcasts one value and waits for it to spread.
+///
+/// Such a run is normally *judged by its live nodes* (`Scenario.convergesOnLiveNodes`): the nodes that
+/// are down need not get the value. The run waits for a fault that is due to end, but need not wait
+/// for a permanent fault.
+extension Simulation {
+    /// True if the run is judged by its live nodes, has had a fault, and no fault is due to end.
+    var areFaultsPermanent: Bool {
+        // `faultChangeCount` counts the starts and ends of faults so far.
+        let hasHadFault = workCounts.faultChangeCount > 0
+        // The nemesis begins and ends faults at random. It is off if the `currentScenario` settings give it
+        // no families (kinds) of faults to choose from.
+        let isNemesisOff = currentScenario.nemesis.families.isEmpty
+        return initialScenario.convergesOnLiveNodes && hasHadFault && isNemesisOff
+            && activeFaults.allSatisfy(isPermanent)
+    }
+
+    var areAllNodesDownForGood: Bool {
+        areFaultsPermanent && outages.states.allSatisfy { $0 == .down }
+    }
+
+    /// Returns true if nothing will end `fault` before the time limit.
+    private func isPermanent(_ fault: ActiveFault) -> Bool {
+        switch fault.cause {
+        case .schedule(let number):
+            let end = initialScenario.faults[number].end
+            return end == nil || end == initialScenario.workload.timeLimit
+        case .nemesis: return false
+        case .command: return areCommandsOver
+        }
+    }
+
+    /// True if the run no longer waits for a command that might end a fault. That is so in two
+    /// cases:
+    ///
+    /// - The script is past its final command.
+    /// - At most one round is left until the time limit. A user could still give a command, but no
+    ///   later test for convergence would come in time to see its effect.
+    private var areCommandsOver: Bool {
+        if let last = initialScenario.script?.faultsPermanentAfter, now > last { return true }
+        guard let limit = initialScenario.workload.timeLimit else { return false }
+        return (now + roundLength).sinceStart >= limit
+    }
+
+    /// Returns the nodes that the faults at time zero make unfit as the *origin*, the node at which
+    /// a client broadcasts the run's value. Even a short crash of the origin would lose the value.
+    /// A paused origin keeps it and goes on later, so a pause counts only if it is permanent.
+    ///
+    /// These faults are still in the queue and may choose nodes at random, so a copy of the
+    /// simulation carries them out.
+    func nodesFailingAtStart(_ nodes: some ClusterNodes) -> NodeSet {
+        guard initialScenario.convergesOnLiveNodes, initialScenario.hasFaults else {
+            return NodeSet()
+        }
+
+        var ahead = self
+        var nodes = nodes
+        while let (_, event) = ahead.queue.popNext(until: .zero) {
+            if case .fault(let event) = event { ahead.handle(event, &nodes) }
+        }
+
+        var failing = NodeSet()
+        for fault in ahead.activeFaults {
+            let pausedForGood = ahead.isPermanent(fault) ? fault.pausedNodes : nil
+            guard let group = fault.killedNodes ?? pausedForGood else { continue }
+            failing = failing.union(group.nodes(nodeCount: initialScenario.nodeCount))
+        }
+        return failing
+    }
+
+    /// True if the faults stay in force when the clients stop.
+    ///
+    /// Normally `endOperations` ends all faults then, so that every node can answer a final read of
+    /// its values. A run that is judged by its live nodes keeps them in three cases, so that the
+    /// report shows the cluster as it was when the gossip ended:
+    ///
+    /// - A node is down.
+    /// - Faults have made some node unreachable.
+    /// - The gossip has died out while a node is paused for good. (If the pause is due to end
+    ///   anyway, it is merely ended early.)
+    var keepsFaultsForFinalReads: Bool {
+        guard initialScenario.convergesOnLiveNodes else { return false }
+        if outages.states.contains(.down) || convergence.ending == .unreachable { return true }
+
+        // A stopped node is down or paused, and here none is down.
+        let isAnyNodePaused = outages.areAnyStopped
+        return convergence.ending == .diedOut && areFaultsPermanent && isAnyNodePaused
+    }
+}

@@ -1,0 +1,130 @@
+/// The schedule of clients that send one value at a time, so that a viewer can follow each value.
+/// A *live* node is one that is not down.
+///
+/// `Simulation` reports each value with `recordBroadcast` and `learn`, and reads the time of the `nextValueTime`
+/// value. The pacer is a part of the engine, and not of the dashboard, because a run must not
+/// depend on the speed of the screen.
+struct ValuePacer: Sendable {
+    private enum Mode {
+        /// Each value follows the previous value after this time. There are no bursts.
+        case fixedInterval(TimeSpan)
+        /// The pacer waits until the latest value has reached every live node, and then pauses. If
+        /// nodes collect values into batches, it sends a *burst* of several values each time, since
+        /// a single value would leave nothing to batch.
+        case afterSpread(pause: TimeSpan)
+    }
+
+    /// The remaining values of a burst, which all go to the same node.
+    private struct BurstRemainder {
+        let node: NodeID
+        let valueCount: Int
+        let nextValueAt: Instant
+    }
+
+    /// The pacer stops waiting for a value that has reached no further node for this long.
+    private static let timeout = TimeSpan.milliseconds(1_500)
+    /// The number of values in a burst, and the time between two of them.
+    static let burst = (count: Workload.burstSize, gap: TimeSpan.milliseconds(5))
+
+    private let mode: Mode
+    /// The earliest time for the first value.
+    private let endOfWarmUp: Instant
+    /// The time from which the wait for the next value is measured. The wait starts again when a
+    /// value is sent or postponed and, in the mode `afterSpread`, when a node learns `latest`.
+    private var waitStart = Instant.zero
+    /// True once a value was sent or postponed.
+    private var hasBegun = false
+
+    // The progress of the latest value, which matters only in the mode `afterSpread`.
+
+    /// The latest value of any client; nil before the first.
+    private var latest: ValueID?
+    /// The number of nodes that hold the latest value.
+    private var holderCount = 0
+    private var liveCount: Int
+    /// The values of the current burst that are still to be sent; nil between bursts.
+    private var remainder: BurstRemainder?
+
+    /// Creates the pacer; nil if clients do not send one value at a time in `scenario`.
+    init?(_ scenario: Scenario) {
+        let workload = scenario.workload
+        guard workload.isPaced, workload.rate > 0 else { return nil }
+        if let interval = workload.valueInterval {
+            mode = .fixedInterval(interval)
+        } else {
+            mode = .afterSpread(pause: workload.pauseAfterSpread ?? .zero)
+        }
+        endOfWarmUp = .zero + workload.warmUp
+        liveCount = scenario.nodeCount
+    }
+
+    /// The time of the next value. It may change when another node learns the latest value.
+    var nextValueTime: Instant {
+        if let remainder { return remainder.nextValueAt }
+
+        switch mode {
+        case .fixedInterval(let interval):
+            // The first value has no predecessor from which to keep its distance.
+            guard hasBegun else { return endOfWarmUp }
+            return max(endOfWarmUp, waitStart + interval)
+        case .afterSpread(let pause):
+            // While a value spreads, each node that learns it puts the time-out off again.
+            let isSpreading = latest != nil && holderCount < liveCount
+            return max(endOfWarmUp, waitStart + (isSpreading ? Self.timeout : pause))
+        }
+    }
+
+    /// The node that must get the next value of a burst; nil if any node may get the next value.
+    var nextNode: NodeID? { remainder?.node }
+
+    /// Records that a client sent a value.
+    mutating func recordBroadcast(_ value: ValueID, at now: Instant) {
+        latest = value
+        holderCount = 0
+        waitStart = now
+        hasBegun = true
+    }
+
+    /// Records that a node learned a value. Returns true if the pacer was waiting for this value,
+    /// and every live node now has it.
+    mutating func learn(_ value: ValueID, at now: Instant) -> Bool {
+        guard value == latest, case .afterSpread = mode else { return false }
+        holderCount += 1
+        waitStart = now
+        return holderCount == liveCount
+    }
+
+    /// Counts the value just sent to `node` as a part of the current burst, or as the first value
+    /// of a new burst, and schedules the values that remain.
+    mutating func continueBurst(at node: NodeID, now: Instant) {
+        guard case .afterSpread = mode else { return }
+
+        let countBeforeThisValue = remainder?.valueCount ?? Self.burst.count
+        let remainingCount = countBeforeThisValue - 1
+        guard remainingCount > 0 else { return endBurst() }
+        remainder = BurstRemainder(
+            node: node, valueCount: remainingCount, nextValueAt: now + Self.burst.gap)
+    }
+
+    /// Ends any burst, and starts the wait for the next value again, for example because no node is
+    /// running.
+    mutating func restartWait(at now: Instant) {
+        waitStart = now
+        remainder = nil
+        hasBegun = true
+    }
+
+    /// Ends the current burst.
+    mutating func endBurst() { remainder = nil }
+
+    /// Recounts the live nodes and the holders of the latest value, for example after a crash.
+    mutating func recountNodes(_ states: [NodeState], _ holdings: Holdings) {
+        liveCount = states.count { $0 != .down }
+        holderCount = latest.map { holdings.holders(of: $0).count } ?? 0
+    }
+}
+
+extension Workload {
+    /// The number of values in a burst of the `ValuePacer`.
+    package static let burstSize = 8
+}

@@ -1,0 +1,89 @@
+/// The nodes that are down or paused, and the messages and requests that wait for paused nodes.
+/// `Simulation` updates the states when a fault begins or ends, and consults them before each
+/// delivery. A node that is down or paused is called stopped.
+struct Outages: Sendable {
+    /// A message or request that has reached a paused node.
+    struct Delivery: Sendable {
+        let item: TransitItem
+        let arrivedAt: Instant
+    }
+
+    /// Entry i is the state of node i.
+    private(set) var states: [NodeState]
+    /// The number of `states` other than `running`.
+    private var stoppedCount = 0
+    /// The items that wait for paused nodes, in the order of arrival.
+    private(set) var heldForPausedNodes: [Delivery] = []
+
+    init(nodeCount: Int) {
+        states = Array(repeating: .running, count: nodeCount)
+    }
+
+    /// True if any node is paused or down.
+    var areAnyStopped: Bool { stoppedCount > 0 }
+
+    /// True if `node` is paused or down.
+    @inline(__always)
+    func isStopped(_ node: NodeID) -> Bool {
+        stoppedCount > 0 && states[node.index] != .running
+    }
+
+    /// The nodes that changed from one state to another.
+    struct Changes {
+        var killed = NodeSet()
+        var restarted = NodeSet()
+        var paused = NodeSet()
+        var resumed = NodeSet()
+    }
+
+    /// Sets the state of every node, and returns the changes. The nodes in `down` are down, the
+    /// other nodes in `paused` are paused, and the rest run. O(nodes).
+    mutating func setStates(down: NodeSet, paused: NodeSet) -> Changes {
+        var changes = Changes()
+        stoppedCount = 0
+        for index in states.indices {
+            let node = NodeID(index)
+            let previous = states[index]
+            let state: NodeState =
+                if down.contains(node) {
+                    .down
+                } else if paused.contains(node) {
+                    .paused
+                } else {
+                    .running
+                }
+            states[index] = state
+            if state != .running { stoppedCount += 1 }
+
+            // A node that goes from down to paused counts as both restarted and paused.
+            if state == previous { continue }
+            if state == .down { changes.killed.insert(node) }
+            if previous == .down { changes.restarted.insert(node) }
+            if state == .paused { changes.paused.insert(node) }
+            if previous == .paused && state == .running { changes.resumed.insert(node) }
+        }
+        return changes
+    }
+
+    /// Keeps `item`, which reaches a paused node at `now`.
+    mutating func keep(_ item: TransitItem, at now: Instant) {
+        heldForPausedNodes.append(Delivery(item: item, arrivedAt: now))
+    }
+
+    /// Removes a message that waits for a paused node. Returns false if it does not wait.
+    mutating func withdraw(_ message: QueuedMessage) -> Bool {
+        guard let index = heldForPausedNodes.firstIndex(where: { $0.item == .message(message) })
+        else {
+            return false
+        }
+        heldForPausedNodes.remove(at: index)
+        return true
+    }
+
+    /// Removes the items that wait for `nodes`, in the order of arrival.
+    mutating func takeWaiting(for nodes: NodeSet) -> [TransitItem] {
+        let taken = heldForPausedNodes.map(\.item).filter { nodes.contains($0.receiver) }
+        if !taken.isEmpty { heldForPausedNodes.removeAll { nodes.contains($0.item.receiver) } }
+        return taken
+    }
+}

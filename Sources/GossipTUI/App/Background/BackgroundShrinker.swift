@@ -1,0 +1,123 @@
+import Dispatch
+import Engine
+import Formats
+import Platform
+import Search
+import Synchronization
+
+/// Shrinks a failing run to a minimal run in the background.
+///
+/// Shrinking looks for a smaller run that still fails. The search begins when the shrinker is
+/// created, and `DashboardModel.pollShrinker` reads its `progress` until it has an `outcome`.
+/// The search stops when the last reference is released.
+final class BackgroundShrinker: Sendable {
+    enum Outcome: Sendable {
+        /// The minimal run twice: as a cluster to play, and as a description for the user.
+        case found(ClusterRun, MinimalRun)
+        /// The reason why there is no minimal run.
+        case notFound(String)
+    }
+
+    /// The state that the shrinker shares with the thread of the search. It is a separate object so
+    /// that the thread does not keep the shrinker alive, whose `deinit` stops the search.
+    private final class SharedState: Sendable {
+        struct Status {
+            /// False once the search should stop.
+            var isWanted = true
+            /// The number of runs of real nodes so far; nil for simulated nodes.
+            var runCount: Int?
+            var outcome: Outcome?
+        }
+
+        let status = Mutex(Status())
+
+        var isWanted: Bool { status.withLock(\.isWanted) }
+    }
+
+    /// The time-out for shrinking a simulated run.
+    private static let timeout = Duration.seconds(80)
+
+    private let shared = SharedState()
+    private let work = DispatchGroup()
+    private let start = ContinuousClock.now
+
+    /// Starts shrinking `run`, which has failed.
+    init(_ run: ClusterRun) {
+        DispatchQueue(label: "minimal run").submit(group: work) { [shared] in
+            let outcome =
+                if let realNodes = run.nodes {
+                    Self.shrink(realNodes: realNodes, shared)
+                } else {
+                    Self.shrink(simulated: run.scenario, shared)
+                }
+            shared.status.withLock { $0.outcome = outcome }
+        }
+    }
+
+    deinit { stop() }
+
+    /// The result; nil before the end.
+    var outcome: Outcome? { shared.status.withLock(\.outcome) }
+
+    var progress: ShrinkState.Progress {
+        ShrinkState.Progress(
+            runCount: shared.status.withLock(\.runCount),
+            seconds: Int((ContinuousClock.now - start) / .seconds(1)))
+    }
+
+    /// Cancels the search, and waits until its runs have ended.
+    func stop() {
+        shared.status.withLock { $0.isWanted = false }
+        work.wait()
+    }
+
+    // MARK: Real nodes
+
+    private static func shrink(realNodes: any RealRun, _ shared: SharedState) -> Outcome {
+        do {
+            // The search reports its number of runs so far, and stops once it is no longer wanted.
+            var found = try realNodes.shrunk { runCount in
+                shared.status.withLock { status in
+                    status.runCount = runCount
+                    return status.isWanted
+                }
+            }
+            // Give the user a command that repeats the minimal run with the subcommand `test`.
+            found.run.command = ClusterRun.command(["test"] + found.run.arguments)
+            return .found(ClusterRun(found.nodes), found.run)
+        } catch {
+            return .notFound(error.reason)
+        }
+    }
+
+    // MARK: Simulated nodes
+
+    private static func shrink(simulated scenario: Scenario, _ shared: SharedState) -> Outcome {
+        let start = ContinuousClock.now
+        let smallest = scenario.smallestFailing(while: {
+            shared.isWanted && ContinuousClock.now - start < timeout
+        })
+        // The search runs only the scenario, without the faults that the user made during the run.
+        guard let smallest else {
+            return .notFound(
+                "no run loses values without the faults that you made, so there is none to show")
+        }
+        return .found(ClusterRun(smallest), makeMinimalRun(smallest))
+    }
+
+    /// Returns the minimal run for `scenario`, with advice and the command that shows it in the
+    /// dashboard.
+    static func makeMinimalRun(_ scenario: Scenario) -> MinimalRun {
+        // A `Session` finds short arguments for most scenarios. For the others,
+        // `scenario.arguments` lists the differences from the library's default scenario. The
+        // dashboard has another default, so the preset selects the library's.
+        let arguments =
+            Session(scenario: scenario, entries: []).arguments
+            ?? ["--preset", "maelstrom-grid"] + scenario.arguments
+        var run = MinimalRun(scenario, command: ClusterRun.command(arguments))
+        if scenario.broadcastProtocol.antiEntropy == nil {
+            run.advice = "Anti-entropy repairs such losses: set gossip-mode in the menu."
+        }
+        return run
+    }
+}

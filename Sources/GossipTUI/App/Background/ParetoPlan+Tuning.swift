@@ -1,0 +1,181 @@
+import Engine
+import Formats
+import Search
+
+/// Choosing the combinations of settings that a Pareto search tries for the user's cluster. The
+/// search simulates each of them, to find the best trade-offs between latency and messages.
+///
+/// An *axis* is a setting with the values to try. The first axis is the batch or gossip interval,
+/// and the others come from the `SearchSpace`, such as the topology or the fan-out. The plan has
+/// the user's own settings, followed by every valid combination of one value from each axis.
+extension ParetoPlan {
+    /// A setting and one of its values, as on a command line: `batch-interval` and `100ms`.
+    private typealias SettingText = (name: String, value: String)
+
+    /// The batch or gossip intervals to try, ascending.
+    private static let intervals = ["20ms", "50ms", "100ms", "200ms", "500ms", "1s", "2s"]
+    /// The number of combinations above which the axes are thinned out.
+    private static let maxCombinations = 120
+    /// The largest cluster for which the full mesh, `Overlay.total`, is tried.
+    private static let maxFullMeshSize = 50
+
+    /// Creates the plan for the cluster of `scenario`, without its faults. The cluster of the
+    /// broadcast challenges has a ready-made plan.
+    init(for scenario: Scenario) {
+        if Self.usesChallengePlan(scenario) {
+            self = .challenge
+        } else {
+            self = ParetoPlan(subject: Self.baseScenario(of: scenario))
+        }
+    }
+
+    /// Creates the plan that varies the settings of `subject`, the scenario to be tuned.
+    private init(subject: Scenario) {
+        let axes = Self.axes(for: subject)
+        let own = Self.withShortRun(subject)
+        let combinations = Self.combinations(of: axes)
+            .compactMap { Self.scenario($0, base: subject) }
+            .map(Self.withShortRun)
+
+        self.init(
+            baseScenario: subject, scenarios: [own] + combinations.filter { $0 != own },
+            seedCount: 3,
+            axes: axes.map {
+                Axis(name: $0.name, title: SearchSpace.name(of: $0.name, for: subject))
+            })
+    }
+
+    /// Returns the settings to vary, with their values. The interval comes first.
+    private static func axes(for subject: Scenario) -> [SearchSpace.Axis] {
+        // The space offers the interval as its `period`, and the remaining settings as `others`.
+        let space = SearchSpace(for: subject, given: [])
+
+        // Also try no batches at all, if the protocol can do without them.
+        let intervalName = space.period.name
+        let canSendAtOnce = !subject.broadcastProtocol.traits.sending.alwaysBatches
+        var intervals = Self.intervals
+        if intervalName == "batch-interval", canSendAtOnce { intervals.insert("0ms", at: 0) }
+        let intervalAxis = SearchSpace.Axis(name: intervalName, values: intervals)
+
+        // A setting with only one value stays as it is, and needs no axis.
+        let varying = space.others.filter { $0.values.count > 1 }
+        let others = varying.map { axis in
+            guard subject.nodeCount > maxFullMeshSize else { return axis }
+            let withoutFullMesh = axis.values.filter { $0 != Overlay.total.name }
+            return SearchSpace.Axis(name: axis.name, values: withoutFullMesh)
+        }
+
+        let combinationsPerInterval = maxCombinations / intervals.count
+        return [intervalAxis] + downsampled(others, toCombinations: combinationsPerInterval)
+    }
+
+    /// Returns every choice of one value from each axis. The last axis varies fastest.
+    private static func combinations(of axes: [SearchSpace.Axis]) -> [[SettingText]] {
+        var combinations: [[SettingText]] = [[]]
+        for axis in axes {
+            combinations = combinations.flatMap { settings in
+                axis.values.map { settings + [(axis.name, $0)] }
+            }
+        }
+        return combinations
+    }
+
+    /// Returns `base` with `settings` applied; nil if they are invalid, such as too large a
+    /// fan-out.
+    private static func scenario(_ settings: [SettingText], base: Scenario) -> Scenario? {
+        do {
+            let parsed = try settings.map { setting in
+                let parse = Setting.reader(of: setting.name)
+                return try parse(setting.value)
+            }
+            return try GivenSettings(parsed).scenario(base: base)
+        } catch {
+            return nil
+        }
+    }
+
+    /// Returns the axes with so few values that they make at most `limit` combinations, but cuts no
+    /// axis below two values. An axis keeps its first and last value, and others evenly between.
+    private static func downsampled(
+        _ axes: [SearchSpace.Axis], toCombinations limit: Int
+    ) -> [SearchSpace.Axis] {
+        func combinationCount(withValuesPerAxis count: Int) -> Int {
+            axes.reduce(1) { product, axis in product * min(count, axis.values.count) }
+        }
+
+        var valuesPerAxis = axes.map(\.values.count).max() ?? 0
+        while valuesPerAxis > 2, combinationCount(withValuesPerAxis: valuesPerAxis) > limit {
+            valuesPerAxis -= 1
+        }
+
+        return axes.map { axis in
+            guard axis.values.count > valuesPerAxis else { return axis }
+
+            let lastIndex = axis.values.count - 1
+            let gapCount = valuesPerAxis - 1
+            // This is position * lastIndex / gapCount, rounded to the nearest index. For example,
+            // 4 of 6 values are those at 0, 2, 3 and 5.
+            let indices = (0..<valuesPerAxis).map { position in
+                (position * lastIndex + gapCount / 2) / gapCount
+            }
+            return SearchSpace.Axis(name: axis.name, values: indices.map { axis.values[$0] })
+        }
+    }
+
+    /// Returns `scenario` with a short run, since the search has many combinations to simulate.
+    private static func withShortRun(_ scenario: Scenario) -> Scenario {
+        let interval = sendingInterval(of: scenario.broadcastProtocol)
+        var shortened = scenario
+        shortened.workload.timeLimit = timeLimit(for: scenario, sendingEvery: interval)
+
+        // `recovery` is the quiet time in which values can still spread before the final reads.
+        let defaultRecovery = Scenario().recovery
+        shortened.recovery = defaultRecovery
+        if scenario.broadcastProtocol.traits.sending.mayMissNodesWithoutFaults {
+            // This protocol can miss nodes even without faults. Its nodes never go quiet, and a
+            // value spreads within a few rounds or not at all.
+            let fifteenRounds = TimeSpan.milliseconds(Int64(15_000 * interval.inSeconds))
+            shortened.recovery = min(defaultRecovery, .seconds(3) + fifteenRounds)
+        }
+        return shortened
+    }
+
+    /// Returns the interval at which a node passes values on; zero if it does so at once. Values
+    /// travel in batches or, if the dissemination rule sends nothing, by anti-entropy.
+    private static func sendingInterval(of spreading: BroadcastProtocol) -> TimeSpan {
+        if spreading.rule.sendsNothing, let antiEntropy = spreading.antiEntropy {
+            return antiEntropy.interval
+        }
+        return spreading.batching.interval ?? .zero
+    }
+
+    /// Returns the time for which the clients send requests: enough for a sample of values and for
+    /// several sending intervals. Slow settings send few messages, so their runs can be longer.
+    private static func timeLimit(for scenario: Scenario, sendingEvery interval: TimeSpan)
+        -> TimeSpan
+    {
+        let wantedDeliveryCount = 10_000
+        let minValueCount = 40
+        let maxValueCount = 200
+        let wantedIntervalCount = 5.0
+        let maxSeconds = 20.0
+
+        // Each value is delivered to every node, and every second request broadcasts a value.
+        let valueCount = min(
+            maxValueCount, max(minValueCount, wantedDeliveryCount / scenario.nodeCount))
+        let requestCount = 2 * Double(valueCount)
+
+        let secondsForValues = requestCount / scenario.workload.rate
+        let secondsForIntervals = wantedIntervalCount * interval.inSeconds
+        let seconds = min(maxSeconds, max(secondsForValues, secondsForIntervals))
+        return .milliseconds(Int64(1_000 * seconds))
+    }
+}
+
+extension ParetoSearch {
+    /// Starts or resumes the search for the cluster of `scenario`. Does nothing if it is complete.
+    mutating func search(for scenario: Scenario) {
+        // The present plan still applies if `scenario` differs only in settings that it varies.
+        search(plan.appliesTo(scenario) ? plan : ParetoPlan(for: scenario))
+    }
+}

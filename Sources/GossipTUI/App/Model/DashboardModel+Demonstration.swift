@@ -1,0 +1,178 @@
+import Drawing
+import Engine
+import Formats
+
+/// Broadcasting a value that shows the effect of a command: its *demonstration*.
+///
+/// A new topology or a cut is only visible when a value spreads through it. So after a command, the
+/// dashboard chooses a telling origin, broadcasts there, and lets the map follow that value.
+///
+/// These methods do not tell the map which value to show. They only release its present value. At
+/// the next update, `ChangeDetector` finds the demonstration in the run's history, and the map
+/// turns to it. The broadcast is recorded like a command of the user, so this also works in a
+/// replay.
+///
+/// Such a broadcast is an *extra value*, on top of those that the clients send. A *judged* run gets
+/// a verdict (`state.getsVerdict`): it runs real nodes, or simulates a challenge. It accepts no
+/// extra values, so one of its clients' values serves as the demonstration.
+///
+/// Only races and lessons have several clusters. Here, the cluster is `clusters.first`.
+extension DashboardModel {
+    /// Starts a value that shows the effect of `commands`, which have just been applied. `previous`
+    /// is the cluster's snapshot before the commands. Returns a clause for the notice if the
+    /// value's origin needs explaining.
+    mutating func demonstrate(_ commands: [LiveCommand], after previous: ClusterSnapshot) -> String?
+    {
+        guard shouldDemonstrateCommands(in: previous) else { return nil }
+
+        // The user's own broadcast needs no second value.
+        if commands.last?.isBroadcast == true {
+            releaseShownValue()
+            return nil
+        }
+
+        let present = freshSnapshot
+        let difference = ScenarioDifference(from: previous.scenario, to: present.scenario)
+
+        // Another topology: start at the origin that the comparison of the two topologies picks.
+        if difference.replacesTopology, let topologies = comparedTopologies(at: present),
+            let origin = topologies.origin
+        {
+            demonstrateTopology(from: origin, in: present)
+            // A topology may bring its own names for the nodes. The notice then reports that
+            // ("nodes are renamed: …"), and leaves the origin out.
+            let renamesNodes = present.names != previous.names
+            return renamesNodes ? nil : clause(about: origin, chosenBy: topologies, in: present)
+        }
+
+        if present.blockedLinks != previous.blockedLinks {
+            let isCut = commands.contains(where: \.cutsLinks)
+            if isCut {
+                startValue(at: present.nodeBesideCut, in: present)
+            } else {
+                demonstrateHealing(after: previous, in: present)
+            }
+            return nil
+        }
+
+        // Any other new setting gets a value too. Newly added anti-entropy needs its own test,
+        // `addsRepair`. The dashboard adds anti-entropy by itself when it is needed, so
+        // `ScenarioDifference` does not count it as a difference to compare.
+        let changesSettings = !difference.isEmpty || difference.addsRepair
+        if changesSettings { demonstrateSetting(after: previous, in: present) }
+        return nil
+    }
+
+    /// Shows the values that a healed cut has held up, or else starts a value beside the former
+    /// cut.
+    private mutating func demonstrateHealing(
+        after previous: ClusterSnapshot, in present: ClusterSnapshot
+    ) {
+        let isAnyValueMissing = !present.valueStates.incomplete.isEmpty
+        if isAnyValueMissing {
+            releaseShownValue()
+        } else {
+            startValue(at: previous.nodeBesideCut, in: present)
+        }
+    }
+
+    /// Starts a value where the value on the map started, unless an edited link suggests a better
+    /// origin.
+    private mutating func demonstrateSetting(
+        after previous: ClusterSnapshot, in present: ClusterSnapshot
+    ) {
+        let usualOrigin =
+            previous.spread(of: state.run.selection.value)?.origin ?? state.run.selection.node
+        startValue(at: present.nodeMostAffected(byEditOf: previous) ?? usualOrigin, in: present)
+    }
+
+    /// Returns the words that explain `origin`, the node that `topologies` has chosen. Nil unless
+    /// that node is the slower topology's *worst origin*, from which its flood is longest. Also nil
+    /// if the run accepts no extra values, so that the dashboard has started none there.
+    private func clause(
+        about origin: NodeID, chosenBy topologies: TopologyComparison, in snapshot: ClusterSnapshot
+    ) -> String? {
+        guard topologies.isFromWorstOrigin, acceptsExtraValues(in: snapshot) else { return nil }
+        return "a value starts at \(snapshot.names[origin]), \(topologies.worstOriginPhrase)"
+    }
+
+    /// Returns true if commands get a demonstration in the cluster of `snapshot`. That needs a mode
+    /// that wants it, a speed that the eye can follow, and an unfinished run that has values.
+    func shouldDemonstrateCommands(in snapshot: ClusterSnapshot) -> Bool {
+        // Real nodes under a workload without values report their answers to clients instead.
+        let spreadsValues = snapshot.hasSpreadingWorkload && snapshot.protocolState.hasValues
+        return state.run.mode.traits.demonstratesCommands && state.run.clock.speed.isWatchable
+            && spreadsValues && !clusters.isOver
+    }
+
+    /// Returns the comparison of the old and the new topology, if the cluster's latest change
+    /// was a new topology; otherwise nil. `snapshot` shows that cluster. The topologies are also
+    /// added to the table of those that the user has tried.
+    mutating func comparedTopologies(at snapshot: ClusterSnapshot) -> TopologyComparison? {
+        state.run.exploration.noteTopologies(of: clusters)
+        let detector = ChangeDetector(of: clusters.first, at: snapshot, for: state.run)
+        return detector?.latestChange?.topologies
+    }
+
+    /// Shows a value that demonstrates a new topology, if possible from `origin`:
+    ///
+    ///     not judged           broadcast an extra value at `origin`, if the run accepts one
+    ///     judged, simulated    run on until a client broadcasts at `origin`, and release the map
+    ///     judged, real nodes   only release the map, since real nodes cannot skip ahead
+    mutating func demonstrateTopology(from origin: NodeID, in snapshot: ClusterSnapshot) {
+        let isJudged = state.getsVerdict(in: snapshot.scenario)
+        let isSimulated = state.run.cluster.realNodes == nil
+        if isJudged, isSimulated {
+            clusters.skipToValue(from: origin)
+        }
+
+        if isJudged {
+            releaseShownValue()
+        } else {
+            startValue(at: origin, in: snapshot)
+        }
+    }
+
+    /// Returns true if the dashboard may broadcast extra values. A judged run must not get any. A
+    /// run that ends once its first value has spread would leave a second value unfinished.
+    private func acceptsExtraValues(in snapshot: ClusterSnapshot) -> Bool {
+        !state.getsVerdict(in: snapshot.scenario) && !snapshot.scenario.endsAtConvergence
+    }
+
+    /// Broadcasts at `node`, or at another node if it is not running, and lets the map follow the
+    /// value. If `node` is nil, or the run accepts no extra values, the map only lets go of its
+    /// present value.
+    private mutating func startValue(at node: NodeID?, in snapshot: ClusterSnapshot) {
+        if acceptsExtraValues(in: snapshot),
+            let origin = node.flatMap(snapshot.runningNode(preferring:))
+        {
+            _ = clusters.apply(.broadcast(at: origin))
+        }
+        releaseShownValue()
+    }
+
+    /// Lets go of the value on the map, so that the next update turns to the demonstration.
+    private mutating func releaseShownValue() {
+        // Process the events that are due now, such as the arrival of the broadcast.
+        clusters.processDueEvents()
+        state.run.selection.releaseValue()
+        // Scroll the pane of values back to the newest values.
+        state.run.views.values.end = nil
+    }
+}
+
+extension Clusters {
+    /// Runs until a client's value begins at `origin`, for 2 s of simulated time at most.
+    fileprivate mutating func skipToValue(from origin: NodeID) {
+        let step = TimeSpan.milliseconds(10)
+        let maxStepCount = 200
+        // Values are numbered from 0, so their count is the index of the next one.
+        let firstNewIndex = first.snapshot(columns: 0).valueCount
+
+        for _ in 0..<maxStepCount {
+            advance(to: now + step)
+            let newValues = first.history.run.spreads(of: firstNewIndex..<Int.max)
+            if newValues.contains(where: { $0.origin == origin }) { return }
+        }
+    }
+}

@@ -1,0 +1,248 @@
+import Charts
+import Engine
+import Files
+import Formats
+import Text
+
+/// Selecting, altering and exporting the messages between nodes, which the messages view shows as
+/// a sequence diagram.
+///
+/// A message has two identifiers. The user types and sees its `number`. The diagram orders and
+/// selects its rows by their `eventNumber`, the number of the event that sent the message. The requests
+/// and replies of clients have an `eventNumber`, but no `number`.
+extension DashboardModel {
+    /// The simulation or recording that has the messages.
+    private var messageSource: WatchedRun { clusters.first.history.run }
+
+    /// Performs `effect`; `previous` is the run before its action. Returns its notice.
+    mutating func execute(_ effect: MessageEffect, from previous: RunState) -> String? {
+        switch effect {
+        // The update of the state that follows each effect fetches the rows.
+        case .fetch: break
+        case .move(let step): return moveSelection(by: step)
+        case .selectEvent(let event):
+            if let record = messageSource.message(event: event) { select(record) }
+        case .selectNumber(let number):
+            guard let record = messageSource.message(number: number) else {
+                return reasonForAbsence(of: number)
+            }
+            select(record)
+        case .alter(let command): return alter(command, from: previous)
+        case .export(let path): return exportDiagram(to: path)
+        }
+        return nil
+    }
+
+    /// Returns the notice for a message `number` of which the run has no record.
+    private func reasonForAbsence(of number: Int) -> String {
+        let hasBeenSent = number < messageSource.messageCount
+        if hasBeenSent { return "message \(number) is no longer kept: rewind to it" }
+        return messageSource.messageCount == 0
+            ? "no message has been sent yet"
+            : "no message \(number) yet: the newest is \(messageSource.messageCount - 1)"
+    }
+
+    // MARK: Selection
+
+    /// Selects a message and pauses, so that it can be read. The diagram scrolls as little as
+    /// possible.
+    private mutating func select(_ record: MessageRecord) {
+        state.run.views.messages.firstRow = eventOfFirstRow(revealing: record)
+        state.run.views.messages.selection = record.eventNumber
+        state.run.clock.playback = .paused
+    }
+
+    /// Returns the event with which the diagram must begin to show `record`.
+    private func eventOfFirstRow(revealing record: MessageRecord) -> Int {
+        let rows = state.run.cluster.details.messageWindow.rows
+        guard let top = rows.first, let bottom = rows.last else { return record.eventNumber }
+
+        // A message below the visible rows becomes the last row of a screenful.
+        if record.eventNumber > bottom.eventNumber {
+            let rowCount = MessagesView.rowCount(in: state)
+            let page = messageSource.messages(
+                rowCount, before: record.eventNumber + 1, state.run.messageFilter)
+            return page.first?.eventNumber ?? record.eventNumber
+        }
+
+        // A message above them becomes the first row. A message among them leaves them in place.
+        return min(top.eventNumber, record.eventNumber)
+    }
+
+    /// Moves the selection by `step` rows, upwards if it is negative. Returns a notice, or nil.
+    ///
+    /// If nothing is selected, it selects the last row. It also does so while the run plays,
+    /// because the diagram has then scrolled away from the old selection.
+    private mutating func moveSelection(by step: Int) -> String? {
+        let filter = state.run.messageFilter
+        let isPlaying = state.run.clock.playback == .playing
+        guard let current = state.run.selectedMessage?.eventNumber, !isPlaying else {
+            return selectLastRow()
+        }
+
+        // If fewer than `step` rows are left in that direction, go to the farthest of them.
+        let isUpwards = step < 0
+        let next =
+            isUpwards
+            ? messageSource.messages(-step, before: current, filter).first
+            : messageSource.messages(step, from: current + 1, filter).last
+        if let next {
+            select(next)
+            return nil
+        }
+
+        guard isUpwards, messageSource.hasForgottenMessages else { return nil }
+        let rewindKey = state.keys.label(for: .time(.skip(.seconds(-1))))
+        return "to see older messages, rewind with \(rewindKey)"
+    }
+
+    /// Selects the last visible row. Returns a notice if there is none.
+    private mutating func selectLastRow() -> String? {
+        guard let last = state.run.cluster.details.messageWindow.rows.last else {
+            return "there is no message to select"
+        }
+        select(last)
+        return nil
+    }
+
+    // MARK: Commands
+
+    /// Drops, duplicates or delays a message, and returns the notice. The `previous` run is kept,
+    /// so that the user can undo the command.
+    private mutating func alter(_ command: MessageCommand, from previous: RunState) -> String? {
+        if let reason = obstacle(to: command) { return reason }
+
+        // Work on a copy, so that a failure changes nothing.
+        var changed = clusters
+        // Run on from 1.187 s to 1.2 s, say, so that the command's recorded time has few digits.
+        changed.advanceToRoundedTime(of: state)
+        let commandTime = changed.now
+
+        // `ClusterRun.alter` can change even a message that has already arrived, by rewinding to a
+        // moment before the arrival. It fails only if there is no such moment: the message was sent
+        // at time zero, and arrived at once.
+        guard changed.first.alter(command) else {
+            return "this message took no time, at the very start: use some latency"
+        }
+
+        // For undo, `pushRun` saves `previous` together with `clusters`, which are still unchanged.
+        pushRun(previous)
+        clusters = changed
+        // If a stored session was being replayed, playback no longer pauses at its end.
+        state.run.clock.sessionEnd = nil
+
+        // Keep a delayed message on the screen if it is selected, so that its delay can be seen.
+        if case .delay = command.effect, let selected = state.run.selectedMessage,
+            command.number == selected.number
+        {
+            state.run.views.messages.keepInView(selected, under: state.run.messageFilter)
+        }
+        state.run.mode.behavior.noteCommand(in: &state)
+
+        return notice(for: command, givenAt: commandTime)
+    }
+
+    /// Returns the notice for a `command` that has just been applied. The run is now before
+    /// `commandTime` if it had to go back to the sending of the message.
+    private func notice(for command: MessageCommand, givenAt commandTime: Instant) -> String {
+        let participle =
+            switch command.effect {
+            case .drop: "dropped"
+            case .duplicate: "duplicated"
+            case .delay(let span): "delayed by \(span.spaced)"
+            }
+        let subject =
+            switch command.target {
+            case .number(let number): "message \(number)"
+            case .next(let source, let destination):
+                "the next message from \(state.run.cluster.snapshot.names[source]) to "
+                    + state.run.cluster.snapshot.names[destination]
+            }
+
+        let rewind = clusters.now < commandTime ? "back at \(clusters.now.timestamp) s: " : ""
+        let resume =
+            state.run.clock.playback == .paused
+            ? "\(state.keys.label(for: .time(.togglePause))) resumes, " : ""
+        let undo = "\(state.keys.label(for: .run(.returnToPrevious))) undoes it"
+        return "\(rewind)\(subject) is \(participle); \(resume)\(undo)"
+    }
+
+    /// Returns the reason why `command` cannot be applied; nil if it can.
+    private func obstacle(to command: MessageCommand) -> String? {
+        guard let number = command.number else {
+            // The command names a link, and so may apply to a message that is yet to be sent.
+            return messageSource.phase == .finished
+                ? "the run is over: no message will be sent" : nil
+        }
+        guard let record = messageSource.message(number: number) else {
+            // The record may have been forgotten while the message itself is still in flight.
+            let canStillArrive =
+                messageSource.isInFlight(message: number) && messageSource.phase != .finished
+            return canStillArrive ? nil : reasonForAbsence(of: number)
+        }
+        guard case .dropped = record.fate else { return nil }
+        return "message \(number) is already lost"
+    }
+
+    // MARK: Export
+
+    /// Writes the messages around the visible rows to a file, and returns the notice.
+    private mutating func exportDiagram(to path: String?) -> String? {
+        let filter = state.run.messageFilter
+        let names = state.run.cluster.snapshot.names
+        // There is no fixed first row while the diagram scrolls with the newest messages.
+        let firstRow = state.run.firstMessageRow
+        let showsNewest = firstRow == nil
+        let records = messageSource.messages(DiagramExport.maxMessages, near: firstRow, filter)
+        guard let top = records.first, let bottom = records.last else {
+            return "there are no messages to export"
+        }
+
+        var diagram = SequenceDiagram(
+            title: "Messages: \(filter.words(names))", records, names: names)
+
+        // Say if the file has only a part of the messages.
+        let missing = omittedParts(before: top, after: bottom)
+        if !missing.isEmpty {
+            diagram.omissionNote =
+                "\(diagram.countAndTimesText), without \(missing.joined(separator: " and ")) ones."
+        }
+
+        // An export may overwrite the files of earlier exports. `exportedFiles` knows each by its
+        // *version* (identity, size and modification time), so a file edited since then is spared.
+        let export = DiagramExport(
+            diagram: diagram, keepsNewest: showsNewest, ownFiles: exportedFiles)
+        let receipt = export.write(to: path)
+        exportedFiles.formUnion(receipt.versions)
+        return receipt.notice
+    }
+
+    /// Returns the words for the messages that an export from `top` to `bottom` leaves out:
+    /// "earlier", "later", both or neither.
+    private func omittedParts(before top: MessageRecord, after bottom: MessageRecord) -> [String] {
+        let filter = state.run.messageFilter
+        let hasEarlier = !messageSource.messages(1, before: top.eventNumber, filter).isEmpty
+        let hasLater = !messageSource.messages(1, from: bottom.eventNumber + 1, filter).isEmpty
+
+        var parts: [String] = []
+        if hasEarlier || mayLackForgottenMessages(before: top) { parts.append("earlier") }
+        if hasLater { parts.append("later") }
+        return parts
+    }
+
+    /// Returns true if an export that begins with `top` should say that earlier messages are
+    /// missing, because the run has forgotten its oldest ones.
+    ///
+    /// Known limitation: the result is true only if `top` is a message between nodes. An export
+    /// that begins with a client's request or reply lacks the forgotten messages too, but does not
+    /// say so.
+    private func mayLackForgottenMessages(before top: MessageRecord) -> Bool {
+        // A list of the messages in flight is about the present, and lacks no old messages.
+        guard messageSource.hasForgottenMessages, state.run.messageFilter != .inFlight else {
+            return false
+        }
+
+        let isBetweenNodes = top.number != nil
+        return isBetweenNodes
+    }
+}

@@ -1,0 +1,219 @@
+import Drawing
+import Engine
+import Lessons
+
+/// Advancing the clusters on the screen as the wall clock advances.
+///
+/// For each frame, the model calls `synchronizeRealNodes()` and then, unless playback stands still,
+/// `advance(by:since:)`. Here a `Duration` is wall time, and `Instant` and `TimeSpan` are the
+/// clusters' time. A `Waypoint` ends a step or a seek: it is a time, or the next event of a kind.
+///
+/// A *stop* is a moment that playback must not skip, so a frame ends exactly there. A stop with a
+/// `readingTime` also starts an *auto-pause*: the picture stands still for that wall time, so that
+/// the user can read a result. `pacing` holds the next such stop and the auto-pause:
+///
+/// 1. `play` reaches a stop, such as `pacing.readingStop`.
+/// 2. `beginPause` sets `pacing.readingEnd`, the wall time at which the auto-pause ends.
+/// 3. Until `readingEnd`, `pacing.isAutoPaused` is true, and `advance` waits.
+///
+/// *Real nodes* are programs under test, which run in place of simulated nodes. Their events are
+/// recorded, and the screen plays that recording. So there are three cases:
+///
+/// * A simulated cluster: playback simulates it.
+/// * Real nodes that are *paced*, which means that they run, pause and step with the screen. While
+///   the screen shows their latest moment (`isFollowingPacedNodes`), they advance the run themselves.
+/// * Other real nodes, which run in real time, or any after a rewind: playback moves through the
+///   recording.
+extension DashboardModel {
+    /// The most wall time that one frame plays. After a slower frame, the clusters fall behind.
+    private static let maxFrameTime = Duration.milliseconds(150)
+    /// The wall time per frame for the simulation. The rest of the frame is for drawing.
+    private static let simulationBudget = Duration.milliseconds(15)
+    /// The simulated time between two checks for a repair, during a fast-forward.
+    private static let fastForwardStep = TimeSpan.milliseconds(20)
+
+    // MARK: Playing
+
+    /// Advances the clusters for a frame, by the first rule that applies:
+    ///
+    /// 1. A step or a seek is under way: continue it.
+    /// 2. An auto-pause is under way: wait.
+    /// 3. The mode skips ahead: run to its waypoint.
+    /// 4. A cut has healed, and nothing moves until anti-entropy repairs the losses: fast-forward.
+    /// 5. The screen follows paced nodes, which advance the run themselves: measure their speed.
+    /// 6. Otherwise, play at the chosen speed.
+    ///
+    /// `before` is the clusters' time before the latest events of real nodes were fetched.
+    mutating func advancePlayback(by elapsed: Duration, since before: Instant) {
+        if case .runningTo(let waypoint) = state.run.clock.playback {
+            return announce(continueRunning(for: waypoint))
+        }
+        if pacing.isAutoPaused(at: clock.now) { return }
+        if let waypoint = state.run.mode.behavior.shortcut(in: state) {
+            return announce(continueRunning(for: waypoint))
+        }
+
+        adoptSpeedOfMode()
+        if pacing.awaitsRepair(in: state.run.cluster.snapshot),
+            let end = endOfFastForward(lasting: elapsed)
+        {
+            return fastForward(to: end)
+        }
+
+        if clusters.first.isFollowingPacedNodes {
+            measureSpeedOfNodes(since: before, elapsed: elapsed)
+        } else {
+            play(for: elapsed)
+        }
+    }
+
+    /// Measures how well paced nodes keep up with the chosen speed. A shortfall is not shown in
+    /// slow motion, nor before the run has begun.
+    private mutating func measureSpeedOfNodes(since before: Instant, elapsed: Duration) {
+        let progress = max(.zero, clusters.now - before)
+        speedMeter.note(wanted: clusterTime(of: elapsed), got: progress, in: elapsed)
+        let showsSpeed = clusters.now > .zero && state.run.clock.speed.isAtLeastRealTime
+        state.run.clock.actualSpeed = showsSpeed ? speedMeter.actualSpeed : nil
+    }
+
+    /// Runs the clusters for a frame at the chosen speed, at most to a stop or to the end of a
+    /// replayed session.
+    private mutating func play(for elapsed: Duration) {
+        let start = clusters.now
+        let span = clusterTime(of: min(elapsed, Self.maxFrameTime))
+        // The mode, such as a lesson, may have stops too. They count if `pacing` has none.
+        let stop = pacing.readingStop ?? state.run.mode.behavior.nextStop(in: state)
+        var limit = start + span
+        if let stop { limit = min(limit, stop.instant) }
+        if let end = state.run.clock.sessionEnd { limit = min(limit, end) }
+
+        _ = advanceClusters(to: Waypoint(limit: limit), within: Self.simulationBudget)
+        // In a race, it may now be time for the next *heat*: a value that starts in each cluster.
+        announce(clusters.beginHeatIfDue(in: &state))
+        pauseAtSessionEnd()
+
+        if let stop, let readingTime = stop.readingTime, clusters.now >= stop.instant {
+            beginPause(forReading: readingTime)
+            return
+        }
+
+        // Measure how well the simulation keeps up with the chosen speed. There is nothing to
+        // measure while real nodes are running, because playback cannot overtake their recording.
+        guard !clusters.first.hasRunningNodes else { return }
+        speedMeter.note(wanted: clusterTime(of: elapsed), got: clusters.now - start, in: elapsed)
+        state.run.clock.actualSpeed = speedMeter.actualSpeed
+    }
+
+    /// Pauses playback once, when it has reached the end of a replayed session.
+    private mutating func pauseAtSessionEnd() {
+        guard let end = state.run.clock.sessionEnd, clusters.now >= end else { return }
+
+        state.run.clock.sessionEnd = nil
+        state.run.clock.playback = .paused
+        let key = state.keys.label(for: .time(.togglePause))
+        announce(.long("the session ends here; \(key) resumes"))
+    }
+
+    /// Starts an auto-pause of `readingTime`, unless the picture turns out to be unfinished.
+    private mutating func beginPause(forReading readingTime: Duration) {
+        // After a partition has healed, the pause should show that all nodes agree. If a new value
+        // is already spreading, they do not, and the pause is skipped. `state` is still from the
+        // previous frame, so ask `freshSnapshot`, which shows the clusters as they are now.
+        let isAfterHealing = state.run.cluster.comparison?.change.healing != nil
+        let isUnfinished = isAfterHealing && freshSnapshot.hasSpreadingValue
+        if !isUnfinished { pacing.readingEnd = clock.now + readingTime }
+    }
+
+    /// Returns the time to which a frame fast-forwards. Nil near the end of a replayed session,
+    /// where playback must stop exactly.
+    private func endOfFastForward(lasting elapsed: Duration) -> Instant? {
+        let span = clusterTime(of: min(elapsed, Self.maxFrameTime), at: Pacing.fastForwardSpeed)
+        let end = clusters.now + span
+        let sessionEnd = state.run.clock.sessionEnd ?? .distantFuture
+        return end < sessionEnd ? end : nil
+    }
+
+    /// Skips through the wait for a repair, at most to `end`, in steps so short that the repairing
+    /// message is seen from its start.
+    private mutating func fastForward(to end: Instant) {
+        let deadline = clock.now + Self.simulationBudget
+        repeat {
+            clusters.advance(to: min(end, clusters.now + Self.fastForwardStep))
+        } while clusters.now < end && !clusters.isOver && clock.now < deadline
+            && pacing.awaitsRepair(in: freshSnapshot)
+    }
+
+    /// Changes the speed if the mode asks for it, and explains slow motion at the first value.
+    private mutating func adoptSpeedOfMode() {
+        guard let speed = state.run.mode.behavior.speed(in: state), speed != state.run.clock.speed
+        else { return }
+        state.run.clock.speed = speed
+        state.run.clock.actualSpeed = nil
+        speedMeter = SpeedMeter()
+
+        let isBeforeFirstValue = state.run.cluster.snapshot.valueCount == 0
+        guard !speed.isAtLeastRealTime, isBeforeFirstValue, state.notice.text == nil else { return }
+        let faster = state.keys.label(for: .time(.faster))
+        let slower = state.keys.label(for: .time(.slower))
+        let advice = "\(faster) or \(slower) sets a fixed speed"
+        announce(.medium("slow motion while a value spreads; \(advice)"))
+    }
+
+    /// Converts wall time to the clusters' time at `speed`, or at the playback speed if it is nil.
+    private func clusterTime(of elapsed: Duration, at speed: Speed? = nil) -> TimeSpan {
+        let wallTime = TimeSpan.microseconds(Int64(elapsed / .microseconds(1)))
+        return (speed ?? state.run.clock.speed).simulatedSpan(of: wallTime)
+    }
+
+    // MARK: Steps and seeks
+
+    /// Runs towards `waypoint` for a part of a frame, and continues in the next frame if necessary.
+    /// Returns a notice if the step has ended without the event that it waited for.
+    mutating func continueRunning(for waypoint: Waypoint) -> Notice? {
+        switch continueStep(to: waypoint) {
+        case .underWay:
+            // This makes the next frame call this method again.
+            state.run.clock.playback = .runningTo(waypoint)
+            return nil
+
+        case .succeeded:
+            state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
+            return nil
+
+        case .missedEvent:
+            state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
+            // A step looks for its event, the `milestone`, for 30 s (`StepUnit.maxSearchSpan`).
+            guard let event = waypoint.milestone?.eventName else { return nil }
+            return Notice("no \(event) \(clusters.isOver ? "before the end" : "in the next 30 s")")
+        }
+    }
+
+    /// The state of a step after one frame's work.
+    private enum StepStatus {
+        case underWay
+        /// The step is over. If it waited for an event, that event has occurred.
+        case succeeded
+        /// The step is over, but the event that it waited for has not occurred.
+        case missedEvent
+    }
+
+    /// Does one frame's work on the step to `waypoint`.
+    private mutating func continueStep(to waypoint: Waypoint) -> StepStatus {
+        let hasSucceeded: Bool? =
+            if clusters.first.isFollowingPacedNodes {
+                // Nothing is recorded beyond this moment, so the paced nodes have to run.
+                clusters.first.runRealNodes(to: waypoint)
+            } else {
+                advanceClusters(to: waypoint, within: stepBudget)
+            }
+        guard let hasSucceeded else { return .underWay }
+        return hasSucceeded ? .succeeded : .missedEvent
+    }
+
+    /// Simulates, or plays the recording, towards `waypoint` for about `budget` of wall time.
+    /// Returns nil if the step is still under way, and otherwise whether it has succeeded.
+    private mutating func advanceClusters(to waypoint: Waypoint, within budget: Duration) -> Bool? {
+        let deadline = clock.now + budget
+        return clusters.advance(to: waypoint) { [clock] in clock.now < deadline }
+    }
+}

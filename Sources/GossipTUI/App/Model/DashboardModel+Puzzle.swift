@@ -1,0 +1,172 @@
+import ArgumentParser
+import Engine
+import Lessons
+
+/// Playing a puzzle of a lesson.
+///
+/// In a puzzle, a key that would change the running cluster is a *move* instead. The moves so far
+/// make an `Attempt`. Every move starts the run again, and the new attempt is graded at once. An
+/// attempt's `line` is its moves as text, separated by commas, which is how it is saved.
+extension DashboardModel {
+    /// Turns the current attempt into the next attempt. Throws if the puzzle forbids the move.
+    private typealias Move = @Sendable (Puzzle, Attempt) throws -> Attempt
+
+    /// The meaning of an effect in a puzzle.
+    private enum PuzzleRequest {
+        case replay
+        case undo
+        case share
+        case move(Move)
+    }
+
+    /// Handles `effect` and returns true, if a puzzle was on the screen and the effect has a
+    /// special meaning there. `previous` is the screen's state before the action that led to the
+    /// effect.
+    mutating func handleInPuzzle(_ effect: Effect, from previous: RunState) -> Bool {
+        guard var shown = previous.mode.chapter, let puzzle = shown.puzzle,
+            let current = shown.attempts?.current.attempt
+        else { return false }
+
+        do {
+            guard let request = try request(for: effect) else { return false }
+
+            switch request {
+            case .replay: playFromStart(shown)
+            case .undo:
+                let hasUndone = shown.attempts?.undo() ?? false
+                guard hasUndone else { throw ValidationError("there is no move to undo") }
+                showAttempt(of: shown)
+            case .share:
+                guard !current.moves.isEmpty else { throw ValidationError("make a move first") }
+                announce(share(Self.command(for: current, in: shown)))
+            case .move(let move):
+                if let grade = try grade(move, after: current, at: puzzle, in: shown) {
+                    shown.attempts?.add(grade, at: puzzle)
+                    showAttempt(of: shown)
+                }
+            }
+        } catch {
+            // The request is refused. Restore the screen's state, because an action such as a typed
+            // setting has already reset it for a new run. Only a half-drawn link is not restored.
+            state.run = previous
+            state.run.selection.linkStart = nil
+            announce(Notice("\(error)".replacing("\n", with: " ")))
+        }
+        return true
+    }
+
+    /// Returns the grade of the attempt that `move` leads to; nil if the move changes nothing.
+    private func grade(
+        _ move: @escaping Move, after current: Attempt, at puzzle: Puzzle, in shown: ChapterState
+    ) throws -> Grade? {
+        let chapter = shown.chapter
+        let knownGrades = shown.knownGrades
+        return try runInterruptibly(for: shown.lesson) { budget -> Grade? in
+            let next = try move(puzzle, current)
+            guard next != current else { return nil }
+            if let known = knownGrades.first(where: { $0.attempt == next }) { return known }
+            return try Grade(next, in: chapter, within: budget)
+        }
+    }
+
+    // MARK: From an effect to a request
+
+    /// Returns the meaning of `effect` in a puzzle; nil if it has its usual meaning.
+    private func request(for effect: Effect) throws -> PuzzleRequest? {
+        switch effect {
+        case .puzzle(.replay): return .replay
+        case .puzzle(.undo): return .undo
+        case .share: return .share
+        // Go back to the attempt without moves.
+        case .puzzle(.reset): return .move { puzzle, _ in puzzle.untouched }
+        case .puzzle(.add(let moves)):
+            return .move { puzzle, current in try puzzle.attempt(current.line + "," + moves) }
+        // The puzzle does not allow the action. The error tells the user what it allows.
+        case .puzzle(.explainAllowedMoves):
+            return .move { puzzle, _ in throw ValidationError(puzzle.restriction) }
+        // A setting that would start a new run. The attempt gets the setting, but keeps its seed.
+        case .restart(let scenario):
+            return .move { puzzle, current in
+                try puzzle.attempt(current, changedTo: scenario.seeded(current.scenario.seed))
+            }
+        case .commands(let commands):
+            return .move { puzzle, current in
+                try commands.reduce(current) { attempt, command in
+                    try puzzle.attempt(attempt, applying: command)
+                }
+            }
+        case .message(.alter(let command)):
+            let linkCommand = try addressedByLink(command)
+            return .move { puzzle, current in
+                try puzzle.attempt(current, applying: .message(linkCommand))
+            }
+        case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .closeComparison,
+            .open, .start, .replay, .endRace, .openLesson, .showMinimalRun, .popRun, .export,
+            .saveTopology:
+            return nil
+        }
+    }
+
+    /// Returns `command` with its message's link in place of the message's number, because numbers
+    /// change from attempt to attempt. It then applies to the first message on that link.
+    private func addressedByLink(_ command: MessageCommand) throws -> MessageCommand {
+        guard let number = command.number else { return command }
+        guard let record = clusters.first.history.run.message(number: number) else {
+            throw ValidationError("there is no message \(number)")
+        }
+        return MessageCommand(command.effect, .next(from: record.source, to: record.destination))
+    }
+
+    // MARK: After a move
+
+    /// Shows the current attempt of a chapter, and remembers it.
+    private mutating func showAttempt(of updated: ChapterState) {
+        let gradesBeforeMove = state.run.mode.chapter?.knownGrades ?? []
+        var shown = updated
+        // Close the chapter's additional text, if the user had opened it.
+        shown.showsMore = false
+        playFromStart(shown)
+        state.notice.clear()
+        saveAttempt(of: shown, reusing: gradesBeforeMove)
+    }
+
+    /// Saves the current attempt in the user's progress, and also as the best solution if it is
+    /// that. `knownGrades` are the grades of attempts that need not be simulated again.
+    private mutating func saveAttempt(of shown: ChapterState, reusing knownGrades: [Grade]) {
+        guard let puzzle = shown.puzzle, let attempts = shown.attempts else { return }
+        let current = attempts.current
+        let line = current.attempt.line
+
+        updateRecord(of: shown) { record in
+            record.attempt = line
+
+            let isUnsavedBest = current == attempts.best && line != record.best
+            guard isUnsavedBest else { return }
+
+            // Another dashboard that shares the file may have saved a better solution meanwhile.
+            let savedGrade = Grade.of(record.best, in: shown.chapter, known: knownGrades)
+            if current.beats(savedGrade, in: puzzle) {
+                record.isDone = true
+                record.best = line
+            }
+        }
+
+        if let best = attempts.best { noteSolution(best.attempt, of: shown) }
+    }
+
+    /// Keeps `attempt` for the exit message, in place of an earlier solution of the same puzzle.
+    private mutating func noteSolution(_ attempt: Attempt, of shown: ChapterState) {
+        let solution = PuzzleSolution(
+            lessonID: shown.lesson.id, puzzleName: shown.chapter.name,
+            command: Self.command(for: attempt, in: shown))
+        solutions.removeAll {
+            $0.lessonID == solution.lessonID && $0.puzzleName == solution.puzzleName
+        }
+        solutions.append(solution)
+    }
+
+    /// Returns the shell command that opens the puzzle with `attempt`.
+    private static func command(for attempt: Attempt, in shown: ChapterState) -> String {
+        ClusterRun.command(shown.lesson.arguments(for: attempt, at: shown.chapter))
+    }
+}

@@ -1,0 +1,164 @@
+import Drawing
+import Engine
+import Lessons
+
+/// Scheduling the model's next turn, and the updates that follow the wall clock: the animation of
+/// the map, the advice on speed, an autoplaying lesson and the load test of a race.
+///
+/// A *turn* is one call of `update`. Three kinds of simulation may go on out of sight:
+///
+/// * `paretoRuns`, the Pareto search, tries settings for the best trade-off between cost and latency.
+/// * `shrinker` reduces a failing run to a minimal run that still fails.
+/// * A race compares several clusters. Its *load test*, a `RaceLoadTest`, runs each of them under
+///   load, to get the race's statistics.
+///
+/// The clusters on the screen are advanced in `DashboardModel+Playback.swift`.
+extension DashboardModel {
+    /// The time between two frames while nothing but a clock changes.
+    private static let idleFrameInterval = Duration.milliseconds(100)
+    /// The wall time per frame for the load test of a race.
+    private static let loadTestBudget = Duration.milliseconds(12)
+    /// The polling interval for changes to the program of real nodes.
+    private static let rebuildPollInterval = Duration.seconds(1)
+    /// The polling interval for changes to the file of a lesson.
+    private static let lessonPollInterval = Duration.milliseconds(500)
+    /// The polling interval for protocol files. A save should show within half a second.
+    private static let protocolPollInterval = Duration.milliseconds(150)
+    /// The polling interval for the result of `shrinker`. It is long, to leave that thread the CPU.
+    private static let shrinkerPollInterval = Duration.milliseconds(200)
+    /// The duration of the animation after a change of topology.
+    private static let transitionDuration = Duration.milliseconds(700)
+
+    /// Returns the time of the turn after the turn that began at `last`; nil to wait for a key.
+    func nextTurnTime(since last: ContinuousClock.Instant) -> ContinuousClock.Instant? {
+        let isAnimating = transitionStart != nil
+        let isSearchingPareto = paretoRuns != nil
+        // A comparison needs its control run, a hidden run with the old settings.
+        let awaitsControlRun = state.run.cluster.comparison?.awaitsControl ?? false
+        let hasWorkForEachFrame =
+            isAnimating || isSearchingPareto || raceUnderLoadTest != nil || awaitsControlRun
+
+        // A run is idle if it plays in slow motion and no value is moving. Fewer frames then do.
+        let needsFewerFrames = !hasWorkForEachFrame && state.run.isIdle
+        let usualInterval: Duration = frameDuration
+        let frameInterval =
+            needsFewerFrames ? max(usualInterval, Self.idleFrameInterval) : usualInterval
+        let needsFrame =
+            hasWorkForEachFrame || state.run.isClockRunning || clusters.first.hasRunningNodes
+        let watchesNodeProgram = clusters.first.canRebuildNodes
+        let watchesProtocolFile = watchedProtocols.contains { $0 != nil }
+
+        // The next turn is due at the earliest of these times.
+        let deadlines: [ContinuousClock.Instant?] = [
+            needsFrame ? last + frameInterval : nil,
+            state.notice.deadline,
+            shrinker == nil ? nil : last + Self.shrinkerPollInterval,
+            autoplay?.deadline,
+            watchesLessonFile ? last + Self.lessonPollInterval : nil,
+            watchesProtocolFile ? last + Self.protocolPollInterval : nil,
+            watchesNodeProgram ? last + Self.rebuildPollInterval : nil,
+        ]
+        return deadlines.compactMap(\.self).min()
+    }
+
+    // MARK: The animation of the map
+
+    /// Starts or continues the animation that moves nodes to their places in a new topology.
+    /// `previous` and `nodeCount` describe the map before this turn.
+    mutating func animateLayout(from previous: Overlay, nodeCount: Int) {
+        let snapshot = state.run.cluster.snapshot
+        // A topology is a base, such as a grid, and the user's edits of it. Edits keep the layout,
+        // so only another base moves nodes. `hasChanged` merely saves building the bases in each
+        // frame.
+        let hasChanged = snapshot.drawnOverlay != previous
+        let movesNodes =
+            hasChanged && snapshot.drawnOverlay.base != previous.base
+            && snapshot.scenario.nodeCount == nodeCount
+
+        if movesNodes {
+            transitionStart = clock.now
+            state.run.views.transition = LayoutTransition(from: previous, share: 0)
+        } else if let start = transitionStart {
+            // The share of the animation that has passed, from 0 to 1.
+            let share = (clock.now - start) / Self.transitionDuration
+            state.run.views.transition?.progress = share
+            if share >= 1 {
+                transitionStart = nil
+                state.run.views.transition = nil
+            }
+        }
+    }
+
+    // MARK: The advice on speed
+
+    /// True while simulations run that are not on the map.
+    var hasHiddenRuns: Bool { paretoRuns != nil || shrinker != nil || raceUnderLoadTest != nil }
+
+    /// Shows `optimizedBuildAdvice`, which says how to get an optimized build, once the user has waited long
+    /// enough for simulations. `elapsed` is the wall time of simulating since the last call.
+    mutating func adviseOnSpeed(after elapsed: Duration) {
+        guard let optimizedBuildAdvice else { return }
+
+        // The user waits if playback is slower than its speed, or if a step or a seek is under way.
+        // `actualSpeed` is nil while the simulation keeps up.
+        let isPlayingTooSlowly = state.run.clock.actualSpeed != nil
+        let isStepping = state.run.clock.playback != .playing
+        let isBehind = state.run.isClockRunning && (isPlayingTooSlowly || isStepping)
+        if isBehind || hasHiddenRuns {
+            speedAdviceTimer.noteWaiting(for: elapsed)
+        } else {
+            speedAdviceTimer.noteKeepingUp(for: elapsed)
+        }
+
+        guard speedAdviceTimer.isDue, state.notice.text == nil else { return }
+        announce(.medium(optimizedBuildAdvice))
+        speedAdviceTimer.postponeRepetition()
+    }
+
+    // MARK: An autoplaying lesson
+
+    /// Advances an autoplaying lesson when its reading time is over.
+    mutating func advanceAutoplay(at now: ContinuousClock.Instant) {
+        // After turning a page, poll again, which starts the timer of the new page. If the run has
+        // ended, there would be no further frame to start it.
+        while pollPageTimer(at: now) {
+            // After the answer, `forward` would open the puzzle that follows the chapter. Autoplay
+            // goes to the next chapter instead.
+            let chapter = state.run.mode.chapter
+            let isAnswered = chapter?.stage(at: state.run.cluster.now) == .answered
+            perform(.lesson(isAnswered ? .openChapter(chapter?.step.nextIndex) : .forward))
+        }
+    }
+
+    /// Starts the timer if the lesson shows a new page. Returns true if the page's time is over.
+    private mutating func pollPageTimer(at now: ContinuousClock.Instant) -> Bool {
+        let clusterTime = state.run.cluster.snapshot.now
+        return autoplay?.pollPageTimer(state.run.mode.chapter, at: now, of: clusterTime) ?? false
+    }
+
+    // MARK: The load test of a race
+
+    /// The race whose load test is on the screen and still running; nil if there is none.
+    var raceUnderLoadTest: Race? {
+        guard case .race(let mode) = state.run.mode, mode.showsRunningLoadTest(in: state.run) else {
+            return nil
+        }
+        return mode.race
+    }
+
+    /// Continues a race's load test while its statistics are on the screen.
+    mutating func continueLoadTest() {
+        guard var race = raceUnderLoadTest else { return }
+
+        let deadline = clock.now + Self.loadTestBudget
+        // Between frames, the load test is kept in `clusters.loadTest`. It is taken out while it runs,
+        // so that it is not copied.
+        var loadTest = clusters.loadTest.take() ?? RaceLoadTest(race.loadTestScenarios)
+        loadTest.advance { [clock] in clock.now < deadline }
+
+        // The screen gets the results so far: one snapshot for each cluster of the race.
+        race.loadTests = loadTest.snapshots
+        state.run.mode = .race(RaceMode(race: race))
+        clusters.loadTest = loadTest
+    }
+}

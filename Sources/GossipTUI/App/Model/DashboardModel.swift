@@ -1,0 +1,310 @@
+import Drawing
+import Engine
+import Files
+import Formats
+import Lessons
+import Search
+
+/// The dashboard's state and its clusters: everything that reacts to keys and to time.
+///
+/// The main loop, `Dashboard`, drives it in *turns*. A turn is one call of `update`:
+///
+///     DashboardInput -> press the keys -> reload saved files -> run the clusters
+///                    -> copy the moment shown into `state` -> Report
+///
+/// `clusters` has the runs themselves: usually just `clusters.first`, but a race or a lesson may
+/// show others beside it. `state` has everything that the screen shows of them. A *snapshot* is the
+/// copy of one moment of a cluster that `state` gets.
+///
+/// The model runs in `ModelThread`, because a large cluster may need seconds to simulate one frame.
+struct DashboardModel: Sendable {
+    /// The result of a turn, for the main loop.
+    struct Report: Sendable {
+        let state: DashboardState
+        /// The time of the next turn; nil to wait for a key, because nothing moves.
+        let deadline: ContinuousClock.Instant?
+        /// A text for the clipboard; nil if there is none.
+        let copiedText: String?
+        /// True if a key asked the program to end.
+        let hasQuit: Bool
+        /// The scenario and the commands so far, if the run uses a protocol file; otherwise nil. If
+        /// the user's code in that file never returns, the main loop can still print them on exit.
+        let protocolFileSession: Session?
+    }
+
+    /// The user's best attempt at a puzzle, for the exit message.
+    struct PuzzleSolution: Sendable {
+        let lessonID: String
+        let puzzleName: String
+        /// The shell command that opens the puzzle with this solution.
+        let command: String
+    }
+
+    /// The wall time per frame for the *control run*. After a change of settings, that hidden run
+    /// simulates the same values with the old settings, so that the screen can compare the two.
+    private static let controlBudget = Duration.milliseconds(20)
+
+    // MARK: The runs and the screen
+
+    var clusters: Clusters
+    var state: DashboardState
+    /// The runs to which the user can return, with their screens, oldest first.
+    var runStack: [(clusters: Clusters, run: RunState)] = []
+    /// The scenario that the program began with.
+    @Indirect var firstScenario: Scenario
+    /// True once a key has asked the program to end.
+    var hasQuit = false
+
+    // MARK: Time
+
+    var clock = WallClock()
+    /// The wall time between two frames.
+    let frameDuration: Duration
+    /// The wall time per frame for simulating a step or a seek, which may take several frames.
+    var stepBudget = Duration.milliseconds(30)
+    /// The automatic pauses and fast-forwards of playback.
+    var pacing = Pacing()
+    var speedMeter = SpeedMeter()
+    /// The start of the animation after a change of topology; nil if there is none.
+    var transitionStart: ContinuousClock.Instant?
+    /// The advice to show when the user waits for the simulation; nil if there is none.
+    var optimizedBuildAdvice: String?
+    /// Decides when the user has waited long enough for `optimizedBuildAdvice`.
+    var speedAdviceTimer = SpeedAdviceTimer()
+
+    // MARK: Exports
+
+    /// The screens of the last minute, which a key may export. The main loop lends them with the
+    /// keys of a turn, and they are dropped once those keys have been handled.
+    var recentScreens = RecentScreens()
+    /// The text for the clipboard after this turn; nil if there is none.
+    var copiedText: String?
+    /// The files that earlier exports have written, which may be overwritten.
+    var exportedFiles: Set<FileVersion> = []
+    /// The topology files that were written earlier, which may be overwritten.
+    var savedTopologyFiles: Set<FileVersion> = []
+
+    // MARK: Lessons
+
+    /// Advances the lesson automatically; nil if the user advances it.
+    var autoplay: Autoplay?
+    /// The file with the user's progress in lessons; nil if it is not saved.
+    var progressPath: String?
+    /// True once the user has been told that the progress cannot be saved.
+    var hasReportedProgressError = false
+    /// The version of the lesson's file that failed to reload, and is not read again; nil if there
+    /// is none.
+    var rejectedLessonVersion: FileVersions?
+    /// True if the chapter on the screen has yet to be run, which `openDeferredChapter` does.
+    var hasDeferredChapter = false
+    /// The attempt with which that chapter begins, if it is a puzzle.
+    @Indirect var deferredAttempt: Attempt?
+    /// The best solutions of the puzzles that were played in this session.
+    var solutions: [PuzzleSolution] = []
+
+    // MARK: Protocol files
+
+    /// The latest attempt to load each protocol file, by its path.
+    var loadedFiles: [String: LoadedFile] = [:]
+    /// The warnings about protocol files that the user has seen since the latest save.
+    var shownWarnings: Set<String> = []
+
+    // MARK: Work on other threads
+
+    /// Lets a key cancel slow work: a replay with a new protocol file, or the runs of a lesson. It
+    /// is nil outside a `ModelThread`, and such work then always runs to its end.
+    var interruption: Interruption?
+    /// The runs of the Pareto search, which looks for the settings with the best trade-off between
+    /// cost and latency; nil if there is no search.
+    var paretoRuns: BackgroundRuns?
+    /// The search for a minimal failing run; nil unless a failure is being shrunk.
+    var shrinker: BackgroundShrinker?
+    /// The minimal failing run, at its start; nil if it is not known.
+    @Indirect var minimalClusterRun: ClusterRun?
+
+    /// A new snapshot of the first cluster. Unlike the snapshot in `state`, it includes the changes
+    /// since the last `updateState`.
+    var freshSnapshot: ClusterSnapshot {
+        // A snapshot lists a fixed minimum of recent values, and more if a wide screen has
+        // `columns` for them. This one is not drawn, so the minimum is enough.
+        clusters.first.snapshot(columns: 0)
+    }
+
+    // MARK: Starting
+
+    /// Creates the model for `run`, which `state` shows.
+    init(_ run: ClusterRun, _ state: DashboardState, framesPerSecond: Int = 25) {
+        frameDuration = .microseconds(1_000_000 / framesPerSecond)
+        clusters = Clusters(run)
+        firstScenario = run.session.scenario
+        self.state = state
+    }
+
+    /// Replaces the initial run with the run that `action` starts, at `speed`, or at its default
+    /// speed if nil.
+    mutating func replaceInitialRun(with action: Action, speed: Speed? = nil) {
+        perform(action)
+        state.run.clock.speed = speed ?? state.run.clock.speed
+        runStack = []
+    }
+
+    /// Makes the initial run's settings those to which `:reset` returns. Two flags go with them:
+    ///
+    /// * `defersAntiEntropy`: anti-entropy, the periodic repair of losses, is off until a fault
+    ///   needs it.
+    /// * `hasChosenPace`: the user has chosen how often clients send values, so the dashboard must
+    ///   not change that.
+    mutating func rememberSettingsForReset() {
+        state.preferences.openingCluster = OpeningCluster(
+            scenario: firstScenario, speed: state.run.clock.speed,
+            defersAntiEntropy: state.run.exploration.defersAntiEntropy,
+            hasChosenPace: state.run.exploration.hasChosenPace)
+    }
+
+    /// Shows warnings about the program's arguments, if there are any.
+    mutating func announceWarnings(_ notes: [String]) {
+        if !notes.isEmpty { announce(.long(notes.joined(separator: " "))) }
+    }
+
+    /// Shows the notice of an effect or an event. Nil leaves the present notice as it is.
+    mutating func announce(_ notice: Notice?) {
+        if let notice { state.notice.show(notice, at: clock.now) }
+    }
+
+    // MARK: A turn
+
+    /// Reacts to the keys and to the time since the last turn.
+    mutating func update(_ input: DashboardInput) -> Report {
+        let begin = clock.now
+        let previous = PreviousFrame(
+            isMoving: state.run.isClockRunning, hasHiddenRuns: hasHiddenRuns,
+            overlay: state.run.cluster.snapshot.drawnOverlay,
+            nodeCount: state.run.cluster.snapshot.scenario.nodeCount)
+
+        take(input)
+        if !hasQuit {
+            openDeferredChapter()
+            reloadLesson()
+            reloadProtocols()
+            passTime(input.elapsed, wasMoving: previous.isMoving)
+            prepareFrame(after: previous, elapsed: input.elapsed)
+        }
+
+        return Report(
+            state: state, deadline: nextTurnTime(since: begin), copiedText: copiedText,
+            hasQuit: hasQuit, protocolFileSession: protocolFileSession)
+    }
+
+    /// The facts from before a turn that are needed after its keys have changed the state.
+    private struct PreviousFrame {
+        let isMoving: Bool
+        let hasHiddenRuns: Bool
+        let overlay: Overlay
+        let nodeCount: Int
+    }
+
+    /// Applies the size of the terminal and the keys, and ends a notice whose time is over.
+    private mutating func take(_ input: DashboardInput) {
+        copiedText = nil
+        if let (columns, rows) = input.size {
+            state.display.columns = columns
+            state.display.rows = rows
+        }
+        if let remark = input.noticeText { announce(Notice(remark)) }
+
+        recentScreens = input.recentScreens ?? RecentScreens()
+        pressKeys(input.keys)
+        recentScreens = RecentScreens()
+
+        state.notice.expire(at: clock.now)
+    }
+
+    /// Presses `keys`, until one of them quits.
+    ///
+    /// It also recovers a lesson's chapter whose simulation was cancelled in vain. For example:
+    ///
+    /// * Turn 1: one of `keys` opens a chapter, and so simulates it, which is slow. Meanwhile the
+    ///   user types `n`, for the next chapter. The main loop cancels the simulation, and keeps the
+    ///   `n` for turn 2. The chapter is on the screen, without results.
+    /// * Turn 2: `keys` has the `n`, which usually opens the next chapter. But if there is none,
+    ///   the cancelled chapter is still on the screen, and must be simulated again.
+    private mutating func pressKeys(_ keys: [Key]) {
+        guard !keys.isEmpty else { return }
+
+        // False in turn 1, where the chapter is cancelled only during the loop. True in turn 2.
+        let wasCancelledBeforeKeys = showsCancelledChapter
+        for key in keys where !hasQuit { press(key) }
+
+        // `openDeferredChapter` then simulates the chapter again.
+        if wasCancelledBeforeKeys, showsCancelledChapter { hasDeferredChapter = true }
+    }
+
+    /// True if the screen shows a chapter whose runs were cancelled before they had results.
+    private var showsCancelledChapter: Bool { state.run.mode.chapter?.isInterrupted ?? false }
+
+    /// Lets the clusters run for the `elapsed` wall time. That time passed before this turn's keys,
+    /// so it is not played if one of those keys has only just resumed playback.
+    private mutating func passTime(_ elapsed: Duration, wasMoving: Bool) {
+        // Fetching the events of real nodes may move the clusters' time on. `advancePlayback` measures the
+        // nodes' speed from that movement, and so needs the time from before it.
+        let before = clusters.now
+        synchronizeRealNodes()
+        if wasMoving && state.run.isClockRunning { advancePlayback(by: elapsed, since: before) }
+
+        // At the end of the intro, the default cluster starts by itself.
+        if case .intro = state.run.mode, clusters.now >= Intro.end {
+            perform(.run(.startPlayground))
+            state.notice.prolong(at: clock.now)
+        }
+        continueLoadTest()
+    }
+
+    /// Takes a snapshot, and adds what the screen shows beside it.
+    private mutating func prepareFrame(after previous: PreviousFrame, elapsed: Duration) {
+        updateState(runningControlFor: Self.controlBudget)
+        showNextWarning()
+        state.run.clock.pacing = pacing.status(of: state.run, at: clock.now)
+        advanceAutoplay(at: clock.now)
+
+        animateLayout(from: previous.overlay, nodeCount: previous.nodeCount)
+        prepareLayouts()
+
+        let wasSimulating = previous.isMoving || previous.hasHiddenRuns
+        adviseOnSpeed(after: wasSimulating ? elapsed : .zero)
+    }
+
+    // MARK: Updating the state
+
+    /// Updates the state from the clusters and the background searches.
+    ///
+    /// `budget` is the wall time for which the control run may continue. The default is zero, so
+    /// that a key never waits for the control run. Nil means no limit.
+    mutating func updateState(runningControlFor budget: Duration? = .zero) {
+        // The budget counts from the first call of `hasTimeLeft`, so that taking the snapshot does
+        // not use it up. With a budget of zero, even that first call returns false.
+        var firstCallTime: ContinuousClock.Instant?
+        let hasTimeLeft: () -> Bool = { [clock] in
+            guard let budget else { return true }
+            let now = clock.now
+            let start = firstCallTime ?? now
+            firstCallTime = start
+            return now - start < budget
+        }
+        state.updateState(from: &clusters, runningControlWhile: hasTimeLeft)
+
+        pacing.plan(for: state)
+        noteCompletion()
+        state.run.cluster.hasPreviousRun = !runStack.isEmpty
+        pollParetoSearch()
+        pollShrinker()
+    }
+
+    /// Starts or stops the background runs to match the state, and collects their results.
+    private mutating func pollParetoSearch() {
+        if state.paretoSearch.isSearching && paretoRuns == nil {
+            paretoRuns = BackgroundRuns(state.paretoSearch.remainingRuns)
+        }
+        state.paretoSearch.add(paretoRuns?.takeFinished() ?? [])
+        if !state.paretoSearch.isSearching { paretoRuns = nil }
+    }
+}

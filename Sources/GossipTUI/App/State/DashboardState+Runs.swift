@@ -1,0 +1,347 @@
+import Drawing
+import Engine
+import Formats
+import Lessons
+import Search
+import Text
+
+/// Starting runs, which concerns all parts of the state at once.
+///
+/// A new run has two halves. Here, `run.next(…)` resets the screen's state for it. Then
+/// `DashboardModel` replaces the clusters, when it performs the returned `Effect`. The two `show`
+/// methods return no effect, because the model calls them, and replaces the clusters itself.
+///
+/// Between the two halves, `run.cluster.snapshot` still shows the old cluster.
+///
+/// `run.exploration` has the user's choices so far, such as the topologies tried. A new run with
+/// `isVariation` continues the user's experiment, and so keeps them. One such choice is
+/// `defersAntiEntropy`: anti-entropy, the periodic repair of losses, stays off until a fault needs
+/// it.
+extension DashboardState {
+    /// Gives `action` its usual meaning. The caller has first offered it to the *mode*, such as a
+    /// race or the playground, and comes here only if the mode has not handled it.
+    mutating func startRun(_ action: RunAction) -> ActionResult {
+        switch action {
+        case .again: return again(seed: run.cluster.snapshot.scenario.seed)
+        case .newSeed: return again(seed: run.cluster.snapshot.scenario.seed &+ 1)
+        // Unused in the dashboard, but the switch must be complete. Only typed lines produce
+        // `.restart`, and the command line hands those to the mode's `restart(as:typed:in:)`. For
+        // one cluster, that calls `restart(as:typed:)` below, which resets the screen.
+        case .restart(let scenario): return .perform(.restart(scenario))
+        // Outside a race, this prompts for the contenders. In a race, the mode ends the race.
+        case .toggleRace: return apply(.input(.openCommandLine("race ")))
+        case .race(let scenarios, let names): return start(race: scenarios, names: names)
+        // The intro opens the program, so there is no earlier state to reset.
+        case .intro:
+            run.mode = .intro(IntroMode())
+            return .perform(.start([Intro.scene]))
+        case .startPlayground: return startDefaultCluster()
+        case .reset:
+            let notice =
+                "back to the opening cluster; \(keys.label(for: .run(.returnToPrevious))) undoes this"
+            return .perform(open(preferences.openingCluster), notice: notice)
+        case .wave: return startWave()
+        case .returnToPrevious: return .perform(.popRun())
+        // A mode that can search for a minimal failing run, or explain why not, has handled this
+        // action already. In any other mode, the key does nothing.
+        case .shrink: return .done
+        }
+    }
+
+    // MARK: The playground
+
+    /// Starts `cluster` on the map, with its own speed and defaults.
+    private mutating func open(_ cluster: OpeningCluster) -> Effect {
+        run = run.forNewRun(cluster.scenario)
+        let middleNode = NodeID(cluster.scenario.nodeCount / 2)
+        run.selection.node = middleNode
+        run.clock.speed = cluster.speed
+        run.views.current = .map
+        run.exploration.defersAntiEntropy = cluster.defersAntiEntropy
+        run.exploration.hasChosenPace = cluster.hasChosenPace
+        return .open(cluster.scenario)
+    }
+
+    /// Starts the default cluster.
+    mutating func startDefaultCluster() -> ActionResult {
+        // The first hint for a new user is "t turns the grid into a heap".
+        let firstHint = TourStep.heap
+        let notice =
+            "Your turn: \(keys.label(for: firstHint.action)) \(firstHint.words), "
+            + "\(keys.label(for: .cluster(.togglePartition))) partitions, "
+            + "\(keys.label(for: .lesson(.openChapter(nil)))) is a lesson."
+        return .perform(open(OpeningCluster()), notice: notice)
+    }
+
+    /// Starts the demonstration of a flood through a large cluster, in real time.
+    private mutating func startWave() -> ActionResult {
+        run = run.forNewRun(.wave)
+        run.clock.speed = .realTime
+        run.views.current = .map
+        let notice =
+            "a wave through \(Scenario.wave.nodeCount.grouped) nodes; a partition starts at 6 s, "
+            + "and \(keys.label(for: .run(.returnToPrevious))) goes back"
+        return .perform(.start([Intro.wave]), notice: notice)
+    }
+
+    /// Starts the cluster's scenario again with `seed`.
+    private mutating func again(seed: UInt64) -> ActionResult {
+        let scenario = run.cluster.snapshot.scenario.seeded(seed)
+        run = run.forNewRun(scenario, isVariation: true)
+        return .perform(.restart(scenario), notice: "new run, seed \(seed)")
+    }
+
+    /// Starts a new run of one cluster, which the typed `line` asks for.
+    mutating func restart(as requested: Scenario, typed line: String) -> ActionResult {
+        run = run.forNewRun(requested, isVariation: true)
+        let words = Command.words(of: line)
+        run.exploration.noteCommand(words)
+
+        // A preset runs in real time, as it does when the program starts with it.
+        let isPreset = words.contains("preset")
+        if preferences.hasAutomaticSpeed, isPreset { run.clock.speed = .realTime }
+
+        // The dashboard may make two changes of its own, which the notice reports. Each is nil if
+        // it is not needed, or if the user has already chosen that setting.
+        //
+        // * `antiEntropy` is added if the scenario needs it, for example because it loses messages.
+        // * `pace` is how often the clients send values. Batching saves messages only if values
+        //   keep coming, so a new batch interval may get a steady stream.
+        let antiEntropy =
+            run.exploration.defersAntiEntropy ? AntiEntropyActivation(for: requested) : nil
+        var scenario = antiEntropy?.scenario ?? requested
+        let pace = clusterCommands.pace(for: scenario)
+        if let pace { scenario.workload.pace = pace }
+
+        // A *fan-out* is the number of nodes to which a node sends. With `node-count 3`, a node has
+        // only 2 others, so the parser has lowered a fan-out of 4 to 2. The notice reports such a
+        // reduction. A preset sets its own fan-outs, so it gets no such note.
+        let reductions = isPreset ? "" : reducedFanouts(in: scenario)
+        var result = ActionResult.perform(
+            .restart(scenario),
+            notice: "new run: \(line)" + reductions
+                + run.cluster.snapshot.topologyWarning(in: scenario))
+        result.add(antiEntropy?.clause)
+        result.add(pace.map(SteadyLoad.clause))
+        return result
+    }
+
+    /// Returns a note for each fan-out that `scenario` reduces because its cluster is too small for
+    /// the present value, such as "; gossip-fanout is reduced to 2". Empty if there is none.
+    private func reducedFanouts(in scenario: Scenario) -> String {
+        let highest = scenario.highestFanout
+        let fanouts = ["dissemination-fanout", "gossip-fanout"].compactMap(Setting.named)
+
+        var note = ""
+        for setting in fanouts {
+            guard case .integer(let old) = setting.value(run.cluster.snapshot.scenario),
+                case .integer(let new) = setting.value(scenario)
+            else { continue }
+            let isReduced = old > highest && new == highest
+            if isReduced { note += "; \(setting.name) is reduced to \(new)" }
+        }
+        return note
+    }
+
+    // MARK: Adding and removing nodes
+
+    /// Starts a new run with a further node, which is linked to the selected node.
+    mutating func addNode() -> ActionResult {
+        let snapshot = run.cluster.snapshot
+        let node = run.selection.node
+        do {
+            let edited = try snapshot.scenario.addingNode(linkedTo: [node])
+            let added = NodeID(edited.nodeCount - 1)
+            let change =
+                "with \(edited.overlay.nodeNames[added]), linked to \(snapshot.names[node])"
+            return restart(as: edited, selecting: added, announcing: change)
+        } catch {
+            return .notice(snapshot.names.naming("\(error)"))
+        }
+    }
+
+    /// Starts a new run without the selected node.
+    mutating func removeNode() -> ActionResult {
+        let snapshot = run.cluster.snapshot
+        let node = run.selection.node
+        do {
+            let edited = try snapshot.scenario.removingNode(node)
+
+            // Select a neighbour of the removed node, or else the node that takes its number. The
+            // nodes after the removed node move down by one: without n2, n3 becomes n2.
+            let neighbor = snapshot.neighbors[node.index].first { $0 != node } ?? node
+            let renumbered = neighbor > node ? NodeID(neighbor.index - 1) : neighbor
+            let last = NodeID(edited.nodeCount - 1)
+            return restart(
+                as: edited, selecting: min(renumbered, last),
+                announcing: "without \(snapshot.names[node])")
+        } catch {
+            return .notice(snapshot.names.naming("\(error)"))
+        }
+    }
+
+    /// Starts a new run of the `edited` scenario. `change` is its description, such as "without
+    /// n2".
+    private mutating func restart(
+        as edited: Scenario, selecting node: NodeID, announcing change: String
+    ) -> ActionResult {
+        let warning = run.cluster.snapshot.topologyWarning(in: edited)
+        run = run.forNewRun(edited, isVariation: true)
+        run.selection.highlight(node)
+        let notice = "new run \(change); \(keys.label(for: .run(.returnToPrevious))) goes back"
+        return .perform(.restart(edited), notice: notice + warning)
+    }
+
+    // MARK: The Pareto search
+
+    /// Applies the combination of settings that the user has chosen from the results of the Pareto
+    /// search, which looks for the best trade-off between cost and latency. The run is not
+    /// restarted if that can be avoided. Either way, the user can undo the choice.
+    mutating func applyParetoChoice() -> ActionResult {
+        guard let choice = paretoSearch.selectedCombination else { return .done }
+
+        let present = run.cluster.snapshot.scenario
+        let scenario = choice.applied(to: present)
+
+        // The parts of the notice. The size and the rate are mentioned only if they change.
+        let rate = scenario.workload.rate
+        let size = scenario.nodeCount == present.nodeCount ? "" : ", \(scenario.nodeCount) nodes"
+        let load = rate == present.workload.rate ? "" : ", at \(rate.grouped) requests/s"
+        let back = "; \(keys.label(for: .run(.returnToPrevious))) brings yours back"
+
+        // Use the combination's short label if its full name would make the notice too wide.
+        let columnsForOtherWords = 60
+        let hasRoomForName = choice.name.count + columnsForOtherWords <= columns
+        let name = hasRoomForName ? choice.name : choice.label
+
+        guard scenario != present else {
+            revealCluster()
+            return .notice("the cluster is \(name) already")
+        }
+
+        paretoSearch.appliedScenario = scenario
+        if !run.cluster.isOver, let changes = scenario.liveChanges(from: present) {
+            let notice = "the cluster is now \(name)\(size)\(load)\(back)"
+            return .perform(.commands(changes.map(LiveCommand.change)), notice: notice)
+        }
+        run = run.forNewRun(scenario)
+        return .perform(.restart(scenario), notice: "a new run of \(name)\(size)\(load)\(back)")
+    }
+
+    /// Opens the map if the present view has no room for the cluster.
+    mutating func revealCluster() {
+        if !ScreenLayout(self).isVisible(.cluster) { run.views.current = .map }
+    }
+
+    /// True if the cluster is a combination that the user has chosen, and not the user's own.
+    var isRunningParetoChoice: Bool {
+        paretoSearch.appliedScenario == run.cluster.snapshot.scenario
+    }
+
+    // MARK: Other modes
+
+    /// Starts a race in slow motion: one cluster for each scenario, all with the same values.
+    ///
+    /// The race starts the values on the screen itself, so `forRace` silences the clients there.
+    ///
+    /// The race also stores the scenarios with their clients. The statistics view later runs a load
+    /// test on those, which needs clients and a time limit. A scenario that lacks either gets
+    /// `workload` in place of its own.
+    mutating func start(
+        race scenarios: [Scenario], names: [String], workload: Workload = Workload()
+    ) -> ActionResult {
+        let scenarios = scenarios.map { given in
+            var scenario = given
+            let suitsLoadTest = given.workload.rate != 0 && given.workload.timeLimit != nil
+            if !suitsLoadTest {
+                scenario.workload = workload
+                scenario.workload.valueSize = given.workload.valueSize
+            }
+            return scenario
+        }
+
+        // A race is part of the user's experiment, so the choices in `run.exploration` outlast it.
+        run = run.forNewRun(scenarios[0], rivals: Array(scenarios.dropFirst()), isVariation: true)
+        input.popup = .closed
+        run.views.current = .map
+
+        // The speed suits the cluster in which a value is expected to take longest. Of two
+        // estimates, take the longer: `expectedTime()` counts the hops to the farthest node, and
+        // `estimatedGossipTime` counts rounds of gossip. The latter is zero unless values spread only in
+        // rounds.
+        let times = scenarios.map { max($0.expectedPropagationTime(), $0.estimatedGossipTime) }
+        let race = Race(
+            names: names, course: RaceCourse(scenarios), loadTestScenarios: scenarios,
+            expectedTime: times.reduce(.zero, max))
+        run.clock.speed = .slowMotion(of: race.expectedTime)
+        run.mode = .race(RaceMode(race: race))
+
+        let notice =
+            "\(Race.title(of: names)): the same value starts in \(race.bothOrAll). "
+            + "\(keys.label(for: .run(.toggleRace))) ends the race"
+        let scenes = scenarios.map { Chapter.Scene(name: "", scenario: $0.forRace) }
+        return .perform(.start(scenes), notice: notice)
+    }
+
+    /// Shows a chapter, or another attempt at its puzzle, from the start of its run.
+    mutating func show(_ shown: ChapterState) {
+        let scenarios = shown.scenes.map(\.scenario)
+        let hasSpread = opensWithSpread(shown)
+
+        run = run.forNewRun(scenarios[0], rivals: Array(scenarios.dropFirst()))
+        var lesson = LessonMode(chapterState: shown)
+        lesson.chapterState.hasEnded = false
+        run.mode = .lesson(lesson)
+        run.clock.speed = preferences.lessonSpeed ?? shown.speed
+
+        run.views.spread.isShown = false
+        run.views.open(hasSpread ? .spread : shown.viewWithoutSpread)
+        run.views.messages.scope = .all
+    }
+
+    /// Returns true if a chapter opens with the *spread*, the view of a value's broadcast tree.
+    private func opensWithSpread(_ shown: ChapterState) -> Bool {
+        // If the user has opened or closed it in a puzzle, that choice lasts through the further
+        // attempts at the same puzzle.
+        let isPuzzle = shown.puzzle != nil
+        if isPuzzle, case .lesson(let old) = run.mode,
+            old.chapterState.lesson.id == shown.lesson.id,
+            old.chapterState.index == shown.index
+        {
+            return run.views.showsSpread
+        }
+        return shown.chapter.view.hasSpread || preferences.opensChaptersWithSpread
+    }
+
+    /// Shows a minimal failing run, the result of shrinking, from its start and slowly.
+    mutating func show(_ found: MinimalRun, of scenario: Scenario) -> Notice {
+        run = run.forNewRun(scenario)
+        let minimal = MinimalRunMode(run: found)
+        run.mode = .minimalRun(minimal)
+        run.clock.speed = minimal.speed
+        run.views.current = .map
+        input.popup = .closed
+        run.selection.isNodeHighlighted = false
+
+        let key = keys.label(for: .run(.returnToPrevious))
+        return Notice("the minimal failing run, at \(minimal.speed.label); \(key) returns to yours")
+    }
+}
+
+extension ParetoSearch.Combination {
+    /// Returns `present` with the cluster, the load and the protocol of the combination's own
+    /// `scenario`.
+    fileprivate func applied(to present: Scenario) -> Scenario {
+        var wanted = present
+        // Faults may name nodes that a smaller cluster lacks.
+        if present.nodeCount != scenario.nodeCount { wanted.faults = [] }
+        wanted.nodeCount = scenario.nodeCount
+        wanted.network = scenario.network
+        wanted.workload.rate = scenario.workload.rate
+        wanted.workload.valueSize = scenario.workload.valueSize
+        wanted.broadcastProtocol = scenario.broadcastProtocol
+        let isTopologySearched = SearchSpace.includes("topology", for: scenario)
+        if isTopologySearched { wanted.overlay = scenario.overlay }
+        return wanted
+    }
+}

@@ -1,0 +1,142 @@
+import Engine
+
+/// One side of a comparison: some broadcast values, and how fast they have spread.
+///
+/// A *period* is a part of a run, with the values that were broadcast in it and their latencies.
+/// Each side is a `Selection` of the values of one period.
+///
+/// A *delivery* is the arrival of one value at one node. Each delivery is in one of these groups:
+///
+///     timely    it has happened, and no fault has delayed it
+///     late      it has happened, but a fault has delayed it
+///     pending   it is under way, perhaps on a *detour* around a fault   (`backlog.pending`)
+///     stalled   it is stuck, as behind a cut, but may still happen      (`backlog.blocked`)
+///     missing   it will never happen                                    (`backlog.missing`)
+///
+/// A `LatencyMeasure` chooses the samples of a histogram. `.delivery` has one for each delivery.
+/// `.lastNode` (the period's `propagation`) has one for each value, the time until every live node
+/// has it. `.stable` also has one for each value, the time until no client's read misses it.
+struct ComparedValues: Hashable {
+    /// The values of a period that are compared.
+    enum Selection {
+        /// All values, to show the effect of a fault.
+        case all
+        /// The values that have met no fault, to show the usual latency.
+        case undisturbed
+        /// The undisturbed values that were simulated twice, with an old and a new setting, to show
+        /// the effect of that setting. The period comes from a `ControlledResult`.
+        case paired
+    }
+
+    /// The settings of this side, and the latencies of all its values.
+    let period: RunPeriod
+    let selection: Selection
+    /// The number of values that are compared.
+    let valueCount: Int
+    /// The number of values of the period that are not compared; 0 for `.paired`.
+    let omittedCount: Int
+    /// The node at which the only value began or, on a paired side, all the values; otherwise nil.
+    let origin: NodeID?
+    /// The latencies of the timely deliveries of the selected values.
+    let deliveries: LatencyHistogram
+    /// The pending, stalled and missing deliveries of the selected values.
+    var backlog: Backlog
+    /// True if we can tell that the pending and stalled deliveries will still happen. We cannot
+    /// with real nodes, for example, whose next steps are unknown.
+    let isForeseeable: Bool
+    /// True if a fault that stalls deliveries still lasts.
+    let isBlocked: Bool
+    /// True if the side counts some deliveries of values that are older than its period.
+    ///
+    /// A cut can delay a value that was broadcast just before it. The side since the cut shows the
+    /// cut's whole effect, so it counts those delayed deliveries too. But `valueCount` leaves the
+    /// older values out, so `ComparisonHeading` then shows no number of values.
+    var includesEarlierValues = false
+
+    var scenario: Scenario { period.scenario }
+
+    /// True if any delivery is late, stalled or missing, or is on a detour and so will be late.
+    var hasDisturbedDeliveries: Bool { lateCount(.delivery) > 0 || backlog.isDisturbed }
+
+    /// True if enough values have finished spreading for a maximum latency to be shown. While the
+    /// first value is still on its way, the longest latency so far would be too low.
+    ///
+    /// A value is *spreading* while it is on its way to some node without being delayed by a fault.
+    /// `backlog.spreadingCount` counts those values.
+    var hasFinishedValue: Bool {
+        switch selection {
+        case .paired:
+            // The two sides of a pair must cover the same values, so none may still be spreading.
+            return valueCount > 0 && backlog.spreadingCount == 0
+        case .all where hasDisturbedDeliveries:
+            // A value may have stopped spreading here only because its remaining deliveries are
+            // stalled. So require a value that was timely at every node. If a fault has delayed
+            // every value, there is none: the timely latencies then describe no whole value, and
+            // `maximum` stays nil.
+            return period.timely.propagation.count > 0
+        case .all, .undisturbed:
+            // Nothing is stalled here: `.all` with a stalled delivery is the case above, and
+            // `.undisturbed` leaves such values out. So a value that is no longer spreading has
+            // reached every node, or has died out. Both count as finished.
+            return valueCount > backlog.spreadingCount
+        }
+    }
+
+    /// The screen's word for the stalled deliveries, which `backlog.blocked` counts.
+    var blockedDeliveriesWord: String {
+        if isBlocked { return "blocked" }
+        return isForeseeable ? "overdue" : "unfinished"
+    }
+
+    /// Returns the latencies that are not late.
+    ///
+    /// `period.timely` has only the values that were timely at every node. Such a value has met no
+    /// fault, so its sample serves for any `selection`.
+    func timelyLatencies(_ measure: LatencyMeasure) -> LatencyHistogram {
+        switch measure {
+        case .delivery: deliveries
+        case .lastNode: period.timely.propagation
+        case .stable: period.timely.stable
+        }
+    }
+
+    /// Returns the longest latency that is not late; nil until a value has finished.
+    func maximum(_ measure: LatencyMeasure) -> TimeSpan? {
+        hasFinishedValue ? timelyLatencies(measure).maximum : nil
+    }
+
+    /// Returns the number of late samples: deliveries for `.delivery`, and otherwise values.
+    func lateCount(_ measure: LatencyMeasure) -> Int {
+        // Only a fault makes a sample late, and only `.all` has the values that have met a fault.
+        guard selection == .all else { return 0 }
+        if measure == .delivery { return period.lateDeliveryCount }
+
+        let completeValueCount = period.propagation.count
+        return completeValueCount - period.timely.propagation.count
+    }
+
+    /// Returns the number of samples that the screen sums up as "held up": the late, the stalled
+    /// and the missing ones.
+    ///
+    /// Even undisturbed values can have missing samples, for example if random gossip dies out.
+    func lateBlockedOrMissingCount(_ measure: LatencyMeasure) -> Int {
+        lateCount(measure) + backlog.blocked[measure] + backlog.missing[measure]
+    }
+}
+
+extension Backlog.Count {
+    /// The number of samples in a histogram of `measure`, which has one for each delivery if the
+    /// measure is `.delivery`, and otherwise one for each value.
+    subscript(measure: LatencyMeasure) -> Int { measure == .delivery ? deliveries : values }
+}
+
+extension ClusterSnapshot {
+    /// Returns a latency of `side` as the screen shows it. Where it can, `nominalTime` removes the
+    /// jitter, so that six hops of 100 ms show as 600 ms and not 603. A stable latency is only an
+    /// estimate from the clients' reads, and is shown as measured.
+    func shownTime(_ latency: TimeSpan, _ measure: LatencyMeasure, of side: ComparedValues)
+        -> TimeSpan
+    {
+        measure == .stable ? latency : nominalTime(latency, under: side.scenario)
+    }
+}

@@ -1,0 +1,43 @@
+import Engine
+
+/// The user's latest change, such as another batch interval or a partition, with the latencies
+/// that were measured without the change (the *baseline*) and with it.
+///
+/// It is derived from the history of the run, in two steps:
+///
+///     history ──ChangeDetector──▶ LatestChange ──ComparisonRunner──▶ Comparison
+///
+/// `ChangeSummary` turns it into words and bars, and `HistogramPairPane` draws its two histograms.
+///
+/// For a changed setting, the baseline usually comes from a *control run*: a second simulation that
+/// repeats the same values with the old setting.
+struct Comparison: Hashable {
+    let change: LatestChange
+    /// The measurements without the change and with it; nil while there is no fair comparison.
+    @Indirect private(set) var sides: Pair<ComparedValues>?
+    /// The control run's result, which has the sides; nil if the change has no control run.
+    @Indirect private(set) var controlResult: ControlledResult?
+
+    /// True if the screen shows this comparison in place of the `EarlierRun`.
+    ///
+    /// If the user rewinds and then changes a setting, the charts could show either baseline: the
+    /// run as it went before the rewind, or `sides.baseline`. The earlier run had other values, so
+    /// it is the less fair baseline.
+    var replacesEarlierRun: Bool { sides != nil && !change.isCutOrHealing }
+
+    /// True if there is a control run, and it has yet to catch up with the moment shown.
+    var awaitsControl: Bool { controlResult?.isStillSimulating == true }
+}
+
+extension Pair<ComparedValues> {
+    /// Returns each side's longest latency as the screen shows it; nil until both are known.
+    func maxima(_ measure: LatencyMeasure, in snapshot: ClusterSnapshot) -> Pair<TimeSpan>? {
+        mapBoth { side -> TimeSpan? in
+            guard let maximum = side.maximum(measure) else { return nil }
+            return snapshot.shownTime(maximum, measure, of: side)
+        }
+    }
+
+    /// True if a delivery on either side will be late, or will never happen.
+    var isDisturbed: Bool { baseline.backlog.isDisturbed || changed.backlog.isDisturbed }
+}

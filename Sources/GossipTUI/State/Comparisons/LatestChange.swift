@@ -1,0 +1,76 @@
+import Engine
+import Formats
+
+/// The user's latest change of the settings or of the links: what it is, but not yet its effect.
+///
+/// `ChangeDetector` derives it from the history, so a rewound or replayed run finds the same
+/// change. `ComparisonRunner` then measures it, which gives a `Comparison`.
+///
+/// A change of settings is measured against a *control run*, a second simulation that repeats the
+/// same values with the old settings. Real programs and very large clusters have no control run.
+/// For them, the values from before the change are compared with the values since.
+struct LatestChange: Hashable {
+    /// The subject of the change. A *cut* blocks links, and so partitions the cluster until it is
+    /// *healed*.
+    enum Kind: Hashable {
+        /// Another topology, which is compared with the previous topology.
+        case topology(TopologyComparison)
+        /// Links were cut.
+        case partition
+        /// A cut was healed.
+        case healing(Healing)
+        /// Another batch interval.
+        case batching
+        /// Any other setting. It is shown only by two histograms, without a summary in words.
+        case settings
+    }
+
+    /// The progress of the repair after a cut has healed.
+    struct Healing: Hashable {
+        /// The values from before the healing that some node still lacks.
+        let unrepairedValues: ValueStates
+        /// The latest time since the healing at which a value from before the healing reached its
+        /// last node, and so left `unrepairedValues`; nil if none has yet.
+        let latestCompletion: Instant?
+        /// The start of the oldest pending value; nil if there is none.
+        let waitingSince: Instant?
+        /// The value that the map follows to show the repair; nil if no value was missing.
+        let value: ValueID?
+        /// The arrival with which `value` got across the healed cut; nil if there is none.
+        let arrivalAcrossCut: ValueArrivals.Arrival?
+    }
+
+    /// The identity of the change: its time, and its position among the user's commands.
+    let id: ChangeID
+    @Indirect private(set) var kind: Kind
+    /// The settings without the change and with it. For a cut or a healing, they are the settings
+    /// before the cut and now. Those are usually equal, but differ if the user has cut the links,
+    /// changed a setting, and then healed the cut.
+    let difference: ScenarioDifference
+    /// The commands that changed the settings, which the control run leaves out; nil for a cut or a
+    /// healing.
+    var setting: SettingChange?
+    /// The latest time at which a command switched on anti-entropy, the periodic repair of lost
+    /// values; zero if none has.
+    ///
+    /// It matters only without a control run, when the values before the change are compared with
+    /// the values since. If anti-entropy was switched on during either of those two periods, its
+    /// effect would be mistaken for that of the change. The dashboard then shows no comparison.
+    var antiEntropyStart = Instant.zero
+
+    /// True if the change is a cut or a healing, which are the changes without a `setting`.
+    var isCutOrHealing: Bool { setting == nil }
+
+    /// True if the map has a summary of the change beside it.
+    var hasSummary: Bool { kind != .settings }
+
+    /// The state of the repair, if a partition has healed.
+    var healing: Healing? {
+        if case .healing(let healing) = kind { healing } else { nil }
+    }
+
+    /// The two topologies, if those are compared.
+    var topologies: TopologyComparison? {
+        if case .topology(let topologies) = kind { topologies } else { nil }
+    }
+}

@@ -1,0 +1,146 @@
+import Engine
+import Formats
+import Text
+
+/// The combinations of settings that a Pareto search compares, all for the same cluster and load.
+/// The search looks for the best trade-offs between latency and messages. It runs each combination
+/// a few times without faults, about 300 short runs in all, and `ParetoSearch` collects the
+/// results.
+///
+/// There are two kinds of plan:
+///
+/// - `challenge` is for the cluster of the Gossip Glomers challenges, the exercises that set limits
+///   for latency and messages. It combines each topology with each batch interval.
+/// - Any other cluster gets a plan of its own, which `ParetoPlan+Tuning.swift` builds. It keeps the
+///   user's protocol, and combines values of its `axes`: the interval between a node's messages
+///   and, where the protocol has them, the topology and settings such as the fan-out.
+struct ParetoPlan: Hashable {
+    /// A setting in which combinations differ.
+    struct Axis: Hashable {
+        let name: String
+        /// The setting's name in the system being modelled, such as `gossip_interval`.
+        let title: String
+    }
+
+    /// The cluster and the load, with the user's own protocol.
+    let baseScenario: Scenario
+    /// The combinations; the first one is the user's own, except for the challenge.
+    let scenarios: [Scenario]
+    /// The number of runs of each combination.
+    let seedCount: Int
+    /// The settings in which the combinations differ; empty for the challenge.
+    let axes: [Axis]
+
+    /// The largest cluster for which a search takes seconds rather than minutes.
+    static let largestNodeCount = 1_000
+    /// The fewest requests per second that a search needs.
+    private static let minRate = 1.0
+
+    /// True if this is the `challenge` plan, which is recognized by its lack of `axes`.
+    var isForChallenge: Bool { axes.isEmpty }
+
+    // MARK: The plan for a scenario
+
+    /// Returns the reason why there can be no search for `scenario`; nil if there can.
+    static func obstacle(for scenario: Scenario) -> String? {
+        if let file = scenario.protocolFile {
+            return "compare the settings of \(file.name) with gossip-lab sweep and its --set"
+        }
+        if scenario.nodeCount == 1 { return "a single node sends no messages" }
+        if scenario.nodeCount > largestNodeCount {
+            return "a search runs the cluster hundreds of times, which takes too long with more "
+                + "than \(largestNodeCount.grouped) nodes"
+        }
+        if scenario.workload.rate < minRate {
+            return "a search needs clients with at least one request a second"
+        }
+        return nil
+    }
+
+    /// Returns true if this plan still applies to `scenario`, which may differ from the plan's
+    /// `baseScenario` in the settings that the search varies.
+    func appliesTo(_ scenario: Scenario) -> Bool {
+        let needsChallengePlan = Self.usesChallengePlan(scenario)
+        if isForChallenge { return needsChallengePlan }
+        if needsChallengePlan { return false }
+
+        // The list of options does not describe the network fully: a table of latencies between
+        // the nodes appears there only by its name. So compare the networks themselves too.
+        return scenario.network == baseScenario.network
+            && fixedOptions(of: Self.baseScenario(of: scenario)) == fixedOptions(of: baseScenario)
+    }
+
+    /// Returns the values of the command-line options that describe `scenario`, without those that
+    /// the search varies.
+    private func fixedOptions(of scenario: Scenario) -> [SettingValue] {
+        scenario.options.filter { option in !axes.contains { $0.name == option.name } }
+            .map(\.value)
+    }
+
+    /// Returns the scenario's cluster, load and protocol, without anything else.
+    static func baseScenario(of scenario: Scenario) -> Scenario {
+        var subject = Scenario()
+        subject.nodeCount = scenario.nodeCount
+        subject.overlay = scenario.overlay
+        subject.network = scenario.network
+        subject.workload.rate = scenario.workload.rate
+        subject.workload.valueSize = scenario.workload.valueSize
+        subject.broadcastProtocol = scenario.broadcastProtocol
+        return subject
+    }
+
+    /// Returns true if `scenario` gets the `challenge` plan.
+    ///
+    /// That plan is fixed: it runs its own two protocols, on the default network and with the
+    /// default value size of 0. Its results are of no use for another network or value size.
+    ///
+    /// Both its protocols can send a value at once. If the user's protocol is of the other kind,
+    /// which sends only on a timer, the search tunes that protocol instead of replacing it.
+    static func usesChallengePlan(_ scenario: Scenario) -> Bool {
+        let sendsOnlyOnTimer = scenario.broadcastProtocol.traits.sending.alwaysBatches
+        if sendsOnlyOnTimer { return false }
+
+        let hasClusterAndLoadOfChallenges = ChallengeLimits.areMeant(for: scenario)
+        guard hasClusterAndLoadOfChallenges else { return false }
+
+        let defaults = Scenario()
+        return scenario.network == defaults.network && scenario.workload.valueSize == 0
+    }
+
+}
+
+// MARK: The challenge
+
+extension ParetoPlan {
+    /// The batch intervals to try, in milliseconds; 0 for no batches.
+    private static let batchIntervals: [Int64] = [
+        0, 20, 50, 100, 150, 200, 300, 400, 500, 700, 1_000,
+    ]
+
+    /// Every combination of topology and batch interval. The default `Scenario` has the cluster,
+    /// the load and the duration of the challenges.
+    static let challenge = ParetoPlan(
+        baseScenario: Scenario(),
+        scenarios: batchIntervals.flatMap(challengeScenarios(batchInterval:)),
+        seedCount: 3, axes: [])
+
+    /// Returns a flood over each built-in topology, and a scenario with the protocol `direct`, in
+    /// which the origin sends a value to all other nodes itself.
+    private static func challengeScenarios(batchInterval milliseconds: Int64) -> [Scenario] {
+        var scenario = Scenario()
+        if milliseconds > 0 {
+            scenario.broadcastProtocol.batching = .every(
+                .milliseconds(milliseconds), sendsEmpty: false)
+        }
+
+        var direct = scenario
+        direct.broadcastProtocol.rule = .direct
+
+        let floods: [Scenario] = Overlay.all.map { overlay in
+            var flood = scenario
+            flood.overlay = overlay
+            return flood
+        }
+        return floods + [direct]
+    }
+}

@@ -1,0 +1,202 @@
+import Drawing
+import Engine
+
+/// The topologies that the user has tried, each with a `FloodProfile`: the hops, the time and the
+/// messages that a flood needs in it under the present settings.
+///
+/// `TopologiesPane` lists the rows, and `comparison(with:in:)` compares two of them after a change
+/// of topology. A row stays after a seek or a restart. It is computed again only if a setting
+/// changes on which it depends.
+///
+/// A topology is an `Overlay`. A plain grid has no size of its own: it is built for whatever size
+/// the cluster has. A graph from a file has a *fixed size*, and so has a topology in which the user
+/// has added or removed nodes. For these, `baseNodeCount` is the size before the edits. If the user
+/// adds a node to a grid of 25, the fixed size is 26, and `baseNodeCount` is 25.
+///
+/// A random overlay also holds a seed, and is unequal to the same topology with another seed. So
+/// random overlays get a common seed before they are compared:
+///
+///     `rows`, `tried`   the seed of the present scenario
+///     `loadedOrEditedGraph`             the default seed, which `unseeded` sets
+struct TopologyTable: Hashable {
+    /// One topology, with the computed reach and cost of a flood over it.
+    struct Row: Hashable {
+        let overlay: Overlay
+        let nodeCount: Int
+        let profile: FloodProfile
+    }
+
+    /// The settings on which the profiles depend.
+    private struct Conditions: Hashable {
+        /// The size of the cluster before the user added or removed nodes.
+        let baseNodeCount: Int
+        let seed: UInt64
+        /// The mean latency of a link, in milliseconds, if all links are alike. The next two
+        /// settings can make the links differ.
+        let latency: Int
+        let latencyMap: LatencyMap?
+        let linkLatencies: LinkLatencies?
+        let batchInterval: TimeSpan?
+
+        init(_ scenario: Scenario) {
+            let network = scenario.network
+            baseNodeCount = scenario.overlay.baseNodeCount ?? scenario.nodeCount
+            seed = scenario.seed
+            // If all links are alike, the network gives the same answer for any two nodes. So ask
+            // with n0 at both ends, the one node that every cluster has.
+            latency = network.latency(from: NodeID(0), to: NodeID(0)).meanMilliseconds
+            latencyMap = network.latencyMap
+            linkLatencies = network.linkLatencies
+            batchInterval = scenario.broadcastProtocol.batching.interval
+        }
+    }
+
+    /// The rows in the order in which they were first tried; empty until there are two.
+    private(set) var rows: [Row] = []
+    /// The index of the present topology's row.
+    private(set) var currentRowIndex: Int?
+    /// The user's own graph: the latest one that was loaded or edited; nil if there is none. If the
+    /// user discards the edits, it is the same graph without them.
+    ///
+    /// The key `t` steps through the standard topologies and this graph, so that the user can
+    /// return to it. The rows do not use it. It is kept here because `update` sees each topology.
+    private(set) var loadedOrEditedGraph: Overlay?
+    /// All topologies so far, without repetitions. Those that do not fit the present size of the
+    /// cluster stay here, but have no row.
+    private var tried: [Overlay] = []
+    /// The conditions under which `rows` were computed; nil before the first update.
+    private var conditions: Conditions?
+    /// The run's topologies at the latest update, kept to notice when nothing has changed.
+    private var lastPath: [Overlay] = []
+
+    /// True if there is something to compare.
+    var isShown: Bool { rows.count > 1 }
+
+    // MARK: Updating the rows
+
+    /// Adds the topologies of the run up to the moment that `history` shows.
+    ///
+    /// `predecessor` is the scenario of the run that this run has replaced, if any. Its topology is
+    /// added first, because the table of a reopened session starts empty, and would lack it.
+    mutating func update(from history: RunHistory, after predecessor: Scenario?) {
+        let scenario = history.run.currentScenario
+        let starts = [predecessor?.overlay, history.run.scenario.overlay].compactMap(\.self)
+        let changes = history.appliedEntries.compactMap(\.liveCommand.overlay)
+        update(path: starts + changes + [scenario.overlay], in: scenario)
+    }
+
+    /// Adds the topologies in `path`, and computes the rows that are missing or out of date. `path`
+    /// lists the topologies that the run has had, in order, and ends with that of `scenario`.
+    mutating func update(path: [Overlay], in scenario: Scenario) {
+        let present = Conditions(scenario)
+        guard present != conditions || path != lastPath else { return }
+
+        let validRows = present == conditions ? rows : []
+        conditions = present
+        lastPath = path
+        updateOwnGraph(along: path)
+
+        let size = present.baseNodeCount
+        let variants = Self.variants(of: scenario, with: tried + path, nodeCount: size)
+        tried = variants.map(\.overlay)
+
+        // A single topology has nothing to be compared with, so its profile is not computed.
+        let comparable = variants.filter { Self.isComparable($0, atSize: size) }
+        let shown = comparable.count > 1 ? comparable : []
+        rows = shown.map { variant in
+            if let row = validRows.first(where: { $0.overlay == variant.overlay }) { return row }
+            return Row(
+                overlay: variant.overlay, nodeCount: variant.nodeCount,
+                profile: FloodProfile(variant))
+        }
+        currentRowIndex = rows.firstIndex { $0.overlay == scenario.overlay }
+    }
+
+    /// Sets `loadedOrEditedGraph` to the latest graph in `path` that the user has loaded or edited.
+    ///
+    /// A graph's `base` is that graph without edits, and going back to it discards the edits. `loadedOrEditedGraph`
+    /// then becomes the base, and not nil, so that `t` still offers a graph that was loaded from a
+    /// file. The same rule makes `loadedOrEditedGraph` the plain grid below. That does no harm: `t` offers a
+    /// standard topology just once.
+    ///
+    ///     path    grid   edited grid   heap          grid
+    ///     own     nil    edited grid   edited grid   grid
+    private mutating func updateOwnGraph(along path: [Overlay]) {
+        // The overlays in `path` have the seeds of their runs. The standard topologies in
+        // `topologyOrder` have the default seed, so compare with that seed.
+        for overlay in path.map(\.unseeded) {
+            let isLoadedOrEdited = !Scenario.topologyOrder.contains(overlay)
+            let discardsEdits = overlay == loadedOrEditedGraph?.base.unseeded
+            if isLoadedOrEdited || discardsEdits { loadedOrEditedGraph = overlay }
+        }
+    }
+
+    /// Returns a copy of `scenario` for each distinct topology in `overlays`. A copy has
+    /// `nodeCount` nodes, unless its topology has a fixed size.
+    private static func variants(
+        of scenario: Scenario, with overlays: [Overlay], nodeCount: Int
+    ) -> [Scenario] {
+        var variants: [Scenario] = []
+        for overlay in overlays {
+            var variant = scenario
+            // The setter gives a random overlay the seed of `scenario`.
+            variant.overlay = overlay
+            variant.nodeCount = overlay.fixedNodeCount ?? nodeCount
+            // All variants now have the same seed. So a random topology that was tried with two
+            // seeds yields equal variants, and is kept once.
+            if !variants.contains(where: { $0.overlay == variant.overlay }) {
+                variants.append(variant)
+            }
+        }
+        return variants
+    }
+
+    /// Returns true if `variant` belongs in a table of clusters of `size` nodes. A grid of 25 with
+    /// an added node belongs in the table for 25, but a loaded graph of 30 nodes does not.
+    private static func isComparable(_ variant: Scenario, atSize size: Int) -> Bool {
+        let supportedSizes = variant.overlay.nodeCounts
+        guard supportedSizes.contains(variant.nodeCount) else { return false }
+
+        let hasThatSize = variant.nodeCount == size
+        let hadThatSizeBeforeEdits = variant.overlay.baseNodeCount == size
+        return hasThatSize || hadThatSizeBeforeEdits
+    }
+
+    // MARK: Comparing two rows
+
+    /// The inputs of a comparison, as the key of its cache.
+    private struct Pairing: Equatable {
+        let graphs: Pair<Row>
+        let nodeStates: [NodeState]
+    }
+
+    private static let comparisons = Cache<Pairing, TopologyComparison>()
+
+    /// Compares the topology of `snapshot` with the `previous` topology. Returns nil if the table
+    /// lacks either.
+    func comparison(with previous: Overlay, in snapshot: ClusterSnapshot) -> TopologyComparison? {
+        // The rows have the present seed, but `previous` may have another, so ignore the seeds.
+        let previousIndex = rows.firstIndex { $0.overlay.unseeded == previous.unseeded }
+        guard let currentRowIndex, let previousIndex, previousIndex != currentRowIndex else {
+            return nil
+        }
+
+        let states = snapshot.nodeStates
+        let graphs = Pair(baseline: rows[previousIndex], changed: rows[currentRowIndex])
+        func canStartValue(at origin: NodeID) -> Bool {
+            origin.index < states.count && states[origin.index] == .running
+        }
+        return Self.comparisons.value(for: Pairing(graphs: graphs, nodeStates: states)) {
+            TopologyComparison(graphs, usable: canStartValue)
+        }
+    }
+}
+
+extension ClusterSnapshot {
+    /// True if values travel over the links of the scenario's topology, so that the table applies.
+    /// Some protocols choose their own links, and real nodes may ignore the links that they get.
+    var followsTopology: Bool {
+        scenario.broadcastProtocol.routing == .scenarioTopology && !hasChosenLinks
+            && !ignoresTopology
+    }
+}

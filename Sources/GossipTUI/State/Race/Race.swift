@@ -1,0 +1,115 @@
+import Drawing
+import Engine
+import Formats
+import Text
+
+/// A race: two to four clusters with different settings, which run side by side for comparison.
+/// It is the state of `RaceMode`.
+///
+/// The clusters are compared in two ways. On the maps, single values start in all clusters at once,
+/// from one origin after the other; a *lap* ends when each running node has been the origin. The
+/// statistics view shows a *load test* instead: separate runs, in which clients send values.
+struct Race: Hashable {
+    /// The names of all clusters.
+    var names: [String]
+    /// The values that start in all clusters at the same moment.
+    var course = RaceCourse()
+    /// The scenarios of the load test.
+    var loadTestScenarios: [Scenario] = []
+    /// The snapshots of the load test; empty until its statistics are shown.
+    var loadTests: [ClusterSnapshot] = []
+    /// The time at which the race started its latest value; nil before the first value.
+    var latestValueRequestTime: Instant?
+    /// The time that the slowest cluster is expected to need for a value.
+    var expectedTime = TimeSpan.zero
+    /// The number of complete laps when a value was last due to start. If `course` counts more laps
+    /// when the next value is due, a lap has just ended, and the race pauses on its result.
+    var lapCount = 0
+    /// The time at which the race has paused on the result of a lap; nil if it has not.
+    var lapPauseTime: Instant?
+    /// The quantity that the chart of a value's progress plots over time.
+    var curveMeasure = CurveChart.Measure.reached
+
+    /// True if some cluster spreads values only in rounds of gossip, and not by forwarding them.
+    var hasGossip: Bool { loadTestScenarios.contains { $0.estimatedGossipTime > .zero } }
+
+    /// True if the screen has a chart of the value's progress, where it fits. With gossip, the maps
+    /// explain little. With three clusters, the chart takes the place of a fourth map.
+    var hasChart: Bool { hasGossip || names.count == 3 }
+
+    /// The word for all clusters together: `both` or `all`.
+    var bothOrAll: String { names.count == 2 ? "both" : "all" }
+
+    // MARK: Naming the clusters
+
+    /// The most characters in the name of a cluster.
+    private static let maxNameLength = 32
+
+    /// Returns the names after a change of the scenarios. If the names were derived from the
+    /// `previous` scenarios, they are derived again. If the user has given any, they all stay.
+    func names(changing previous: [Scenario], to scenarios: [Scenario]) -> [String] {
+        let unnamed: [String?] = previous.map { _ in nil }
+        let areDerived = names == Self.names(of: previous, given: unnamed)
+        return areDerived ? Self.names(of: scenarios, given: unnamed) : names
+    }
+
+    /// Returns a different name for each scenario.
+    ///
+    /// A scenario whose entry in `given` is nil is named by what sets it apart: if two scenarios
+    /// differ only in their topology, they may be `grid` and `heap`. If a name is empty or occurs
+    /// twice, all scenarios get `placeholders`.
+    static func names(of scenarios: [Scenario], given: [String?]) -> [String] {
+        let phrases = describingPhrases(of: scenarios)
+        let names = scenarios.indices.map { index -> String in
+            if let name = given[index] {
+                // The user types `total` for the topology that links all nodes. Show its title.
+                return name == Overlay.total.name ? Overlay.total.title : name
+            }
+            let distinctive = phrases[index].filter { phrase in
+                let isSharedByAll = phrases.allSatisfy { $0.contains(phrase) }
+                return !isSharedByAll
+            }
+            return distinctive.joined(separator: " ")
+        }
+
+        let short = names.map { $0.shortened(to: maxNameLength) }
+        let areDistinct = Set(short).count == short.count
+        return areDistinct && !short.contains("") ? short : placeholders(count: short.count)
+    }
+
+    /// Returns the phrases that describe each scenario. These are its `briefPhrases`, if those tell
+    /// all scenarios apart. But some settings have no phrase, and then the options are used.
+    private static func describingPhrases(of scenarios: [Scenario]) -> [[String]] {
+        let brief = scenarios.map(briefPhrases)
+        let areDistinct = Set(brief).count == brief.count
+        return areDistinct ? brief : scenarios.map(optionPhrases)
+    }
+
+    /// Returns the settings of `scenario` in a few words each.
+    private static func briefPhrases(of scenario: Scenario) -> [String] {
+        scenario.phrases(isBrief: true).map { phrase in
+            // Some protocols bring their own way to repair lost values. The protocol's name implies
+            // that repair, so it is treated as no repair, and does not lengthen the cluster's name.
+            let shown = phrase.topic == .ownRepair ? .noRepair : phrase
+            return shown.text
+        }
+    }
+
+    /// Returns the command-line options of `scenario` without their dashes: `batch-interval 50ms`.
+    private static func optionPhrases(of scenario: Scenario) -> [String] {
+        scenario.options
+            .map { option in option.value.arguments(of: option.name).joined(separator: " ") }
+            .filter { !$0.isEmpty }
+            .map { String($0.trimmingPrefix("--")) }
+    }
+
+    /// Returns names for clusters that cannot be told apart in a few words.
+    static func placeholders(count: Int) -> [String] {
+        count == 2 ? ["left", "right"] : Array(["A", "B", "C", "D"].prefix(count))
+    }
+
+    /// Returns the names in a phrase: `grid against heap`, `grid, heap and ring`.
+    static func title(of names: [String]) -> String {
+        names.count > 2 ? names.joinedWithAnd : names.joined(separator: " against ")
+    }
+}

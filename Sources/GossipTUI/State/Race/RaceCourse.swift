@@ -1,0 +1,131 @@
+import Engine
+import Formats
+
+/// The values of a race. They start in all clusters at the same node and the same moment, one after
+/// the other. A single value would not be a fair test, because the result depends on where it
+/// starts. So each running node is the origin once, which makes a *lap*.
+///
+/// Each value is a *heat*, which has one *run* in each cluster. A *side* is the index of a cluster.
+///
+///                           side 0    side 1
+///     heat 0, from n0       Run       Run
+///     heat 1, from n11      Run       Run
+///
+/// A heat is *scored*, and counts in the results, once the value has finished or stopped in every
+/// cluster, unless a fault has interrupted it. `Heat` has the exact rules.
+///
+/// `updateHeats` derives the heats only from the simulations, so that they stay correct after seeking.
+/// `RaceMode` starts the values, and `RaceCommentary` describes the results.
+struct RaceCourse: Hashable {
+    /// The result of a heat.
+    enum Outcome: Hashable {
+        /// The cluster with this index was first.
+        case first(Int)
+        case tie
+    }
+
+    /// A cluster, and the origin from which its last node is farthest.
+    struct WorstCase: Hashable {
+        let side: Int
+        let origin: NodeID
+    }
+
+    /// The time without an arrival after which a value counts as stopped. It applies only if the
+    /// engine cannot tell whether the value is still under way.
+    static let stoppedValueTimeout = TimeSpan.seconds(2)
+
+    /// The heats so far, in order.
+    private(set) var heats: [Heat] = []
+    /// The cluster whose links make it slowest, and its worst origin; nil if no cluster has links
+    /// that lead to every node.
+    private(set) var worstCase: WorstCase?
+
+    /// The times at which laps have ended, which `Clusters.beginHeatIfDue` records. The results of a
+    /// finished lap are final: a later fault does not interrupt its heats.
+    var lapEnds: [Instant] = []
+
+    /// Creates the course of a race between `scenarios`.
+    init(_ scenarios: [Scenario] = []) {
+        var slowest = (time: TimeSpan.zero, diameter: 0)
+        for (side, scenario) in scenarios.enumerated() where Self.usesAllLinks(scenario) {
+            // The profile predicts a flood, in which each node forwards a value to its neighbours.
+            let profile = FloodProfile(scenario)
+            guard let hops = profile.hops, let time = profile.worstLatency else { continue }
+
+            // The slowest flood is the worst case. Between equal times, the diameter decides.
+            if (time, hops.diameter) > slowest {
+                slowest = (time, hops.diameter)
+                worstCase = WorstCase(side: side, origin: hops.longest.origin)
+            }
+        }
+    }
+
+    /// Returns true if values travel over all links of the topology, so that it predicts the worst
+    /// origin. Other protocols choose their own peers, or use a *mesh*, a subset of the links. For
+    /// a protocol from the user's file, it is not known.
+    private static func usesAllLinks(_ scenario: Scenario) -> Bool {
+        let spreading = scenario.broadcastProtocol
+        return spreading.routing == .scenarioTopology && !spreading.traits.sending.hasMesh
+            && scenario.protocolFile == nil
+    }
+
+    // MARK: Following the clusters
+
+    /// Updates the heats from all clusters. `arrivals` returns the path of a value on one side.
+    mutating func updateHeats(
+        _ clusters: [ClusterSnapshot], faults: [FaultLog.Period],
+        _ arrivals: (Int, ValueID) -> ValueArrivals?
+    ) {
+        let now = clusters[0].now
+        let valueCount = clusters[0].valueCount
+
+        // After a rewind, forget the values that have not started yet.
+        heats.removeAll { $0.value.index >= valueCount }
+
+        // Add a heat for each new value. Its origin and its start are those in the first cluster.
+        let firstNew = heats.last.map { $0.value.index + 1 } ?? 0
+        for index in firstNew..<valueCount {
+            let value = ValueID(index)
+            guard let path = arrivals(0, value) else { continue }
+            heats.append(Heat(of: value, along: path, clusterCount: clusters.count))
+        }
+
+        // Update the heats that are not final.
+        for index in heats.indices where heats[index].mayChange(at: now) {
+            let horizon = horizon(ofHeat: index)
+            heats[index].update(from: clusters, faults: faults, within: horizon, arrivals)
+        }
+    }
+
+    /// Returns the later events that limit which faults can interrupt a heat.
+    private func horizon(ofHeat index: Int) -> Heat.Horizon {
+        let start = heats[index].start
+        return Heat.Horizon(
+            nextHeatStart: heats.dropFirst(index + 1).first?.start ?? .distantFuture,
+            lapEnd: lapEnds.first { $0 > start } ?? .distantFuture)
+    }
+
+    // MARK: Score
+
+    /// Returns true if the times differ by at most a twentieth (5 %) of the longer time. A tie
+    /// needs such a margin, because jitter makes even equal paths differ a little.
+    static func areTied(_ one: TimeSpan, _ other: TimeSpan) -> Bool {
+        let longer = max(one, other)
+        let shorter = min(one, other)
+        return (longer - shorter) * 20 <= longer
+    }
+
+    /// The heats that count in the results.
+    var scoredHeats: [Heat] { heats.filter(\.isScored) }
+
+    /// Returns the results of the scored heats, except for values that no cluster has delivered.
+    func outcomes(at now: Instant) -> [Outcome] { scoredHeats.compactMap { $0.outcome(at: now) } }
+
+    /// Returns a cluster's slowest run; nil if it has none, or if a value has missed some node.
+    func slowestRun(of side: Int) -> Run? {
+        let runs = scoredHeats.map { $0.runs[side] }
+        guard runs.allSatisfy(\.isFinished) else { return nil }
+        // Compare the rounds, if the runs have any, and then the times.
+        return runs.max { ($0.roundCount ?? 0, $0.elapsed) < ($1.roundCount ?? 0, $1.elapsed) }
+    }
+}
