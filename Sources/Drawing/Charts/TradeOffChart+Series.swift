@@ -28,7 +28,7 @@ extension TradeOffChart {
 
         /// The values of the two metrics, in the units of the axes.
         package let tradeOff: TradeOff
-        /// The lower and the upper end of the 95 % confidence interval of `place` on each axis;
+        /// The lower and the upper end of the 95 % confidence interval on each axis;
         /// empty if there is no interval, as for a single run.
         private(set) var xBounds: [Double] = []
         private(set) var yBounds: [Double] = []
@@ -47,8 +47,8 @@ extension TradeOffChart {
 
         var isBest: Bool { !bestForChallenges.isEmpty }
 
-        package init(_ place: TradeOff, label: String = "") {
-            self.tradeOff = place
+        package init(_ tradeOff: TradeOff, label: String = "") {
+            self.tradeOff = tradeOff
             self.label = label
             name = label
         }
@@ -62,7 +62,6 @@ extension TradeOffChart {
             let y = combination.mean(of: axes.y)
             guard let xMean = x.mean, let yMean = y.mean else { return nil }
 
-            // The factors that convert each metric to the unit of its axis.
             let xFactor = axes.x.metric.displayFactor
             let yFactor = axes.y.metric.displayFactor
             tradeOff = TradeOff(x: xMean * xFactor, y: yMean * yFactor)

@@ -68,7 +68,7 @@ package struct TradeOffChart {
         self.hasLines = hasLines
         self.subtitle = subtitle
         limits = isChallenge ? ChallengeLimits.all : []
-        let shown = Self.shownPlaces(in: series) + limits.map { TradeOff($0) }
+        let shown = Self.tradeOffsToCover(in: series) + limits.map { TradeOff($0) }
         xScale = Self.scale(of: axes?.x, covering: shown.map(\.x))
         yScale = Self.scale(of: axes?.y, covering: shown.map(\.y))
         isSmall = false
@@ -93,8 +93,8 @@ package struct TradeOffChart {
 
     // MARK: Scales
 
-    /// Returns the places of the points that the axes must cover.
-    private static func shownPlaces(in series: [Series]) -> [TradeOff] {
+    /// Returns the values of the points that the axes must cover.
+    private static func tradeOffsToCover(in series: [Series]) -> [TradeOff] {
         let points = series.flatMap(\.points)
         let comparable = points.filter { $0.rank != .incomparable }
         return (comparable.isEmpty ? points : comparable).map(\.tradeOff)
@@ -146,8 +146,8 @@ package struct TradeOffChart {
     /// looking for a free place. That needs labels that are short values of one option.
     package var appendsLabelsToSigns: Bool {
         let areOptionValues = labelOptionName != nil
-        let maxJoinedLength = 3
-        return areOptionValues && points.allSatisfy { $0.label.count <= maxJoinedLength }
+        let maxAppendedLength = 3
+        return areOptionValues && points.allSatisfy { $0.label.count <= maxAppendedLength }
     }
 
     /// Returns the label of a tick. On chosen axes, large numbers such as bytes get a metric
@@ -182,7 +182,7 @@ package struct TradeOffChart {
             for index in series.indices {
                 chart.series[index].keepPoints(inPanel: name)
             }
-            let values = Self.shownPlaces(in: chart.series).map(\.y)
+            let values = Self.tradeOffsToCover(in: chart.series).map(\.y)
             chart.yScale = Self.scale(of: axes?.y, covering: values)
             return (name, chart)
         }

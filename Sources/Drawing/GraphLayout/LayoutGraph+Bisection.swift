@@ -32,11 +32,8 @@ extension LayoutGraph {
 
         // Cut the nodes that are still missing out of the smallest component that did not fit.
         if missingCount > 0, let component = smallestLeftOver {
-            for (node, side) in zip(
-                component.nodes, component.graph.chooseSide(count: missingCount))
-            {
-                sides[node] = side
-            }
+            let isChosen = component.graph.chooseSide(count: missingCount)
+            for (node, side) in zip(component.nodes, isChosen) { sides[node] = side }
         }
 
         // Name the sides so that node 0 is on the false side.

@@ -44,10 +44,8 @@ extension LayoutGraph {
                 anchored += placed
             } else {
                 let share = Double(nodes.count) / Double(nodeCount)
-                loose.append(
-                    LooseComponent(
-                        nodes: nodes, points: component.graph.layoutWithoutAnchors(timeShare: share)
-                    ))
+                let layout = component.graph.layoutWithoutAnchors(timeShare: share)
+                loose.append(LooseComponent(nodes: nodes, points: layout))
             }
         }
 

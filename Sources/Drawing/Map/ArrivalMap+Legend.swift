@@ -1,33 +1,18 @@
 import Engine
 
-/// The line below the map that explains the colours, digits or marks of the arrival times.
-///
-/// Arrivals on time have six blue colours, with unequal ranges. They cover `onTimeSpan`: the expected
-/// time to reach all nodes, doubled as often as these arrivals require. The last range ends a
-/// sixteenth later, to include an arrival at exactly that time. With a `onTimeSpan` of 800 ms:
+/// The line below the map that explains how the nodes show their arrival times. A node shows its
+/// time as a colour or, if the terminal has too few colours, as a digit or a note such as `+4`:
 ///
 /// ```
-/// colour   0      1        2         3         4         5
-/// ms       0-50   50-150   150-250   250-350   350-550   550-850
+/// colours   reached after 0 ██████ 800 ms   late: 4.8 s ████ over 5.5 s
+/// digits    latency digits: 3 = 300 ms, 4-5 more   late: 6 = 4.8 s, 9 = over 5.5 s
+/// notes     +4: reached after about 400 ms  ++ late
 /// ```
 ///
-/// Arrivals that a fault has made late have four orange colours, 6 to 9. The parameter `form` says
-/// how the terminal shows the times:
+/// Arrivals on time have six blue colours, or the digits 0 to 5. Arrivals that a fault has made
+/// late have four orange colours, or the digits 6 to 9.
 ///
-/// ```
-/// .colors           by these ten colours
-/// .digitsOnColors   by text, with just two colours: one for on time, and one for late
-/// .digits           by text, without colours
-/// ```
-///
-/// The text depends on the size of the node:
-///
-/// - A node of one cell shows the number of its colour as a *digit*.
-/// - A larger node gets a *mark*, which gives its time in steps of `timeNoteUnit`, an eighth of
-///   `onTimeSpan`. Above, that is 100 ms, so the mark `+4` means about 400 ms.
-///
-/// Each legend comes in several versions, longest first, and the caller takes one that fits. A
-/// version has a part for the arrivals on time, and perhaps a part for the late ones.
+/// Each legend comes in several versions, longest first, and the caller takes one that fits.
 extension ArrivalMap {
     /// The versions of a legend, each list longest first.
     struct ScaleVersions {
@@ -48,57 +33,50 @@ extension ArrivalMap {
         }
     }
 
-    /// Returns the longest version of the legend that fits into `columns`; empty if none does. Here
-    /// is one for colours, and one for digits:
-    ///
-    /// ```
-    /// reached after 0 ██████ 2.6 s   late: 4.8 s ████ over 7.0 s   ◆ anti-entropy
-    /// latency digits: 3 = 1.0 s, 4-5 more   late: 6 = 4.8 s, 9 = over 7.0 s
-    /// ```
-    package func legend(within columns: Int, _ form: ArrivalDisplay) -> StyledText {
-        legends(form).longest(within: columns)
+    /// Returns the longest version of the legend that fits into `columns`; empty if none does.
+    package func legend(within columns: Int, _ display: ArrivalDisplay) -> StyledText {
+        legends(display).longest(within: columns)
     }
 
     /// Returns the versions of the legend for nodes that show their time as a colour or a digit.
-    func legends(_ form: ArrivalDisplay) -> ScaleVersions {
-        guard showsTimesInLegend else { return orderLegends(form) }
-        return form == .colors ? colorLegends : digitLegends(form)
+    func legends(_ display: ArrivalDisplay) -> ScaleVersions {
+        guard showsTimesInLegend else { return orderLegends(display) }
+        return display == .colors ? colorLegends : digitLegends(display)
     }
 
     // MARK: Colours
 
     private var colorLegends: ScaleVersions {
-        let wide = [bluePart("reached after ", width: 2), orangePart(width: 2)]
+        let wide = [onTimePart("reached after ", width: 2), latePart(width: 2)]
         let headed: [[StyledText]] = [
             wide + [antiEntropySign],
             wide,
-            [bluePart("reached after "), orangePart()],
-            [bluePart("latency "), orangePart()],
+            [onTimePart("reached after "), latePart()],
+            [onTimePart("latency "), latePart()],
         ]
 
-        // The shortest version has room for only one part. If an arrival was late, it says
-        // what orange means, which matters more than the times of the blue colours.
-        let blue = bluePart("")
-        let orange = hasLateArrivals ? Self.orangeWithoutTimes : .empty
-        let shortest = hasLateArrivals ? orange : blue
+        // The shortest version has room for only one part, and the late one matters more.
+        let onTime = onTimePart("")
+        let late = hasLateArrivals ? Self.latePartWithoutTimes : .empty
+        let shortest = hasLateArrivals ? late : onTime
         return ScaleVersions(
             withHeading: headed.map { .joining($0, by: "   ") },
-            withoutHeading: [.joining([blue, orange]), shortest])
+            withoutHeading: [.joining([onTime, late]), shortest])
     }
 
     /// The versions of the colour legend for a value that a cut (a partition) has held up. They say
     /// that orange means late, but give no times for it.
     var legendsAfterCut: ScaleVersions {
-        let late = Self.orangeWithoutTimes
+        let late = Self.latePartWithoutTimes
         return ScaleVersions(
-            withHeading: ["reached after ", "latency "].map { .joining([bluePart($0), late]) },
-            withoutHeading: [.joining([bluePart(""), late]), late])
+            withHeading: ["reached after ", "latency "].map { .joining([onTimePart($0), late]) },
+            withoutHeading: [.joining([onTimePart(""), late]), late])
     }
 
     /// Returns `reached after 0 ██████ 2.6 s`, with `width` cells for each colour.
-    private func bluePart(_ heading: String, width: Int = 1) -> StyledText {
+    private func onTimePart(_ heading: String, width: Int = 1) -> StyledText {
         let blue = Self.bar(of: Style.heard.prefix(Self.onTimeColorCount), width: width)
-        // Only the map of a large tree has `hops`. Its colours count hops instead of time.
+        // In a large tree, the colours count hops instead of time.
         if let hopCounts { return Self.hopRange(of: hopCounts, around: blue) }
         return .faint("\(heading)0 ") + blue + .faint(" \(onTimeSpan.briefText)")
     }
@@ -114,7 +92,7 @@ extension ArrivalMap {
 
     /// Returns `late: 4.8 s ████ over 7.0 s`, with `width` cells for each colour; empty if no
     /// arrival was late.
-    private func orangePart(width: Int = 1) -> StyledText {
+    private func latePart(width: Int = 1) -> StyledText {
         guard let lateTimes else { return .empty }
         let orange = Self.bar(of: Style.heard.dropFirst(Self.onTimeColorCount), width: width)
         return .faint("late: \(lateTimes.lowerBound.briefText) ") + orange
@@ -122,32 +100,32 @@ extension ArrivalMap {
     }
 
     /// The text `████ late`.
-    private static var orangeWithoutTimes: StyledText {
+    private static var latePartWithoutTimes: StyledText {
         bar(of: Style.heard.dropFirst(onTimeColorCount)) + .faint(" late")
     }
 
     // MARK: Digits
 
-    /// Returns the legend for digits. With `.digitsOnColors`, the sample digits are on colours.
-    private func digitLegends(_ form: ArrivalDisplay) -> ScaleVersions {
+    private func digitLegends(_ display: ArrivalDisplay) -> ScaleVersions {
         // Both stay empty if no arrival was late.
         var briefLate = StyledText.empty  // 6 = 4.8 s
         var late = StyledText.empty  // late: 6 = 4.8 s, 9 = over 7.0 s
         if let lateTimes {
-            let lastOrange = Self.onTimeColorCount + Self.orangeCount - 1
-            let last = Self.digitEntry(lastOrange, "over \(lateTimes.upperBound.briefText)", form)
-            briefLate = Self.digitEntry(Self.onTimeColorCount, lateTimes.lowerBound.briefText, form)
+            let lastDigit = Self.onTimeColorCount + Self.lateColorCount - 1
+            let last = Self.digitEntry(lastDigit, "over \(lateTimes.upperBound.briefText)", display)
+            briefLate = Self.digitEntry(
+                Self.onTimeColorCount, lateTimes.lowerBound.briefText, display)
             late = .faint("late: ") + briefLate + .faint(", ") + last
         }
 
-        let longest = [onTimeDigits("latency digits: ", form), late]
+        let longest = [onTimeDigits("latency digits: ", display), late]
         let headed: [[StyledText]] = [
             longest + [antiEntropySign],
             longest,
-            [onTimeDigits("arrival digit ", form), late],
-            [onTimeDigits("digit ", form), late],
+            [onTimeDigits("arrival digit ", display), late],
+            [onTimeDigits("digit ", display), late],
         ]
-        let shortest = onTimeDigits("", form)
+        let shortest = onTimeDigits("", display)
         return ScaleVersions(
             withHeading: headed.map { .joining($0, by: "   ") },
             withoutHeading: [.joining([shortest, briefLate]), shortest])
@@ -155,58 +133,55 @@ extension ArrivalMap {
 
     /// Returns `latency digits: 3 = 1.0 s, 4-5 more`, where "4-5 more" says that the digits 4 and
     /// 5 mean more time than that. In a large tree, returns `digit: hop`, whatever the heading.
-    private func onTimeDigits(_ heading: String, _ form: ArrivalDisplay) -> StyledText {
+    private func onTimeDigits(_ heading: String, _ display: ArrivalDisplay) -> StyledText {
         if let hopCounts {
             // From hop 10 on, letters take the place of digits.
             let lastHop = max(hopCounts.coloredHops.upperBound, hopCounts.lastHopReached)
             return .faint(lastHop < 10 ? "digit: hop" : "digit: hop (A = 10)")
         }
 
-        // The range of colour 3 is centred on three times `timeNoteUnit`: in the table at the top,
-        // 250-350 ms is centred on 300 ms. The wider ranges of 4 and 5 follow no such rule.
+        // The range of digit 3 is centred on three times `timeNoteUnit`. The ranges of 4 and 5 are
+        // wider.
         return .faint(heading)
-            + Self.digitEntry(3, "\((timeNoteUnit * 3).briefText), 4-5 more", form)
+            + Self.digitEntry(3, "\((timeNoteUnit * 3).briefText), 4-5 more", display)
     }
 
     /// Returns the digit for `colorIndex`, as the map draws it, and its meaning: `6 = 4.8 s`.
-    private static func digitEntry(_ colorIndex: Int, _ meaning: String, _ form: ArrivalDisplay)
+    private static func digitEntry(_ colorIndex: Int, _ meaning: String, _ display: ArrivalDisplay)
         -> StyledText
     {
-        let cell = Self.cell(colorIndex: colorIndex, form)
+        let cell = Self.cell(colorIndex: colorIndex, display)
         return .sign(cell.glyph, cell.style) + .faint(" = \(meaning)")
     }
 
     // MARK: Other legends
 
-    /// Returns the legend for marks: `+4` for a node that was reached after about four times
-    /// `timeNoteUnit`, and a sign for late nodes.
-    func timeNoteLegends(_ form: ArrivalDisplay) -> ScaleVersions {
-        guard showsTimesInLegend else { return orderLegends(form) }
+    /// Returns the versions of the legend for nodes that show their time as a note, such as `+4`.
+    func timeNoteLegends(_ display: ArrivalDisplay) -> ScaleVersions {
+        guard showsTimesInLegend else { return orderLegends(display) }
 
-        // The mark `+4` serves as the example for all marks with a number.
+        // A note counts in `timeNoteUnit`s, and `+4` serves as the example.
         let time = (timeNoteUnit * 4).briefText
         let shortest = StyledText.faint("+4 = \(time)")
         let headed: [StyledText] = [
             .faint("+4: reached after about \(time)"), .faint("+4: after \(time)"),
         ]
 
-        // With `.digits`, the map marks a late node with `++`. With `.digitsOnColors`, a late node
-        // is orange and has no mark, so its sample is an orange cell.
+        // Without colours, a late node has the note `++`. With few colours, it is orange instead.
         let lateSign: StyledText =
-            form == .digits
+            display == .digits
             ? .faint("++")
-            : .sign(" ", Self.backgroundStyle(colorIndex: Self.onTimeColorCount, form))
+            : .sign(" ", Self.backgroundStyle(colorIndex: Self.onTimeColorCount, display))
         let late = hasLateArrivals ? lateSign + .faint(" late") : .empty
         return ScaleVersions(
             withHeading: headed.map { .joining([$0, late]) },
             withoutHeading: [.joining([shortest, late]), shortest])
     }
 
-    /// Returns versions of the legend that show only the order of the arrivals. They are used while
-    /// times could give away the answer to a question, which turns `showsTimesInLegend` off.
-    private func orderLegends(_ form: ArrivalDisplay) -> ScaleVersions {
+    /// Returns versions of the legend that name no times: `reached first ██████ later`.
+    private func orderLegends(_ display: ArrivalDisplay) -> ScaleVersions {
         let steps =
-            form == .colors
+            display == .colors
             ? Self.bar(of: Style.heard.prefix(Self.onTimeColorCount)) : .faint("0 1 2")
         func version(_ start: String) -> StyledText { .faint(start) + steps + .faint(" later") }
         return ScaleVersions(
@@ -229,7 +204,7 @@ extension ArrivalMap {
     }
 
     /// The number of orange colours. `lateColorBounds` are the boundaries between them.
-    private static var orangeCount: Int { lateColorBounds.count + 1 }
+    private static var lateColorCount: Int { lateColorBounds.count + 1 }
 
     private var hasLateArrivals: Bool { firstLateTime != nil }
 
@@ -238,8 +213,7 @@ extension ArrivalMap {
         guard let start = firstLateTime, let lastBound = Self.lateColorBounds.last else {
             return nil
         }
-        // The last orange colour begins 14/16 of `onTimeSpan` after the first: `lastBound` is 14, and
-        // `partsPerSpan` is 16. With a span of 800 ms, that is 700 ms after `start`.
+        // A bound is a fraction of `onTimeSpan`, counted from the first late arrival.
         let offset = TimeSpan.microseconds(onTimeSpan.microseconds * lastBound / Self.partsPerSpan)
         return start...(start + offset)
     }

@@ -1,31 +1,23 @@
 package import Engine
 
-/// The time at which a value arrived at each node, as a colour. An arrival is *late* if a fault has
-/// held the value up on its way. Late arrivals are orange and the others blue, both from bright
-/// (early) to dark. Equal times have equal colours in all topologies of a small cluster, as long as
-/// values take the expected time.
+/// The time at which a value arrived at each node, as a colour. `ClusterPane` colours its nodes by
+/// this map.
 ///
-/// A colour is given as its `colorIndex` into `Style.heard`, the styles with those backgrounds: 0
-/// to 5 are blue, and 6 to 9 orange. Each stands for a range of times; see `blueBounds`.
-///
-/// Not every terminal has ten such colours. So a cell can show its index in three *forms*, which
-/// are the cases of `ArrivalDisplay`:
+/// An arrival is *late* if a fault has held the value up on its way, and otherwise *on time*. There
+/// are ten colours, each for a range of times. A `colorIndex` selects one from `Style.heard`:
 ///
 /// ```
-/// form              terminal       text        background if on time   if late
-/// .colors           many colours   none        its own blue            its own orange
-/// .digitsOnColors   few colours    the index   the first blue          the first orange
-/// .digits           no colours     the index   none                    reverse video
+/// 0 to 5   on time   blue, from bright (early) to dark
+/// 6 to 9   late      orange, from bright to dark
 /// ```
 ///
-/// The finished map shows the value's whole history: where it started, where a partition delayed
-/// it, and where a *repair* delivered it. A repair is an exchange that brings nodes the values
-/// which they have missed, usually anti-entropy. `ClusterPane` colours its nodes by this map.
+/// Equal times have equal colours in all topologies of a small cluster, as long as values take the
+/// expected time. A terminal with few or no colours shows the index as a digit.
 package struct ArrivalMap: Hashable, Sendable {
     package let value: ValueID
     /// Entry i is the value's latency to node i; nil if the value has not arrived there.
     private let times: [TimeSpan?]
-    /// The nodes that got the value through a repair.
+    /// The nodes that missed the value at first, and got it by a *repair*, such as anti-entropy.
     package let repairedNodes: NodeSet
     /// The name of the protocol's repair, such as `retries`; nil stands for anti-entropy.
     let repairName: String?
@@ -34,7 +26,7 @@ package struct ArrivalMap: Hashable, Sendable {
     /// The time that the blue colours divide among them: the expected time to reach all nodes,
     /// doubled as often as the arrivals that are not late require.
     let onTimeSpan: TimeSpan
-    /// The time of the first late arrival, here or in a rival cluster; nil if there is none.
+    /// The time of the first late arrival, in any cluster of a race; nil if there is none.
     let firstLateTime: TimeSpan?
     /// The nodes to which a fault has held the value up, however briefly.
     private let lateNodes: NodeSet
@@ -48,25 +40,23 @@ package struct ArrivalMap: Hashable, Sendable {
 
     /// The bounds of the colours are given in sixteenths of `onTimeSpan`.
     static let partsPerSpan: Int64 = 16
-    /// The upper bound of each blue colour. With a `onTimeSpan` of 800 ms, a sixteenth is 50 ms:
+    /// The upper bound of each blue colour. With a span of 800 ms, a sixteenth is 50 ms:
     ///
     /// ```
     /// colorIndex   0    1     2     3     4     5
     /// below        50   150   250   350   550   850 ms
     /// ```
     ///
-    /// The bounds are tuned for small clusters, for which `Scenario.expectedTime` assumes 8 hops.
-    /// Above, a hop then takes 100 ms, and values arrive at about 100, 200, 300 ms and so on. The
-    /// bounds lie halfway between, so that a slight delay does not change a node's colour. Any
-    /// other span works too, but its colours do not line up with the hops.
-    private static let blueBounds: [Int64] = [1, 3, 5, 7, 11, lastBlueBound]
+    /// That span is for a small cluster, with 8 hops of 100 ms. The bounds lie halfway between the
+    /// hops, so that a slight delay does not change a node's colour.
+    private static let onTimeColorBounds: [Int64] = [1, 3, 5, 7, 11, lastOnTimeBound]
     /// Just over the whole span, so that an arrival at the expected time does not double it.
-    private static let lastBlueBound: Int64 = 17
+    private static let lastOnTimeBound: Int64 = 17
     /// The upper bounds of all but the last orange colour, measured from `firstLateTime`. The
     /// ranges widen, because a value may be late by a hop or by minutes.
     static let lateColorBounds: [Int64] = [2, 6, 14]
     /// The number of blue colours, which is also the index of the first orange colour.
-    static var onTimeColorCount: Int { blueBounds.count }
+    static var onTimeColorCount: Int { onTimeColorBounds.count }
 
     /// The character for each hop; `+` stands for 36 and more.
     private static let hopDigits = Array("0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ+".unicodeScalars)
@@ -143,7 +133,7 @@ package struct ArrivalMap: Hashable, Sendable {
     /// slow arrival.
     package static func doubling(_ expectedTime: TimeSpan, covering time: TimeSpan) -> TimeSpan {
         var span = max(expectedTime, .milliseconds(1))
-        while !isBelow(time, bound: lastBlueBound, of: span) { span = span * 2 }
+        while !isBelow(time, bound: lastOnTimeBound, of: span) { span = span * 2 }
         return span
     }
 
@@ -155,10 +145,9 @@ package struct ArrivalMap: Hashable, Sendable {
     /// True if a repair has brought the value to a node that was late.
     package var hasRepairedLateNode: Bool { !lateNodes.intersection(repairedNodes).isEmpty }
 
-    // MARK: The colours, digits and marks of nodes
+    // MARK: The colours, digits and notes of nodes
 
-    /// Returns the arrival time at a node as an index into `Style.heard`; nil if the value has not
-    /// arrived.
+    /// Returns the colour of a node; nil if the value has not arrived.
     func colorIndex(at node: Int) -> Int? {
         guard let time = times[node] else { return nil }
 
@@ -172,7 +161,9 @@ package struct ArrivalMap: Hashable, Sendable {
         }
         if let hopCounts { return hopCounts.colorIndex(ofHop: hopCounts.hop(of: node)) }
 
-        let blue = Self.blueBounds.firstIndex { Self.isBelow(time, bound: $0, of: onTimeSpan) }
+        let blue = Self.onTimeColorBounds.firstIndex {
+            Self.isBelow(time, bound: $0, of: onTimeSpan)
+        }
         let lastBlue = Self.onTimeColorCount - 1
         return blue ?? lastBlue
     }
@@ -188,7 +179,7 @@ package struct ArrivalMap: Hashable, Sendable {
     /// those that are `holders` of the value; nil if the value has arrived at none of those.
     func cell(
         forLatestOf nodeRanges: ArraySlice<Range<Int>>, among holders: NodeSet,
-        _ form: ArrivalDisplay
+        _ display: ArrivalDisplay
     ) -> Cell? {
         var latest: (node: Int, colorIndex: Int)?
         for range in nodeRanges {
@@ -200,13 +191,12 @@ package struct ArrivalMap: Hashable, Sendable {
         }
         guard let latest else { return nil }
 
-        var cell = Self.cell(colorIndex: latest.colorIndex, form)
-        if form != .colors { cell.glyph = digit(at: latest.node, colorIndex: latest.colorIndex) }
+        var cell = Self.cell(colorIndex: latest.colorIndex, display)
+        if display != .colors { cell.glyph = digit(at: latest.node, colorIndex: latest.colorIndex) }
         return cell
     }
 
-    /// The unit in which `timeNote(at:)` counts. In a small cluster, `onTimeSpan` usually allows for 8
-    /// hops, so an eighth of it is about one hop: 100 ms of a span of 800 ms.
+    /// The unit in which `timeNote(at:)` counts: about one of the 8 hops of a small cluster.
     var timeNoteUnit: TimeSpan { .microseconds(max(1, onTimeSpan.microseconds / 8)) }
 
     /// Returns the arrival time at a node as a short text to write beside it: `+3` after about
@@ -224,21 +214,26 @@ package struct ArrivalMap: Hashable, Sendable {
 
     // MARK: Cells
 
-    /// Returns the cell for `colorIndex`, as in the table of forms at the top.
-    static func cell(colorIndex: Int, _ form: ArrivalDisplay) -> Cell {
-        if form == .colors { return Cell(glyph: " ", style: Style.heard[colorIndex]) }
-
-        // A digit on time has no background in the form `.digits`, so it gets the plain `.label`
-        // style. A late digit gets a `heard` style, which such a terminal shows in reverse video.
-        let isPlainDigit = form == .digits && colorIndex < onTimeColorCount
-        let style = isPlainDigit ? .label : backgroundStyle(colorIndex: colorIndex, form)
-        return Cell(glyph: GlyphSet.digits[colorIndex], style: style)
+    /// Returns the cell that shows `colorIndex`.
+    static func cell(colorIndex: Int, _ display: ArrivalDisplay) -> Cell {
+        switch display {
+        case .colors:
+            return Cell(glyph: " ", style: Style.heard[colorIndex])
+        case .digitsOnColors:
+            let style = backgroundStyle(colorIndex: colorIndex, display)
+            return Cell(glyph: GlyphSet.digits[colorIndex], style: style)
+        case .digits:
+            // A terminal without colours shows the late styles in reverse video.
+            let isOnTime = colorIndex < onTimeColorCount
+            let style = isOnTime ? .label : Style.heard[colorIndex]
+            return Cell(glyph: GlyphSet.digits[colorIndex], style: style)
+        }
     }
 
     /// Returns the style whose background shows `colorIndex`, as behind the name of a node.
-    static func backgroundStyle(colorIndex: Int, _ form: ArrivalDisplay) -> Style {
-        guard form == .digitsOnColors else { return Style.heard[colorIndex] }
-        // This form has only the first blue and the first orange colour.
+    static func backgroundStyle(colorIndex: Int, _ display: ArrivalDisplay) -> Style {
+        guard display == .digitsOnColors else { return Style.heard[colorIndex] }
+        // A terminal with few colours uses only the first blue and the first orange colour.
         return Style.heard[colorIndex < onTimeColorCount ? 0 : onTimeColorCount]
     }
 }

@@ -9,8 +9,6 @@ import Text
 /// The first sentence is about the *spread* of the value in focus, which is the value that the map
 /// shows in colour. The second is a *warning* or, if there is nothing to warn of, may be a
 /// countdown. The result of `text(within:)` is meant for the `caption` of a `ClusterPane`.
-///
-/// The texts are mostly joined from two styles: `.label` for words, and `.metric` for numbers.
 package struct ClusterCaption {
     let snapshot: ClusterSnapshot
     /// The value in focus; nil for none.
@@ -171,7 +169,6 @@ package struct ClusterCaption {
     private func obstacle(to focus: ValueSpread, live: Int, isDetailed: Bool) -> StyledText? {
         let state = snapshot.valueStates.state(of: focus.value)
         if state.isStranded {
-            // The `verbPhrase` is the part of the sentence that describes the state.
             return .label("Value ") + .metric("\(focus.value)") + .label(" \(state.verbPhrase()): ")
                 + .metric(focus.holderCount.grouped + (isDetailed ? " of \(live.grouped)" : ""))
                 + .label(focus.holderCount == 1 ? " has it." : " have it.")

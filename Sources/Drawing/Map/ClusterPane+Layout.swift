@@ -7,8 +7,6 @@ import Engine
 extension ClusterPane {
     /// Returns the layout of a picture in `area`, without any animation.
     package func layoutWithoutAnimation(in area: Rect) -> ClusterLayout {
-        // Nodes that show no values need no room for more than their names. `isSideBySide` is true in
-        // a race, where the maps of several clusters stand side by side.
         let hidesValues = valueForm == .hidden
         let options = ClusterLayout.Options(hasOnlyNames: hidesValues, hasRivals: isSideBySide)
         return ClusterLayout(snapshot, columns: area.columns, rows: area.rows, options: options)
@@ -31,53 +29,44 @@ extension ClusterPane {
         let hasLines = snapshot.showsLinks && !layout.isGrouped
         // The lowest rows may belong to the bar that counts the hops in a large tree.
         let rowsAboveHopBar = layout.hopBarArea?.row ?? rows
-        // `serviceAreas` are further boxes below the nodes, such as that of a key-value store.
         var input = LinkPlan.Input(
             boxes: boxes + layout.serviceAreas, neighbors: hasLines ? drawnNeighbors : [],
             bounds: Rect(columns: columns, rows: rowsAboveHopBar), glyphs: glyphs,
             names: snapshot.names)
-        // The `progress` of a transition is its progress, from 0 to 1.
         input.isMoving = transition.map { $0.progress < 1 } ?? false
 
         // Lines that can change in any frame are routed without regard to the topology.
-        let nodesChooseLinks = snapshot.hasVolatileLinks
-        input.isVolatile = nodesChooseLinks || drawsOnlyLinksOfSelectedNode
+        input.isVolatile = snapshot.hasVolatileLinks || snapshot.showsLinksOfOneNodeOnly
         if !input.isVolatile { describeTopology(in: &input, for: layout) }
         return LinkPlan.plan(for: input)
     }
 
-    /// Notes the topology's shape in `input`, so that any lines can take routes that suit it.
+    /// Notes the topology's shape in `input`, so that the lines can take routes that suit it.
     private func describeTopology(in input: inout LinkPlan.Input, for layout: ClusterLayout) {
         let overlay = snapshot.drawnOverlay
-        if case .tree(let arity) = overlay.base.outline {
+        let unedited = overlay.base
+        if case .tree(let arity) = unedited.outline {
             input.arity = arity
             if !layout.isGrouped {
-                input.heapOrderIndices = treePlaces(in: overlay, nodeCount: layout.positions.count)
+                let nodeCount = layout.positions.count
+                input.heapOrderIndices = heapOrderIndices(in: overlay, nodeCount: nodeCount)
             }
         }
         // The `heap` topology is drawn as a tree, but also has links from the leaves back up.
-        input.isHeap = overlay.base.hasLinksOutsideTree
+        input.isHeap = unedited.hasLinksOutsideTree
         // A line of nodes winds through the rows like a snake.
-        input.isSerpentine = overlay.base.outline == .line
-        // The links that edits have added to the topology's regular shape, its `base`.
+        input.isSerpentine = unedited.outline == .line
         input.addedArcs = overlay.addedArcs
     }
 
-    /// True if the nodes choose their own peers, and have too many links to draw them all. The map
-    /// then shows one *mesh*: the links between the selected node and its peers.
-    private var drawsOnlyLinksOfSelectedNode: Bool { snapshot.showsLinksOfOneNodeOnly }
-
-    /// Returns each node's *rank*, which is its place in the tree, counted level by level. An empty
-    /// result means that each node's index serves as its rank.
+    /// Returns each node's place in the tree, counted level by level; empty if the nodes' own
+    /// indices serve as their places.
     ///
-    /// Rank and index differ once the user has removed a node. Without node 1 of four, the others
-    /// have the indices 0, 1 and 2, but keep the ranks 0, 2 and 3. `editNumber` returns that rank.
-    private func treePlaces(in overlay: Overlay, nodeCount: Int) -> [Int] {
-        // Removing a node fixes the size of a topology, so `fixedNodeCount` has three cases:
-        // - Nil: no node was removed, and the indices are the ranks.
-        // - `nodeCount`: the ranks come from the topology.
-        // - Another number: the topology does not describe these nodes, so the indices must do.
-        //   This can happen with real processes, whose number the topology does not control.
+    /// The two differ once the user has removed a node. Without node 1 of four, the others have the
+    /// indices 0, 1 and 2, but keep the places 0, 2 and 3.
+    private func heapOrderIndices(in overlay: Overlay, nodeCount: Int) -> [Int] {
+        // Removing a node fixes the topology's number of nodes. A cluster of real processes need
+        // not have that number.
         guard overlay.fixedNodeCount == nodeCount else { return [] }
         return (0..<nodeCount).map { overlay.editNumber(of: NodeID($0)) }
     }

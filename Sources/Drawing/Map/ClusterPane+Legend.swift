@@ -70,29 +70,22 @@ extension ClusterPane {
     /// Returns the wordings of the scale; none if the nodes do not show arrival times.
     private func scaleVersions(in layout: ClusterLayout) -> ArrivalMap.ScaleVersions {
         guard let arrivalMap else { return .none }
-        // Despite its name, `arrivalDisplay(in:)` returns no text of the legend. It says whether the
-        // terminal shows times by colours or by digits.
-        let timeDisplay: ArrivalDisplay = arrivalDisplay(in: layout)
+        let display = arrivalDisplay(in: layout)
+        if display == .colors { return colorScaleVersions(of: arrivalMap) }
 
-        // With enough colours, a node's colour shows its time.
-        if timeDisplay == .colors {
-            // A partition may have held the value up. `arrivalAcrossCut` is then the arrival that brought
-            // the value to the other side, after the partition healed. If the value needed a
-            // repair, such as anti-entropy, it matters more which nodes were held up than for how
-            // long. So `legendsAfterCut` just calls those nodes `late`.
-            let isRepairedAfterCut = arrivalAcrossCut != nil && arrivalMap.hasRepairedLateNode
-            return isRepairedAfterCut ? arrivalMap.legendsAfterCut : arrivalMap.legends(timeDisplay)
-        }
+        // Without enough colours, a node of a single cell shows its time as a digit.
+        if layout.nodeSize == .dot { return arrivalMap.legends(display) }
 
-        // Otherwise, a node of a single cell shows its time as a digit.
-        if layout.nodeSize == .dot { return arrivalMap.legends(timeDisplay) }
+        // A larger node shows its time as a note, such as `+4`. Crowded layouts get no scale.
+        let isPackedInGroups = layout.isGrouped && !layout.hasTileMargins
+        let isCrowded = layout.shortensNamesToNumbers || isPackedInGroups
+        return isCrowded ? .none : arrivalMap.timeNoteLegends(display)
+    }
 
-        // A larger node shows its time as a mark beside it, such as `+4`. Two crowded layouts get
-        // no scale. With shortened names, no marks are drawn. Nodes in groups without a margin of
-        // free cells have little room for them.
-        let areNamesShortened = layout.shortensNamesToNumbers  // `12` for `n12`
-        let areNodesPackedInGroups = layout.isGrouped && !layout.hasTileMargins
-        if areNamesShortened || areNodesPackedInGroups { return .none }
-        return arrivalMap.timeNoteLegends(timeDisplay)
+    private func colorScaleVersions(of arrivalMap: ArrivalMap) -> ArrivalMap.ScaleVersions {
+        // If a repair, such as anti-entropy, has delivered the value after a partition, it matters
+        // more which nodes were late than by how much.
+        let isRepairedAfterCut = arrivalAcrossCut != nil && arrivalMap.hasRepairedLateNode
+        return isRepairedAfterCut ? arrivalMap.legendsAfterCut : arrivalMap.legends(.colors)
     }
 }

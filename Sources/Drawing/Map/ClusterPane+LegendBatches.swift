@@ -17,28 +17,24 @@ extension ClusterPane {
         if snapshot.scenario.broadcastProtocol.batching.sendsEmpty {
             let dot = StyledText.sign(ClusterGlyphs(glyphs).emptyBatch, .label)
             guard hasValuesInFlight else { return [dot + .faint(" empty batch")] }
-            return loadedBatchEntries(in: layout).map { .joining([$0, dot + .faint(" empty")]) }
+            return nonEmptyBatchEntries(in: layout).map { .joining([$0, dot + .faint(" empty")]) }
         }
 
         // While clients send, the entry stays even if no batch is in flight at this moment.
         let areClientsSending = snapshot.scenario.workload.rate > 0 && snapshot.phase == .operating
         let isQuiet =
             !areClientsSending && !hasValuesInFlight && snapshot.valueStates.incomplete.isEmpty
-        return isQuiet ? [] : loadedBatchEntries(in: layout)
+        return isQuiet ? [] : nonEmptyBatchEntries(in: layout)
     }
 
     /// Returns the entries for batches that are not empty, and for the values queued at a node.
-    ///
-    /// A batch that carries the value in focus is in colour, and other batches are grey. Below,
-    /// `[3]*` stands for a sample in colour. The first case that applies gives the best entry:
+    /// A batch is grey, or in colour if it carries the value in focus. The longest entry is:
     ///
     /// ```
-    /// no focus              [3] batch of 3
-    /// one value at a time   [3]* batch of 3  (3) queued
-    /// no queues to show     [3] batch  [3]* with value 5
-    /// otherwise             [3] batch  [3]* with value 5  (3) queued
+    /// [3] batch  [3] with value 5  (3) queued
+    /// grey       in colour
     /// ```
-    private func loadedBatchEntries(in layout: ClusterLayout) -> [StyledText] {
+    private func nonEmptyBatchEntries(in layout: ClusterLayout) -> [StyledText] {
         let look = expectedBatchLook(in: layout)
         let sample = StyledText.label(
             look.mayShrinkToSquare ? "\(look.sized) \(ClusterGlyphs(glyphs).batch)" : look.sized)
@@ -49,24 +45,17 @@ extension ClusterPane {
         guard let value = focus?.value else { return [long, short] }
         if hasOneValueAtATime { return Self.entriesForOneValue(shortest: short) }
 
-        // The wordings, with `*` for colour as above:
-        //
-        //     bothStyles   [3] batch  [3]* with value 5
-        //     long         [3] batch of 3
-        //     short        [3] batch
-        let bothStyles = StyledText.joining(
-            [short, Self.focusSample + .faint(" with value \(value)")])
-        let entries = [bothStyles, long, short]
-        guard mayShowQueues(in: layout) else { return entries }
+        let withValue = Self.focusSample + .faint(" with value \(value)")
+        let greyAndColored = StyledText.joining([short, withValue])
+        guard mayShowQueues(in: layout) else { return [greyAndColored, long, short] }
 
-        // The three wordings with `(3) queued` come first. Queues take precedence over the sample
-        // in colour: once `(3) queued` has to go, only `long` and `short` are left to try.
-        return entries.map { .joining([$0, Self.queueEntry]) } + [long, short]
+        // Queues matter more than the sample in colour.
+        let withQueue = [greyAndColored, long, short].each(followedBy: [Self.queueEntry])
+        return withQueue + [long, short]
     }
 
     /// Returns the entries for a run with one value at a time. Nearly all of its batches carry the
-    /// value in focus, so that sample stands for all. Queues are explained whenever they fit in the
-    /// legend, whether or not the picture shows any.
+    /// value in focus, so the sample in colour stands for all.
     private static func entriesForOneValue(shortest: StyledText) -> [StyledText] {
         [
             .joining([focusSample + .faint(" batch of 3"), queueEntry]),
@@ -81,10 +70,7 @@ extension ClusterPane {
     /// The entry for the values that wait at a node for its next batch.
     private static var queueEntry: StyledText { StyledText.label("(3)") + .faint(" queued") }
 
-    /// True if the viewer has time to watch each value. That takes two things:
-    ///
-    /// - Clients broadcast by a schedule (`isPaced`), and not at the workload's rate.
-    /// - The schedule is not a rapid *stream* of values (`isRapidlyPaced`).
+    /// True if clients broadcast by a schedule that leaves the viewer time to watch each value.
     private var hasOneValueAtATime: Bool {
         let workload = snapshot.scenario.workload
         return workload.isPaced && !workload.isRapidlyPaced
@@ -96,9 +82,9 @@ extension ClusterPane {
     /// while more than `maxProminentMessages` batches are in flight. The legend allows twice as
     /// many, so that its entry does not come and go with each burst.
     private func mayShowQueues(in layout: ClusterLayout) -> Bool {
-        let areNamesShortened = layout.shortensNamesToNumbers
-        let loadedCount = snapshot.messages.count { !$0.content.isEmptyBatch }
-        return !areNamesShortened && loadedCount <= 2 * ClusterPicture.maxProminentMessages
+        if layout.shortensNamesToNumbers { return false }
+        let nonEmptyCount = snapshot.messages.count { !$0.content.isEmptyBatch }
+        return nonEmptyCount <= 2 * ClusterPicture.maxProminentMessages
     }
 
     // MARK: The look of a batch
@@ -111,33 +97,20 @@ extension ClusterPane {
         var mayShrinkToSquare = false
     }
 
-    /// Guesses the look of the batches in `layout`, without measuring its links.
-    ///
-    /// The cases are rules of thumb. A wrong guess only makes the legend's sample differ from the
-    /// map.
+    /// Guesses the look of the batches in `layout` by rules of thumb, without measuring its links.
     private func expectedBatchLook(in layout: ClusterLayout) -> BatchLook {
         let bracketed = ClusterGlyphs.batch(of: 3)
-        let bare = "3\(smallRightArrow)"
-        let topology = snapshot.drawnOverlay.base
 
-        // The `heap` topology is drawn as a tree, but has further links from its leaves back up.
-        // `hasLinksOutsideTree` recognizes it by those. If its nodes are just wide enough for a
-        // name such as `n10`, batches keep their brackets. This early return is redundant: the
-        // heap's links are one-way, so the rules below would give it brackets too.
-        let isHeap = topology.hasLinksOutsideTree
-        let nameColumns = 3
-        if isHeap && layout.nodeSize.columns == nameColumns { return BatchLook(sized: bracketed) }
-
-        // Nodes that are only one row high suggest a crowded picture, in which links are short.
-        // Nodes in frames, such as data centres, are an exception. Their lines run between the
-        // frames, so the size of a node says nothing about the length of a line.
+        // Nodes that are only one row high suggest a crowded picture with short links, unless the
+        // links run between the frames of groups, such as data centres.
         let hasShortLinks = layout.nodeSize.rows == 1 && snapshot.showsLinks && !layout.isGrouped
         guard hasShortLinks else { return BatchLook(sized: bracketed) }
 
         // A two-way link may have to hold a batch for each direction, and has no room for brackets.
-        // Exception: the links of a star count as long enough to do without squares.
+        // The links of a star count as long enough to do without squares.
+        let topology = snapshot.drawnOverlay.base
         if topology.isUndirected {
-            return BatchLook(sized: bare, mayShrinkToSquare: topology != .star)
+            return BatchLook(sized: "3\(smallRightArrow)", mayShrinkToSquare: topology != .star)
         }
 
         // A one-way link holds a single batch, so squares are expected only among tiny nodes.

@@ -1,19 +1,18 @@
 import Engine
 
-/// The texts that can follow the scale of colours in the legend below the map.
+/// The entries that can follow the scale of colours in the legend below the map. An entry explains
+/// one or more signs in the picture: `-8 lacks 8  [3] batch`.
 ///
-/// A *choice* is one such text, made of one or more explanations: `-8 lacks 8  [3] batch`. Each
-/// function here returns a list of choices, best first, of which the legend shows the first that
-/// fits. They are joined from the lists called `…Entries`, which hold the wordings of one part,
-/// again best first.
+/// Each list of entries holds alternative wordings, best first, of which the legend shows the first
+/// that fits. This file joins the lists for single signs into lists for several.
 extension ClusterPane {
     // MARK: Numbers
 
-    /// Returns the choices for the numbers in the picture; empty if it has none. These are the
+    /// Returns the entries for the numbers in the picture; empty if it has none. These are the
     /// counts of missing values that nodes show, such as `-8`, and the sizes of batches.
     func numberEntries(in layout: ClusterLayout) -> [StyledText] {
         let counts = countEntries(in: layout)
-        let batches = explainsBatches(in: layout) ? batchEntries(in: layout) : []
+        let batches = canShowBatches(in: layout) ? batchEntries(in: layout) : []
         guard let longBatch = batches.first, let shortBatch = batches.last else { return counts }
 
         // The wording for counts is shortened first, and then that for batches:
@@ -24,24 +23,15 @@ extension ClusterPane {
         let longCount = counts.first ?? .empty
         let shortCount = counts.last ?? .empty
         let longest = StyledText.joining([longCount, longBatch])
-        let choices = [longest] + [shortCount].each(followedBy: batches)
-        guard hasAntiEntropy else { return choices }
+        let entries = [longest] + [shortCount].each(followedBy: batches)
+        guard hasAntiEntropy else { return entries }
 
-        // Anti-entropy, which the screen also calls gossip, has the sign `◆`. If the protocol has
-        // anti-entropy, choices that end in that sign come before all of these, the widest first:
-        //
-        //     -8 lacks 8 values  [3] batch of 3  ◆ gossip
-        //     -8 lacks 8  [3] batch of 3  ◆ gossip
-        //
-        // Readable numbers matter more than the sign, so the tersest choice gets no sign. That is
-        // `-8 lacks 8  [3] batch` or, without counts, `[3] batch`. The list can hold that text more
-        // than once, so the filter goes by width, and not by position. Without counts, the limit
-        // still includes the gap, and is 11 columns: `[3] batch` has 9, and gets no sign, while
-        // `[3] batch of 3` has 14, and gets one.
+        // Entries that also explain anti-entropy, `◆ gossip`, come first. Readable numbers matter
+        // more than that sign, so it is added only to the wider entries.
         let tersestColumns = shortCount.columns + LegendRow.gapColumns + shortBatch.columns
-        let allButTersest = choices.filter { $0.columns > tersestColumns }
-        let withAntiEntropy = allButTersest.each(followedBy: antiEntropyEntries)
-        return withAntiEntropy.sorted { $0.columns > $1.columns } + choices
+        let wider = entries.filter { $0.columns > tersestColumns }
+        let withAntiEntropy = wider.each(followedBy: antiEntropyEntries)
+        return withAntiEntropy.sorted { $0.columns > $1.columns } + entries
     }
 
     /// Returns the entries for counts such as `-8`; empty if the nodes list their values instead,
@@ -51,16 +41,13 @@ extension ClusterPane {
         return values.legends
     }
 
-    /// Returns false for the two kinds of picture that hide batches. The protocol is not checked
-    /// here, because `batchEntries` is empty for a protocol that sends no batches.
-    private func explainsBatches(in layout: ClusterLayout) -> Bool {
+    /// Returns true if batches in flight could be seen in the picture.
+    private func canShowBatches(in layout: ClusterLayout) -> Bool {
         // In a territory, the nodes are patches of colour without links.
         if layout.isTerritory { return false }
 
-        // Without latency, a batch arrives at once, and can be seen only as a *trail*, the path
-        // that it took. The legend explains trails if the pane's creator has set `hasFastLinks`.
-        // The dashboard sets it if the latency is below the time of a frame, but it is false by
-        // default.
+        // Without latency, a batch arrives at once. A pane with fast links explains the trail that
+        // it leaves instead.
         let hasNoLatency = snapshot.scenario.network.meanLatencies.upperBound == .zero
         let leavesOnlyTrails = hasFastLinks && hasNoLatency
         return !leavesOnlyTrails
@@ -70,7 +57,7 @@ extension ClusterPane {
 
     // MARK: Symbols
 
-    /// Returns the choices for symbols. Each has a start, for the nodes, and an ending, for the
+    /// Returns the entries for symbols. Each has a start, for the nodes, and an ending, for the
     /// messages. The ending is shortened first.
     ///
     /// ```
@@ -83,13 +70,9 @@ extension ClusterPane {
     func symbolEntries(in layout: ClusterLayout, includingRepair: Bool) -> [StyledText] {
         let repair = includingRepair ? repairEntry : nil
 
-        // There is one sign for repairs, `◆`, with two wordings:
-        //
-        // - Anti-entropy has brought the value across a healed partition. The picture is about that
-        //   event, so `◆ gossip` (`antiEntropyEntries`) is the only symbol explained.
-        // - Otherwise, the sign has the name of the protocol's repair (`repairEntry`), and is one
-        //   symbol among others.
-        if repair != nil && hasCrossedPartitionByAntiEntropy { return antiEntropyEntries }
+        // Once anti-entropy has brought the value across a healed cut, the picture is about
+        // that event, and no other symbol is explained.
+        if repair != nil && hasCrossedCutByAntiEntropy { return antiEntropyEntries }
 
         let mesh = meshEntries(in: layout)
         let markedNodes = symbolMarkingLegend  // Such as `s silent` or `* hub`; often empty.
@@ -99,16 +82,13 @@ extension ClusterPane {
         let meshParts: [StyledText] = mesh.isEmpty ? [.empty] : mesh
         let starts = meshParts.each(followedBy: [markedNodes])
 
-        // The choices, best first:
-        // 1. `withEndings`: mesh, marked nodes and an ending. Only the two best starts are tried.
-        // 2. `starts`: mesh and marked nodes.
-        // 3. The marked nodes alone.
+        // Only the two best starts get an ending.
         let allEndings = endings(messages: messages, repair: repair, in: layout)
         let withEndings = starts.prefix(2).each(followedBy: allEndings)
         return withEndings + starts + [markedNodes]
     }
 
-    private var hasCrossedPartitionByAntiEntropy: Bool {
+    private var hasCrossedCutByAntiEntropy: Bool {
         guard hasAntiEntropy, let arrivalAcrossCut else { return false }
         return arrivalAcrossCut.isByRepair
     }

@@ -16,8 +16,7 @@ extension ClusterPane {
         if layout.isUngroupedTerritory { return territoryEntries(in: layout) }
 
         // Once the value has crossed a healed cut, the legend is about that repair instead.
-        let hasCrossedCut = arrivalAcrossCut != nil
-        if hasCrossedCut { return [] }
+        if arrivalAcrossCut != nil { return [] }
 
         // On fast links, most messages are seen only as trails after they have arrived.
         if hasFastLinks, snapshot.phase != .finished { return trailEntries }
@@ -42,10 +41,11 @@ extension ClusterPane {
 
         let valuesOverlap =
             snapshot.scenario.workload.mayOverlapValues && snapshot.phase == .operating
-        if valuesOverlap, !snapshot.hasMesh { return entriesUnderLoad(new: new, copy: copy) }
+        if valuesOverlap, !snapshot.hasMesh {
+            return entriesForOverlappingValues(new: new, copy: copy)
+        }
 
-        let showsValuePath = followedValue != nil
-        if showsValuePath {
+        if followedValue != nil {
             let link = StyledText("─\(smallRightArrow)", .tree)
             let path = link + .faint(" value's path")
             let long = link + .faint(" the value's path")
@@ -58,7 +58,7 @@ extension ClusterPane {
 
     /// Returns the entries for messages while many values spread at once. Messages with other
     /// values than the one in focus are dots, solid or hollow like the arrowheads `new` and `copy`.
-    private func entriesUnderLoad(new: StyledText, copy: StyledText) -> [StyledText] {
+    private func entriesForOverlappingValues(new: StyledText, copy: StyledText) -> [StyledText] {
         let signs = ClusterGlyphs(glyphs)
         let solidDot = StyledText.sign(signs.useful, .label)
         let hollowDot = StyledText.sign(signs.redundantHead, .redundant)
