@@ -2,15 +2,16 @@ import Engine
 import Platform
 
 extension ClusterLayout {
-    /// The geometry of the fixed outlines: it spreads nodes of one size over a picture as a grid, a
-    /// line, a tree, a star or a circle. `withFixedOutline` then checks whether they fit.
+    /// The room for nodes of one size in a picture. It spreads them as a grid, a line, a tree, a
+    /// star or a circle, and leaves it to the caller to check that they do not overlap.
     ///
-    /// `columns` and `rows` count the cells in which a node's top left corner may be, so that the
-    /// node stays inside the picture. The shapes are computed as such corners, and
-    /// `positions(of:)` converts them to middle cells.
+    /// The shapes are computed as the nodes' top left cells, which `positions(of:)` converts to
+    /// middle cells.
     struct Region {
         let nodeCount: Int
         let size: NodeSize
+        /// The numbers of columns and rows in which a node can start and still be inside the
+        /// picture. For nodes of 3 rows in a picture of 10, `rows` is 8.
         var columns: Int
         let rows: Int
         /// True if up to three rows or columns of nodes keep a distance from the picture's edges;

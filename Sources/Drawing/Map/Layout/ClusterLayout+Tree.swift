@@ -7,15 +7,10 @@
 ///   →0    →0       A "label" below a leaf stands for a link that has no line (`LinkLabel`).
 /// ```
 ///
-/// Only the `heap` topology has labels, for the links from its leaves back up.
-///
-/// A `Region` is the room for nodes of one `size`. A node is placed by its top left cell. The
-/// region's `columns` and `rows` count the possible positions of that cell: in a picture of 10
-/// rows, a node of 3 rows can start in rows 0 to 7, so `rows` is 8, and `lastRow` is 7.
-///
-/// The code here always returns positions, even if the nodes then overlap. The caller checks the
-/// result, and tries a smaller node size if the nodes are too close.
+/// Positions are the top left cells of nodes, within `0...lastColumn` and `0...lastRow`. In a
+/// picture that is too small, nodes overlap; the caller then tries a smaller node `size`.
 extension ClusterLayout.Region {
+    /// The last column and row in which a node can start and still be inside the picture.
     private var lastColumn: Int { columns - 1 }
     private var lastRow: Int { rows - 1 }
 
@@ -23,7 +18,7 @@ extension ClusterLayout.Region {
     func tree(arity: Int) -> [Point] {
         let layers = Self.layers(nodeCount: nodeCount, arity: arity)
         let across = columnsOfTree(layers, arity: arity)
-        let down = hasLabels ? rowsAboveLabels(layers, arity: arity) : rowsOfTree(layers.count)
+        let down = hasLabels ? rowsAboveLabels(layers, arity: arity) : rowsWithoutLabels(layers)
         return zip(layers, down).flatMap { layer, row in
             layer.map { Point(column: across[$0], row: row) }
         }
@@ -45,13 +40,12 @@ extension ClusterLayout.Region {
 
     /// Entry i is the row of layer i. Spare rows go to the lower layers, whose links are the most
     /// crowded.
-    private func rowsOfTree(_ count: Int) -> [Int] {
+    private func rowsWithoutLabels(_ layers: [Range<Int>]) -> [Int] {
+        let count = layers.count
         let (step, spare) = lastRow.quotientAndRemainder(dividingBy: max(1, count - 1))
-
-        // Two cases are left to `evenly`: a shallow tree, which may keep a margin above and below,
-        // and a tree with more layers than there are rows.
-        let hasFewLayers = count <= 3
-        if hasFewLayers || step <= 0 {
+        let isShallow = count <= Self.maxShallowLayers
+        let layersShareRows = step <= 0
+        if isShallow || layersShareRows {
             return Self.evenly(count, over: rows, hasMargins: hasMargins)
         }
 
@@ -63,34 +57,29 @@ extension ClusterLayout.Region {
 
     /// Entry i is the row of layer i in a tree whose leaves have labels.
     ///
-    /// The layers start without any rows between them. The spare rows are then handed out in the
-    /// order of the steps below, so that a low picture gets what matters most.
+    /// The layers start without gaps. The spare rows are then handed out in the order of the steps
+    /// below, so that a low picture gets what matters most.
     private func rowsAboveLabels(_ layers: [Range<Int>], arity: Int) -> [Int] {
         let gapCount = layers.count - 1
-        // Without gaps, the last layer starts right below the others. It can move down from there.
-        let highestStartOfLastLayer = gapCount * size.rows
-        let spareRows = max(0, lastRow - highestStartOfLastLayer)
-        var gaps = LayerGaps(count: gapCount, spare: spareRows)
+        var gaps = LayerGaps(count: gapCount, spare: max(0, lastRow - gapCount * size.rows))
 
-        // 1. The forks, from the bottom up. A fork gets one row, or two if the nodes are more than
-        //    one row high. In a deep tree, the root's fork waits for step 4: the root's links can
-        //    leave at its sides, and so can do without a free row.
+        // 1. The forks, from the bottom up. In a deep tree, the root's fork waits for step 4,
+        //    because the root's links can also leave at its sides.
         let forkRows = size.rows > 1 ? 2 : 1
-        let isDeep = layers.count > 3
+        let isDeep = layers.count > Self.maxShallowLayers
         for index in (0..<gapCount).dropFirst(isDeep ? 1 : 0).reversed() {
-            gaps.widen(index, to: forkRows)
+            gaps.widen(index, toAtLeast: forkRows)
         }
 
-        // 2. The labels below the last layer. These rows simply stay free at the bottom.
+        // 2. The labels below the last layer.
         gaps.setAside(LinkLabel.rows)
 
-        // 3. If the last layer is not full, the nodes at the right end of the layer above lack
-        //    children, and have labels too. Those labels lie in the last gap. That gap then needs
-        //    at least `labelRows`, plus the one row that is the minimum for a fork.
+        // 3. The last gap: one row of fork, and the labels of any leaves in the layer above it.
+        //    That layer has leaves only if the last layer is not full.
         let nodeCountIfFull = arity * layers[layers.count - 1].lowerBound + 1
         let isLastLayerFull = nodeCount == nodeCountIfFull
         let labelRows = isLastLayerFull ? 0 : LinkLabel.rows
-        gaps.widen(gapCount - 1, to: labelRows + 1)
+        gaps.widen(gapCount - 1, toAtLeast: labelRows + 1)
 
         // 4. Taller forks.
         gaps.growForks(upTo: Self.tallestFork, labelRows: labelRows)
@@ -103,7 +92,8 @@ extension ClusterLayout.Region {
         return layerRows
     }
 
-    /// The largest number of rows for the links between two layers of a tree with labels.
+    private static let maxShallowLayers = 3
+    /// The most rows that a fork gets in a tree with labels.
     private static let tallestFork = 7
 
     // MARK: Columns
@@ -112,36 +102,35 @@ extension ClusterLayout.Region {
     private var separation: Int { size.columns + 1 }
 
     /// Entry i is the column of node i.
+    ///
+    /// A `TidyTree` centres each parent above its children, and keeps the nodes of a layer at least
+    /// 1 apart. It is scaled to the picture's width. If its nodes would then be too close, although
+    /// the widest layer fits side by side, it is squeezed instead.
     private func columnsOfTree(_ layers: [Range<Int>], arity: Int) -> [Int] {
         let tree = TidyTree(nodeCount: nodeCount, arity: arity)
-        let widestCount = layers.map(\.count).max() ?? 1
-
-        // The tidy tree centres each parent above its children, and keeps the nodes of a layer at
-        // least 1 apart. It is scaled to the picture's width, if its nodes then stay apart.
         let fitsTidily = Double(lastColumn) >= tree.width * Double(separation)
 
-        // If they do not, squeezing helps, provided that the widest layer fits side by side. If not
-        // even that fits, no placement keeps the nodes apart. The scaled tidy tree is then returned
-        // with its nodes too close, for the caller to judge.
+        let widestCount = layers.map(\.count).max() ?? 1
         let widestLayerFits = lastColumn >= (widestCount - 1) * separation
-        let squeezingHelps = !fitsTidily && widestCount > 1 && widestLayerFits
-        return squeezingHelps ? squeezed(tree, layers, arity: arity) : tree.columns(over: columns)
+        if !fitsTidily, widestCount > 1, widestLayerFits {
+            return squeezed(tree, layers, arity: arity)
+        }
+        return tree.columns(over: columns)
     }
 
-    /// Packs the widest layer from the left, and moves nodes of the others inwards where they
-    /// would leave the picture; parents stay above their children as far as possible.
+    /// Returns columns that keep the nodes apart and inside the picture, with parents as near to
+    /// the middle of their children as that allows.
     private func squeezed(_ tree: TidyTree, _ layers: [Range<Int>], arity: Int) -> [Int] {
-        // Give each node a provisional column: scale the tidy positions so that the widest layer
-        // starts at column 0 and fits. The loop below replaces the provisional column of a parent
-        // with one above its children.
+        // The leaves start from their tidy positions, scaled so that the widest layer begins at
+        // column 0 and fits.
         let widest = layers.max { $0.count < $1.count } ?? 0..<1
-        let first = tree.positions[widest.lowerBound]
-        let span = tree.positions[widest.upperBound - 1] - first
+        let origin = tree.positions[widest.lowerBound]
+        let span = tree.positions[widest.upperBound - 1] - origin
         let scale = min(Double(separation), Double(lastColumn) / span)
-        var across = tree.positions.map { Int((($0 - first) * scale).rounded()) }
+        var across = tree.positions.map { Int((($0 - origin) * scale).rounded()) }
 
         for layer in layers.reversed() {
-            // Centre each parent above its children, which are already in place.
+            // A parent starts above the middle of its children, which are already in place.
             for node in layer {
                 let children = (arity * node + 1..<arity * node + arity + 1)
                     .clamped(to: 0..<nodeCount)
@@ -177,9 +166,8 @@ private struct LayerGaps {
         self.spare = spare
     }
 
-    /// Widens a gap to `wanted` rows if it exists and the spare rows suffice. A gap that is already
-    /// wider stays as it is.
-    mutating func widen(_ index: Int, to wanted: Int) {
+    /// Widens a gap to `wanted` rows, if it exists and the spare rows suffice.
+    mutating func widen(_ index: Int, toAtLeast wanted: Int) {
         guard heights.indices.contains(index) else { return }
         let extra = wanted - heights[index]
         guard extra >= 0, extra <= spare else { return }
@@ -199,7 +187,7 @@ private struct LayerGaps {
             guard let shortest = forks.indices.min(by: { forks[$0] < forks[$1] }),
                 forks[shortest] < limit
             else { return }
-            widen(shortest, to: heights[shortest] + 1)
+            widen(shortest, toAtLeast: heights[shortest] + 1)
         }
     }
 }

@@ -17,23 +17,22 @@ package struct ClusterLayout: Hashable, Sendable {
     let nodeSize: NodeSize
     /// Entry i is the middle cell of node i; the top left cell of the picture is (0, 0).
     package internal(set) var positions: [Point]
-    /// The width and the text of each node in a free outline; empty if all nodes have one size, and
-    /// show their names.
+    /// Entry i is the width of node i in a free outline; empty if all nodes have one size.
     var widths: [Int] = []
+    /// Entry i is the text of node i in a free outline; empty if the nodes show their names.
     var labels: [String] = []
     /// True if the nodes are arranged in rows, which decides how the arrow keys move among them.
     var isInRows = true
     /// True if the nodes are patches of cells without names, whose middles are the `positions`.
-    /// That is the last resort, for example if the nodes do not fit or a graph is too large.
     package let isTerritory: Bool
-    /// The boxes, below the nodes, of the services that real nodes call, such as a key-value store;
+    /// The areas, below the nodes, of the services that real nodes call, such as a key-value store;
     /// empty if there are none, or if there is no room for them.
     var serviceAreas: [Rect] = []
     /// The latency map's groups of nodes; nil if there is no map, or no room for the groups.
     private(set) var groups: GroupLayout?
     /// The bands of a territory that is drawn as the levels of a tree; nil for any other layout.
     var levels: TreeLevels?
-    /// The rows of the `HopBar` below the nodes; nil if there is none.
+    /// The rows of the `HopBar`, a chart below the nodes; nil if there is none.
     var hopBarArea: Rect?
 
     init(size: NodeSize, positions: [Point], isTerritory: Bool = false) {
@@ -73,7 +72,7 @@ package struct ClusterLayout: Hashable, Sendable {
             overlay: overlay.base, nodeCount: overlay.baseNodeCount ?? nodeCount)
         let outline = overlay.base.outline
         let sizes = content.sizes(nodeCount: unedited.nodeCount, in: area)
-        // The applier remembers the first layout that it gets, and tries to keep those positions.
+        // The applier adds the edits to a base, and tries to keep the positions of the first base.
         var applier = EditApplier(overlay: overlay, area: area)
 
         // In a free outline, nodes differ in width. A *form* is a least size, with a rule for how a
@@ -86,8 +85,8 @@ package struct ClusterLayout: Hashable, Sendable {
             return nil
         }
 
-        // In a fixed outline, all nodes have one size, so there is no form. A grid without room for
-        // names becomes a territory, and never a grid of dots (nodes of one cell).
+        // In a fixed outline, all nodes have one size, down to a dot of one cell. A grid without
+        // room for names becomes a territory instead.
         let isGrid = outline == .square
         if isGrid, unedited.nodeCount > largestNamedGrid { return nil }
         for size in isGrid ? sizes : sizes + [.dot] {
@@ -101,8 +100,8 @@ package struct ClusterLayout: Hashable, Sendable {
     private static let largestNamedGrid = 15 * 15
 
     private init(territoryOf nodeCount: Int, in area: Rect) {
-        let territory = TileGrid(nodeCount: nodeCount, columns: area.columns, rows: area.rows)
-        self.init(size: .dot, positions: (0..<nodeCount).map(territory.middle), isTerritory: true)
+        let tiles = TileGrid(nodeCount: nodeCount, columns: area.columns, rows: area.rows)
+        self.init(size: .dot, positions: (0..<nodeCount).map(tiles.middle), isTerritory: true)
     }
 
     // MARK: Laying out a running cluster
@@ -119,8 +118,7 @@ package struct ClusterLayout: Hashable, Sendable {
             return
         }
 
-        let key = Key(
-            snapshot, bounds: Rect(columns: columns, rows: rows), options: options)
+        let key = Key(snapshot, bounds: Rect(columns: columns, rows: rows), options: options)
         self = Self.cache.value(for: key) {
             Self.arrange(snapshot, columns: columns, rows: rows, options: options)
         }
@@ -139,7 +137,7 @@ package struct ClusterLayout: Hashable, Sendable {
             return ungrouped(snapshot, columns: columns, rows: nodeRows, options: options)
         }
 
-        let services = serviceBoxes(count: snapshot.services.count, columns: columns, rows: rows)
+        let services = serviceAreas(count: snapshot.services.count, columns: columns, rows: rows)
         if !services.isEmpty {
             var layout = placeNodes(leavingRows: serviceSize.rows + 1)
             layout.serviceAreas = services
@@ -171,7 +169,7 @@ package struct ClusterLayout: Hashable, Sendable {
             overlay: snapshot.drawnOverlay, nodeCount: nodeCount, columns: columns, rows: rows,
             content: NodeContent(snapshot, hasOnlyNames: options.hasOnlyNames))
 
-        // The territory of a tree is drawn level by level. Beside other clusters ("rivals") it
+        // The territory of a tree is drawn level by level. Side by side with other clusters, it
         // stays a grid of equal patches, so that the eye can compare the areas.
         if layout.isTerritory, !options.isSideBySide, let arity = snapshot.treeArity {
             let area = Rect(columns: columns, rows: rows)
@@ -188,8 +186,8 @@ package struct ClusterLayout: Hashable, Sendable {
         return layout
     }
 
-    /// Returns the boxes of `count` services along the bottom of a picture; empty without room.
-    private static func serviceBoxes(count: Int, columns: Int, rows: Int) -> [Rect] {
+    /// Returns the areas of `count` services along the bottom of a picture; empty without room.
+    private static func serviceAreas(count: Int, columns: Int, rows: Int) -> [Rect] {
         let size = serviceSize
         guard count > 0, rows >= minRowsWithServices, columns >= count * (size.columns + 1) else {
             return []
@@ -216,8 +214,7 @@ package struct ClusterLayout: Hashable, Sendable {
     /// True if a node has a row for its values below its name.
     var hasRoomForValueSets: Bool { nodeSize.rows > 1 }
 
-    /// True if the nodes are so small that they show their numbers without the `n`. Nodes with
-    /// `labels` show those instead, and nodes in groups do not count, whatever their width.
+    /// True if the nodes are so narrow that they show their names without the `n`.
     var shortensNamesToNumbers: Bool {
         nodeSize.columns == NodeSize.number.columns && labels.isEmpty && !isGrouped
     }

@@ -18,23 +18,20 @@ extension Overlay {
     }
 
     private func firstHalf(nodeCount: Int) -> NodeSet {
-        // `all` lists the built-in topologies of the menu, whose trees have 2, 3 or 4 children per
-        // node. `isTree` adds those with other numbers, such as `tree5`. Neither includes an edited
-        // topology, or a graph from a file, even one that forms a tree.
+        // `all` lists the usual built-in topologies, and `isTree` adds those such as `tree5`.
         let isBuiltIn = Self.all.contains(self) || isTree
-        // Some graphs have a fixed number of nodes: those from a file, and those in which the user
-        // has added or removed nodes. If the caller asks about another `nodeCount`, such a graph
-        // does not describe the cluster. So there are three cases:
-        //
-        //     built-in                       cut by its outline, in the `switch`
-        //     other, and matches the count   bisected
-        //     other, and does not match      cut by index, as the case `.free` of the `switch`
-        let matchesCluster = (fixedNodeCount ?? nodeCount) == nodeCount
-        if !isBuiltIn && matchesCluster {
-            let isInSecond = LayoutGraph(graph(nodeCount: nodeCount)).bisection()
-            return NodeSet(isInSecond.indices.filter { !isInSecond[$0] }.map(NodeID.init))
+        if isBuiltIn { return firstHalfOfOutline(nodeCount: nodeCount) }
+
+        // A graph that is made for another number of nodes says nothing about this cluster.
+        if let fixedNodeCount, fixedNodeCount != nodeCount {
+            return Self.firstHalfByIndex(nodeCount: nodeCount)
         }
 
+        let isInSecond = LayoutGraph(graph(nodeCount: nodeCount)).bisection()
+        return NodeSet(isInSecond.indices.filter { !isInSecond[$0] }.map(NodeID.init))
+    }
+
+    private func firstHalfOfOutline(nodeCount: Int) -> NodeSet {
         switch outline {
         case .square where nodeCount > Self.gridSide(nodeCount: nodeCount):
             // The grid has more than one row.
@@ -45,9 +42,13 @@ extension Overlay {
             return rows.union(nearestTo: nodeCount / 2)
         case .tree(let arity): return Self.largestBranch(nodeCount, arity: arity)
         case .square, .line, .circle, .star, .free:
-            // The first half of the nodes, rounded up.
-            return NodeSet((0..<(nodeCount + 1) / 2).map(NodeID.init))
+            return Self.firstHalfByIndex(nodeCount: nodeCount)
         }
+    }
+
+    /// Returns the first half of the nodes, rounded up.
+    private static func firstHalfByIndex(nodeCount: Int) -> NodeSet {
+        NodeSet((0..<(nodeCount + 1) / 2).map(NodeID.init))
     }
 
     /// Returns the first child of a tree's root, with everything below it. The nodes are numbered
@@ -56,10 +57,10 @@ extension Overlay {
         guard nodeCount > 1 else { return NodeSet([NodeID(0)]) }
         var branch = NodeSet()
         // The branch's nodes on one level. In a binary tree: 1...1, 3...4, 7...10, and so on.
-        var layer = 1...1
-        while layer.lowerBound < nodeCount {
-            for node in layer.clamped(to: 0...nodeCount - 1) { branch.insert(NodeID(node)) }
-            layer = (arity * layer.lowerBound + 1)...(arity * layer.upperBound + arity)
+        var level = 1...1
+        while level.lowerBound < nodeCount {
+            for node in level.clamped(to: 0...nodeCount - 1) { branch.insert(NodeID(node)) }
+            level = (arity * level.lowerBound + 1)...(arity * level.upperBound + arity)
         }
         return branch
     }

@@ -38,8 +38,7 @@ extension Overlay {
 
     /// Returns the position that each node has in the base; nil for a node that an edit has added.
     private func pointsFromBase(nodeCountAfterEdits: Int, clusterSize: Int) -> [LayoutPoint?] {
-        // A ring of 5 with one added node has a `baseNodeCount` of 5, and 6 nodes after the edits.
-        // A plain ring has no `baseNodeCount`, because it is built for a cluster of any size.
+        // `baseNodeCount` is nil for a topology that is built for a cluster of any size.
         let basePoints = base.pointsOnMap(nodeCount: baseNodeCount ?? clusterSize)
 
         // Removing a node renumbers the later ones. A node's edit number is the index that it had

@@ -2,7 +2,7 @@
 /// centred above their children, and equal subtrees look the same.
 ///
 /// The method is that of Reingold and Tilford, "Tidier Drawings of Trees" (1981): lay out each
-/// subtree alone, and push siblings together until their outlines ("contours") meet. Unlike the
+/// subtree alone, and push siblings together until their edges ("contours") meet. Unlike the
 /// paper, this code copies whole contours, which takes O(n · depth).
 ///
 /// `ClusterLayout` uses it for tree topologies, and `SpreadLayout` for the path of a value.
@@ -40,9 +40,7 @@ struct TidyTree {
     /// ```
     ///
     /// The nodes from the index `firstCovering` on cover their children; by default, none does.
-    /// `SpreadLayout` numbers its nodes layer by layer, and so selects the lower layers.
     init(parents: [Int?], cells: [ClosedRange<Int>]? = nil, firstCovering: Int = .max) {
-        let coveringNodes = firstCovering...
         var children = [[Int]](repeating: [], count: parents.count)
         for case (let node, let parent?) in parents.enumerated() { children[parent].append(node) }
 
@@ -69,7 +67,7 @@ struct TidyTree {
             let own = cells?[node] ?? 0...0
             var left = min(Double(own.lowerBound), 0)
             var right = max(Double(own.upperBound), 0)
-            if coveringNodes.contains(node) {
+            if node >= firstCovering {
                 let firstChildOffset = -middle
                 let lastChildOffset = span - middle
                 left = min(Double(own.lowerBound), firstChildOffset)
@@ -106,7 +104,7 @@ struct TidyTree {
         }
     }
 
-    /// The outline of a subtree: the left and the right end of each layer, from the top down.
+    /// The edges of a subtree: the left and the right end of each layer, from the top down.
     private struct Contour {
         var left: [Double] = []
         var right: [Double] = []

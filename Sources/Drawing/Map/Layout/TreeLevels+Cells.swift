@@ -10,14 +10,13 @@
 /// 1 3 5 7
 /// ```
 ///
-/// The top levels (`forkedLevelCount` of them) are *forked*: their nodes are single cells, with
-/// lines between them. Lower levels may have to share a band, and then lie on top of each other.
-/// The lowest level of the band paints the whole width of its slots. A node of a higher level takes
-/// just the middle column of its slot. Here, two levels share one row of eight cells:
+/// A node of a *forked* level, one of the top levels that have lines between them, is a single
+/// cell. In any other band, the lowest level fills the whole width of its slots. If higher levels
+/// share that band, each of their nodes takes only the middle column of its slot:
 ///
 /// ```
-/// . . A . . . B .    the higher level, with the nodes A and B
-/// c c d d e e f f    the lowest level; the third cell stands for both A and d
+/// . . A . . . B .    two levels that share one row of eight cells;
+/// c c d d e e f f    the third cell stands for both A and d
 /// ```
 extension TreeLevels: Territory {
     func middle(of node: Int) -> Point {
@@ -41,17 +40,15 @@ extension TreeLevels: Territory {
         else { return [] }
 
         return band.levels.compactMap { level in
-            // The candidates are the nodes of this level whose slots cover the cell.
-            let candidates = nodes(of: level, at: cell, in: band)
-            guard let first = candidates.first else { return nil }
+            let nodes = nodes(of: level, withSlotsAt: cell, in: band)
+            guard let first = nodes.first else { return nil }
 
-            // The lowest level of a band paints its whole slots, unless that level is forked.
-            let fillsBand = level >= forkedLevelCount && level == band.levels.upperBound - 1
-            if fillsBand { return candidates }
+            let fillsSlots = level >= forkedLevelCount && level == band.lowestLevel
+            if fillsSlots { return nodes }
 
-            // In any other level, a node takes only its middle column. Testing the first candidate
-            // is enough: a cell has several only if they are stacked in this very column.
-            return middle(of: first).column == cell.column ? candidates : nil
+            // Nodes that share a cell have the same middle column.
+            let isMiddleColumn = middle(of: first).column == cell.column
+            return isMiddleColumn ? nodes : nil
         }
     }
 
@@ -61,15 +58,15 @@ extension TreeLevels: Territory {
         guard let band = bands.first(where: { cell.row < $0.area.endRow }),
             band.area.columnRange.contains(cell.column)
         else { return nil }
-        return nodes(of: band.levels.upperBound - 1, at: cell, in: band).first
+        return nodes(of: band.lowestLevel, withSlotsAt: cell, in: band).first
     }
 
-    /// Returns the nodes of `level` at a cell of its band. They fill the band column by column.
-    private func nodes(of level: Int, at cell: Point, in band: Band) -> Range<Int> {
+    /// Returns the nodes of `level` whose slots cover a cell of its band.
+    private func nodes(of level: Int, withSlotsAt cell: Point, in band: Band) -> Range<Int> {
         let area = band.area
         let slotsOfColumn = Self.part(
             cell.column - area.column, of: area.columns, in: slotCount(of: level))
-        // `owner(of:)` also asks for the empty row above the band, which counts as its first row.
+        // The empty row above the band counts as its first row.
         let rowInBand = max(0, cell.row - area.row)
         let withinColumn = Self.part(rowInBand, of: area.rows, in: slotsOfColumn.count)
         let first = levels[level].lowerBound + slotsOfColumn.lowerBound + withinColumn.lowerBound
@@ -77,12 +74,8 @@ extension TreeLevels: Territory {
         return (first..<first + withinColumn.count).clamped(to: levels[level])
     }
 
-    /// Divides `0..<count` into `partCount` parts, and returns the part at `index`. Five elements
-    /// in two parts are `0..<3` and `3..<5`.
-    ///
-    /// Element e belongs to the part `e * partCount / count`, rounded down, which is how
-    /// `middle(of:)` finds a slot's column. This is the inverse, so it rounds up: the second part
-    /// above begins at 2.5, and its first whole element is 3.
+    /// Divides `0..<count` into `partCount` parts, and returns the part at `index`. Element e is in
+    /// part `e * partCount / count`, so five elements in two parts are `0..<3` and `3..<5`.
     private static func part(_ index: Int, of partCount: Int, in count: Int) -> Range<Int> {
         func firstElement(ofPart part: Int) -> Int { (part * count + partCount - 1) / partCount }
         let start = firstElement(ofPart: index)

@@ -17,13 +17,13 @@ import Text
 ///
 /// The nodes are numbered level by level. A slot is a place in a level, counted from the
 /// left; the last level may have empty slots. A fork is the line from a parent to its children.
-/// `TerritoryPicture` fills the cells, and calls `drawOutline` for the forks and the labels.
-/// `TreeLevels+Cells.swift` says which nodes a cell stands for.
 struct TreeLevels: Hashable, Sendable {
     /// The rows of one level, or of several that share them.
     struct Band: Hashable {
         let levels: Range<Int>
         let area: Rect
+
+        var lowestLevel: Int { levels.upperBound - 1 }
     }
 
     /// The number of children per node.
@@ -31,30 +31,30 @@ struct TreeLevels: Hashable, Sendable {
     /// Entry i holds the nodes of level i. Only the last level may lack some.
     let levels: [Range<Int>]
     /// The number of top levels that are drawn as a tree: single cells with forks between them.
-    /// It is at least 1, because the root qualifies even in the `smallest` area.
+    /// The root's level is always one of them, and the last level never.
     let forkedLevelCount: Int
     /// All rows with nodes, from the top. Each forked level counts as a band of one row.
     private(set) var bands: [Band] = []
 
     /// The columns for the number of nodes in each level.
     private static let labelColumns = 6
-    private static let smallest = (columns: 20, rows: 7)
+    private static let smallestArea = (columns: 20, rows: 7)
 
     /// Lays out a tree with `arity` children per node; nil if `area` is too small.
     init?(nodeCount: Int, arity: Int, in area: Rect) {
         self.arity = arity
         levels = ClusterLayout.Region.layers(nodeCount: nodeCount, arity: arity)
-        guard area.columns >= Self.smallest.columns, area.rows >= Self.smallest.rows,
+        guard area.columns >= Self.smallestArea.columns, area.rows >= Self.smallestArea.rows,
             levels.count > 1
         else { return nil }
 
-        // A forked level needs a free column between two nodes. The last level is never forked.
+        // A forked level needs a free column between two nodes.
         let field = area.droppingColumns(Self.labelColumns)
         let narrowLevelCount = levels.dropLast().count { 2 * $0.count <= field.columns }
-        // Forked levels get at most half of the rows, and take two each: for nodes and for forks.
-        // The smallest area, of 7 rows, has room for 2 forked levels, and 4 rows remain for bands.
-        let halfOfRows = (area.rows + 1) / 2
-        forkedLevelCount = min(narrowLevelCount, halfOfRows / 2)
+        // A forked level takes two rows, for nodes and for forks. Such levels get at most half of
+        // the rows.
+        let maxForkedLevelCount = (area.rows + 1) / 4
+        forkedLevelCount = min(narrowLevelCount, maxForkedLevelCount)
 
         bands = (0..<forkedLevelCount).map { level in
             Band(levels: level..<level + 1, area: field.line(2 * level))
@@ -63,11 +63,10 @@ struct TreeLevels: Hashable, Sendable {
         addBands(in: field.droppingRows(forkedRows))
     }
 
-    /// Adds the levels below the forks, each band below an empty row.
+    /// Adds the levels below the forks, each band below an empty row. `area` has at least 4 rows.
     private mutating func addBands(in area: Rect) {
         // A band needs two rows: the empty row and a row of nodes. A tall area allows four rows per
         // band, to make the larger levels taller. A low area gets up to three bands, as they fit.
-        // `bandCount` is at least 1: `area` has 4 rows or more, and the last level is not forked.
         let isTall = area.rows >= 12
         let maxBandCount = isTall ? area.rows / 4 : min(3, area.rows / 2)
         let bandCount = min(levels.count - forkedLevelCount, maxBandCount)
@@ -89,16 +88,9 @@ struct TreeLevels: Hashable, Sendable {
         }
     }
 
-    /// Returns the weight for the height of a band whose lowest level is `level`.
-    ///
-    /// The weight is the number of slots, so that a node has about the same area in every band. But
-    /// a nearly empty last level would then get many rows, and leave them blank. So the weight is
-    /// limited to twice the number of nodes:
-    ///
-    /// ```
-    /// 512 slots, 300 nodes: weight 512
-    /// 512 slots,  10 nodes: weight  20
-    /// ```
+    /// Returns the weight for the height of a band whose lowest level is `level`: its number of
+    /// slots, so that a node has about the same area in every band. A level that is less than half
+    /// full weighs only twice its nodes, since most of its band stays blank.
     private func heightWeight(of level: Int) -> Int {
         min(slotCount(of: level), 2 * levels[level].count)
     }
@@ -114,7 +106,7 @@ struct TreeLevels: Hashable, Sendable {
     /// Draws the forks, and the number of nodes beside each level.
     func drawOutline(on canvas: inout Canvas) {
         for band in bands {
-            let count = levels[band.levels.upperBound - 1].count
+            let count = levels[band.lowestLevel].count
             let label = count.compactText.rightAligned(to: Self.labelColumns - 1)
             let row = band.area.row
             let unit = row == 0 ? " node" : ""  // The root's label says what the numbers count.

@@ -116,7 +116,7 @@ struct GroupLink: Hashable {
     private static func load(
         between one: NodeSet, _ other: NodeSet, of snapshot: ClusterSnapshot
     ) -> Int {
-        // A map shows no links if the protocol ignores them. `.total` links every pair of nodes.
+        // No links are shown if the protocol ignores the topology. `.total` links all pairs.
         let mayAllPairsTalk = !snapshot.showsLinks || snapshot.drawnOverlay == .total
         if mayAllPairsTalk { return one.count * other.count }
 
