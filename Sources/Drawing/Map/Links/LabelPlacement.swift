@@ -108,8 +108,7 @@ struct LabelPlacement {
 
     /// Returns the rows of a node's label in one form.
     private func labelRows(_ targets: [NodeID], of node: Int, _ form: Form) -> [Row] {
-        // Only the braille glyph set shows a self-loop as `↺`. The others show the node's own name,
-        // like that of any other target.
+        // A link to the node itself is `↺` in the braille glyph set, and otherwise its own name.
         let hasLoop = input.glyphs == .braille && targets.contains(NodeID(node))
         let loop: [Row] = hasLoop ? [("↺", [NodeID(node)])] : []
         let others = targets.filter { !hasLoop || $0.index != node }
@@ -140,10 +139,10 @@ struct LabelPlacement {
         let below = Point(column: box.column + indent, row: box.endRow)
 
         // The candidates for the label's top left cell.
-        var corners = [below]
+        var origins = [below]
         if isLoop {
             let lastColumn = box.endColumn - 1
-            corners = [
+            origins = [
                 Point(column: box.endColumn, row: box.row),  // to the right
                 Point(column: box.column - 1, row: box.row),  // to the left
                 below,
@@ -153,7 +152,7 @@ struct LabelPlacement {
         } else if router.strokes[box.middle.column, box.endRow] != nil {
             // A line leaves the middle of the node downwards, so the label may go beside that line.
             let lineColumn = box.middle.column
-            corners += [
+            origins += [
                 Point(column: lineColumn + 2, row: box.endRow),  // to its right, with a gap
                 Point(column: lineColumn + 1, row: box.endRow),  // to its right
                 Point(column: lineColumn - size.columns, row: box.endRow),  // to its left
@@ -164,9 +163,9 @@ struct LabelPlacement {
         // does not go there; after `n1`, it would read as `n16`.
         let isSingleColumn = size.columns <= 1
         if !isSingleColumn && size.rows <= box.rows {
-            corners.append(Point(column: box.endColumn, row: box.row + (box.rows - size.rows) / 2))
+            origins.append(Point(column: box.endColumn, row: box.row + (box.rows - size.rows) / 2))
         }
-        return corners.map {
+        return origins.map {
             Rect(column: $0.column, row: $0.row, columns: size.columns, rows: size.rows)
         }
     }

@@ -4,9 +4,6 @@ import Engine
 /// and lines that it deals with.
 extension LinkPlan {
     /// Everything that the plan depends on.
-    ///
-    /// `arity`, `isHeap` and `isSerpentine` describe the topology's shape. `isMoving` and
-    /// `isVolatile` ask for simpler lines; if both are set, `isMoving` wins.
     struct Input: Equatable, Sendable {
         /// Entry i has the cells of node i. The boxes of services, such as a key-value store,
         /// follow those of the nodes. If the picture shows groups of nodes, their frames take the
@@ -33,7 +30,7 @@ extension LinkPlan {
         /// even where other arcs are left out.
         var addedArcs: Set<Arc> = []
         /// True while the nodes glide to a new layout. Then all lines are straight, and may pass
-        /// behind nodes.
+        /// behind nodes. This takes precedence over `isVolatile`.
         var isMoving = false
         /// True if the links may change from frame to frame. The plan then makes no detours, whose
         /// course depends on the other lines, and would jump as those come and go.

@@ -3,12 +3,9 @@ import Engine
 /// The first step of a `LinkPlan`: deciding which arcs (the directions of links) get a line, and
 /// which get a label such as `→n6`. The plan then routes the lines and places the labels.
 ///
-/// A *tree* here is any graph that is drawn in the shape of a tree (`isTree`), even if its links
-/// form cycles. A *branch* is an arc from a parent to its child in that shape. An *added* arc is
-/// one that the user has added by editing the topology.
-///
-/// A directed tree can have other arcs too. The heap topology is drawn as a tree, but its leaves
-/// send to nodes further up. Lines for those arcs would cross the whole tree, so they get labels.
+/// A *tree* here is any graph whose nodes are laid out as a tree, even if its links form cycles. A
+/// *branch* is an arc from a parent to its child in that layout. An *added* arc comes from the
+/// user's edits of the topology.
 extension LinkPlan {
     /// The indices of two nodes that a line or a label is to join.
     struct Pair {
@@ -20,12 +17,19 @@ extension LinkPlan {
 
     /// The arcs of a graph, by the way in which they are to be shown.
     struct ClassifiedArcs {
-        /// True if some arc has no reverse arc, or if the graph is the heap topology, whose node i
-        /// sends to (2i+1) mod n and (2i+2) mod n.
+        /// True if some arc has no reverse arc, or if the graph is the heap topology.
         let isDirected: Bool
         /// The pairs that get a line, and those that get a label.
         var lines: [Pair] = []
         var labelled: [Pair] = []
+    }
+
+    /// The way in which one arc is shown.
+    private enum Appearance {
+        case label
+        case oneWayLine
+        /// One line for the arc and its reverse.
+        case mutualLine
     }
 
     /// The total length of the lines, in dots per cell, above which they would merge into a blob.
@@ -33,17 +37,7 @@ extension LinkPlan {
     /// The number of cells above which a picture has room for more examples of hidden links.
     private static let largePictureCellCount = 1_500
 
-    /// Returns the pairs of nodes that get a line, and the arcs that get a label. The first row
-    /// that applies to an arc decides:
-    ///
-    /// ```
-    /// graph           arc       shown as
-    /// any             to self   a label
-    /// directed tree   added     a line, shared with the reverse arc if that is added too
-    /// directed tree   branch    a one-way line
-    /// directed tree   other     a label
-    /// any other       any       a line, shared with the reverse arc if there is one
-    /// ```
+    /// Returns the pairs of nodes that get a line, and those that get a label.
     func classifyArcs() -> ClassifiedArcs {
         let nodeCount = input.neighbors.count
         /// Returns a number that identifies an arc.
@@ -60,45 +54,57 @@ extension LinkPlan {
         }
         func hasReverse(_ arc: Arc) -> Bool { codes.contains(code(arc.destination, arc.source)) }
 
-        // In a tiny heap, each arc may happen to have a reverse, but it is still drawn as
-        // directed. A picture without any arcs has no directions to show.
+        // The heap topology counts as directed even if it is so small that each arc has a reverse.
         let isHeapWithArcs = input.isHeap && !arcs.isEmpty
         let isDirected = isHeapWithArcs || !arcs.allSatisfy(hasReverse)
-        let isDirectedTree = isDirected && isTree
+
         var classified = ClassifiedArcs(isDirected: isDirected)
         for arc in arcs {
-            let source = arc.source
-            let destination = arc.destination
-            let isAdded = input.addedArcs.contains(arc)
-            let mustBeBranch = isDirectedTree && !isAdded
-            if source == destination || (mustBeBranch && !isBranch(source, destination)) {
-                classified.labelled.append(
-                    Pair(source: source, destination: destination, isMutual: false))
-                continue
-            }
-
-            // The arc gets a line. In a directed tree, only two added arcs may share one.
-            let mayShareLine =
-                !isDirectedTree || (isAdded && input.addedArcs.contains(Arc(destination, source)))
-            let isMutual = mayShareLine && hasReverse(arc)
-            // A shared line is listed once, for the arc from the lower index.
-            if !isMutual || source < destination {
-                classified.lines.append(
-                    Pair(source: source, destination: destination, isMutual: isMutual))
+            let appearance =
+                isDirected && isTree
+                ? appearanceInDirectedTree(of: arc, hasReverse: hasReverse(arc))
+                : ordinaryAppearance(of: arc, hasReverse: hasReverse(arc))
+            let pair = Pair(
+                source: arc.source, destination: arc.destination,
+                isMutual: appearance == .mutualLine)
+            switch appearance {
+            case .label: classified.labelled.append(pair)
+            case .oneWayLine: classified.lines.append(pair)
+            case .mutualLine:
+                // The line is listed once, for the arc from the lower index.
+                if arc.source < arc.destination { classified.lines.append(pair) }
             }
         }
         return classified
     }
 
-    /// True if the arc leads from a parent to its child in the tree that the boxes form.
+    private func ordinaryAppearance(of arc: Arc, hasReverse: Bool) -> Appearance {
+        if arc.source == arc.destination { return .label }
+        return hasReverse ? .mutualLine : .oneWayLine
+    }
+
+    /// Gives lines to branches and added arcs only. Other lines, such as one from a leaf back to
+    /// the root, would cross the tree.
+    private func appearanceInDirectedTree(of arc: Arc, hasReverse: Bool) -> Appearance {
+        if arc.source == arc.destination { return .label }
+        if input.addedArcs.contains(arc) {
+            let isReverseAdded = input.addedArcs.contains(Arc(arc.destination, arc.source))
+            return hasReverse && isReverseAdded ? .mutualLine : .oneWayLine
+        }
+        return isBranch(arc.source, arc.destination) ? .oneWayLine : .label
+    }
+
+    /// True if the arc leads from a parent to its child in the tree.
     func isBranch(_ source: Int, _ destination: Int) -> Bool {
         guard let arity = input.arity else { return false }
-        // A node's *rank* is its place in the tree, counted level by level from the root, 0. If
-        // `heapOrderIndices` is empty, each node's index is its rank.
-        let parent = input.heapOrderIndices.isEmpty ? source : input.heapOrderIndices[source]
-        let child =
-            input.heapOrderIndices.isEmpty ? destination : input.heapOrderIndices[destination]
+        let parent = placeInTree(of: source)
+        let child = placeInTree(of: destination)
         return child > 0 && (child - 1) / arity == parent
+    }
+
+    /// Returns the place of a node in the tree, counted level by level from the root, which is 0.
+    private func placeInTree(of node: Int) -> Int {
+        input.heapOrderIndices.isEmpty ? node : input.heapOrderIndices[node]
     }
 
     /// True if an edit of the topology has added one of the pair's arcs.
@@ -128,9 +134,9 @@ extension LinkPlan {
         let coveredDots = 2 * (input.boxes.first?.columns ?? 0)
         let visibleDots = pairs.reduce(0) { $0 + max(0, length(of: $1) - coveredDots) }
 
-        // A graph with about two links per node, such as a grid, keeps its lines however long. The
-        // 4 is slack on top of that: 25 nodes may have 54 lines.
-        let maxSparseCount = 2 * input.boxes.count + 4
+        // A graph with about two links per node, such as a grid, keeps its lines however long.
+        let slack = 4
+        let maxSparseCount = 2 * input.boxes.count + slack
         let hasManyLinks = pairs.count > maxSparseCount
         return hasManyLinks
             && Double(visibleDots) > Self.maxDensity * Double(canvas.columns * canvas.rows)

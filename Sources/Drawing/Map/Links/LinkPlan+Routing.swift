@@ -16,20 +16,21 @@ extension LinkPlan {
     /// The bulges for a slanted line without any curve.
     private static let noBulge: [Double] = [0]
 
-    private var areNodesSingleCells: Bool { !hasNames }
+    /// True if lines take the shortest way, whatever they pass: while the nodes glide to a new
+    /// layout, and between nodes of a single cell, which are too close for detours.
+    private var usesDirectRoutes: Bool { input.isMoving || !hasNames }
 
     /// Adds the lines, and returns the pairs for which there is no room. The simplest shapes come
-    /// first, because each line is an obstacle for later ones. The forks of a tree leave room for
-    /// the labels of nodes that start in `labelRows`.
+    /// first, because each line is an obstacle for later ones. `labelRows` has the top rows of the
+    /// nodes that will get a label.
     mutating func routeLines(_ pairs: [Pair], leavingRoomForLabelsIn labelRows: Set<Int> = [])
         -> [Pair]
     {
         var rest = pairs
         if input.isSerpentine && !input.isMoving { rest = routeSerpentine(rest) }
 
-        // Two cases do without the full search: nodes that glide to a new layout or are single
-        // cells, and links that may change in every frame, whose detours would jump about.
-        if input.isMoving || areNodesSingleCells { return routeBehindNodes(rest) }
+        if usesDirectRoutes { return routeDirectly(rest) }
+        // If the links may change in every frame, detours would jump about.
         if input.isVolatile { return routeWithoutDetours(rest) }
 
         if isTree { rest = routeBranches(rest, leavingRoomForLabelsIn: labelRows) }
@@ -49,8 +50,7 @@ extension LinkPlan {
         }
     }
 
-    /// Adds lines that take the shortest way, whatever they pass.
-    private mutating func routeBehindNodes(_ pairs: [Pair]) -> [Pair] {
+    private mutating func routeDirectly(_ pairs: [Pair]) -> [Pair] {
         pairs.filter { !tryToAdd($0, directRoute(from: $0.source, to: $0.destination)) }
     }
 
@@ -75,7 +75,7 @@ extension LinkPlan {
         -> [Pair]
     {
         // In a crowded tree, forks run to the right, and the first to be routed gets the upper row.
-        // That must be the right one, `b`. Otherwise, the line from `a` would block its way down.
+        // That must be `b`, on the right. Otherwise, the line from `a` would block its way down.
         //
         //     b first          a first
         //     a   b            a   b
@@ -126,7 +126,7 @@ extension LinkPlan {
 
     /// Adds the lines of links that the user has added, without moving any other line.
     mutating func routeAdded(_ pairs: [Pair]) -> [Pair] {
-        if input.isMoving || areNodesSingleCells { return routeLines(pairs) }
+        if usesDirectRoutes { return routeLines(pairs) }
 
         router.searchBudget = max(router.searchBudget, Self.searchBudgetForAddedLinks)
         return pairs.filter { pair in

@@ -6,8 +6,7 @@ import Text
 ///
 /// The plan depends only on its `Input`, chiefly the nodes' boxes and the adjacency lists, so it is
 /// computed once for all frames. `ClusterPicture` draws it, and moves messages along its lines. An
-/// arc is one direction of a link, and an added link is one from the user's edits of the topology.
-/// The plan is made in three steps:
+/// *arc* is one direction of a link. The plan is made in three steps:
 ///
 /// 1. Choose the pairs of nodes that get a line (`LinkPlan+Pairs.swift`). In a directed tree, these
 ///    are parents and their children; other arcs would cross the whole tree, so they are labels.
@@ -37,17 +36,12 @@ struct LinkPlan: Sendable {
     private(set) var canvas: Canvas
     /// Entry i lists the arcs from node i that have a route, with their indices in `links`.
     private var routedArcs: [[(destination: NodeID, link: Int)]]
-    /// The arcs whose messages are shown at a label and at the receiver, and must not fly across
-    /// the picture. `showsMessagesOnlyAtEnds` recognizes such an arc by its being a key of this dictionary.
-    ///
-    /// - An arc that step 1 chose for a label becomes a key at once. It stays one even if its label
-    ///   finds no room.
-    /// - An arc whose line found no room in step 2 becomes a key only once it has a label. Without
-    ///   a label, it is an ordinary hidden link.
+    /// The arcs that are shown as labels: all that step 1 chose for a label, and any other arc once
+    /// it has one.
     private var labelStates: [Arc: LabelState] = [:]
 
     private enum LabelState {
-        /// The label has found no room, or none has been sought.
+        /// Step 1 chose a label, but it has no place in the picture.
         case unplaced
         /// The label is at this index in `labels`.
         case placed(Int)
@@ -69,7 +63,7 @@ struct LinkPlan: Sendable {
     init(_ input: Input) {
         self.input = input
         router = LinkRouter(
-            boxes: input.boxes, bounds: input.bounds, hasDots: input.glyphs == .braille)
+            boxes: input.boxes, bounds: input.bounds, usesBraille: input.glyphs == .braille)
         canvas = Canvas(columns: input.bounds.columns, rows: input.bounds.rows)
         routedArcs = Array(repeating: [], count: input.boxes.count)
 
@@ -79,7 +73,7 @@ struct LinkPlan: Sendable {
             return
         }
 
-        // Choose the pairs that get a line, and set aside those that edits have added.
+        // Choose the pairs that get a line, and set aside those that the user has added.
         let classified = classifyArcs()
         isDirected = classified.isDirected
         for pair in classified.labelled {
@@ -91,11 +85,11 @@ struct LinkPlan: Sendable {
         // Route the topology's own links, and then place the labels.
         let labelRows = Set(classified.labelled.map { input.boxes[$0.source].row })
         let unrouted = routeLines(original, leavingRoomForLabelsIn: labelRows)
-        addLabels(for: classified.labelled + fallingBackOnLabels(unrouted))
+        addLabels(for: classified.labelled + pairsToLabel(among: unrouted))
 
         // Added links come last, so that they move no other line.
         let unroutedAdded = routeAdded(added)
-        addLabels(for: fallingBackOnLabels(unroutedAdded))
+        addLabels(for: pairsToLabel(among: unroutedAdded))
 
         // The explanations take whatever room is left.
         if isTree { explanations = LabelPlacement(input, router: router).explanations(of: labels) }
@@ -112,16 +106,13 @@ struct LinkPlan: Sendable {
         return routedArcs[source.index].first { $0.destination == destination }?.link
     }
 
-    /// True if a message must not fly across the picture, but is shown at the label of its link and
-    /// at its receiver. That holds for the arcs in `labelStates`.
-    ///
-    /// The heap topology is drawn as a tree, although many of its links lead from the leaves back
-    /// up. To keep that tree readable, no message flies across it: there, this holds for any two
-    /// nodes without a line, even for a repair between nodes that have no link at all.
+    /// True if a message must not fly across the picture, but is shown only at its sender's label
+    /// and at its receiver.
     func showsMessagesOnlyAtEnds(from source: NodeID, to destination: NodeID) -> Bool {
-        // A message may also come from or go to a *service*, such as the key-value store `lin-kv`.
-        // A service is not a node of the cluster, and has an index above those of the nodes.
+        // Higher indices belong to services, such as a key-value store.
         let isBetweenNodes = max(source, destination).index < input.neighbors.count
+        // The heap topology is drawn as a tree. To keep that readable, messages between its nodes
+        // fly only along lines.
         if input.isHeap && isBetweenNodes {
             return link(from: source, to: destination) == nil
         }
@@ -140,8 +131,7 @@ struct LinkPlan: Sendable {
 
     var isTree: Bool { input.arity != nil }
 
-    /// True if the nodes are wide enough to show their names. Nodes of a single cell get no labels,
-    /// which could not name them, and no detours, for which they are too close.
+    /// True if the nodes are wide enough to show their names, to which labels refer.
     var hasNames: Bool { (input.boxes.first?.columns ?? 0) > 1 }
 
     /// True if the graph is small and no tree, and all its lines are long and simple enough for an
@@ -149,12 +139,10 @@ struct LinkPlan: Sendable {
     private var hasRoomForArrowheads: Bool {
         let nodeCount = input.neighbors.count
         guard !isTree, nodeCount <= Self.largestWithAllArrowheads else { return false }
+        let isAsSparseAsRing = links.count <= nodeCount
         return links.allSatisfy { link in
-            guard link.route.steps.count >= Self.shortestWithArrowheads else { return false }
-            // A `.box` stroke is a box-drawing character such as `─`, so this line is not slanted.
-            if case .box = link.route.steps[0].stroke { return true }
-            // Slanted and curved lines qualify only in a graph as sparse as a ring.
-            return links.count <= nodeCount
+            let isLongEnough = link.route.steps.count >= Self.shortestWithArrowheads
+            return isLongEnough && (link.route.isOrthogonal || isAsSparseAsRing)
         }
     }
 
@@ -192,17 +180,15 @@ struct LinkPlan: Sendable {
 
     /// Adds a link, and returns true, unless `route` is nil.
     ///
-    /// A *bundle* is a number for lines that belong together. Where lines of one bundle meet, their
-    /// characters merge into a junction such as `┬`. By default, a line has a bundle of its own.
+    /// Lines with the same `bundle` number merge into a junction such as `┬` where they meet. The
+    /// number is the index of the node at which they fork; nil for a line that merges with none.
     mutating func tryToAdd(_ pair: Pair, _ route: LinkRoute?, bundle: Int? = nil) -> Bool {
         guard let route else { return false }
 
         let source = NodeID(pair.source)
         let destination = NodeID(pair.destination)
-        // In a tree, the lines from a parent to its children use the parent's index as their
-        // bundle. The other bundles therefore start above the indices of the nodes.
-        let ownBundle = input.boxes.count + links.count
-        router.add(route, bundle: bundle ?? ownBundle)
+        let unusedBundle = input.boxes.count + links.count
+        router.add(route, bundle: bundle ?? unusedBundle)
         routedArcs[pair.source].append((destination, links.count))
         if pair.isMutual { routedArcs[pair.destination].append((source, links.count)) }
         links.append(
@@ -214,19 +200,15 @@ struct LinkPlan: Sendable {
 
     // MARK: Labels
 
-    /// Returns the pairs that get a label because their line found no room: all of them, or none.
-    ///
-    /// Such labels keep the picture complete. Once it `omitsLinks`, it is incomplete anyway, and
-    /// the note "some links are hidden" covers these pairs too.
-    private func fallingBackOnLabels(_ unrouted: [Pair]) -> [Pair] {
+    /// Returns the pairs that get a label because their line found no room. Such labels keep the
+    /// picture complete, so a picture that already omits links gets none.
+    private func pairsToLabel(among unrouted: [Pair]) -> [Pair] {
         hasNames && !omitsLinks ? unrouted : []
     }
 
     /// Adds labels for the arcs of the pairs. Later lines go around the labels.
     private mutating func addLabels(for pairs: [Pair]) {
-        // While the nodes glide to a new layout, no labels are placed. That does not count as
-        // omitting links: the plan serves one frame, and the plan for the nodes at rest places the
-        // labels.
+        // Labels wait until the nodes have come to rest.
         guard !pairs.isEmpty, !input.isMoving else { return }
         guard hasNames else {
             omitsLinks = true

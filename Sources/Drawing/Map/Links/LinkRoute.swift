@@ -41,6 +41,14 @@ struct LinkRoute: Sendable {
     /// The step at the destination's end.
     var lastStep: Step { steps[steps.count - 1] }
 
+    /// True if the line consists of horizontal and vertical pieces, and is not slanted or curved.
+    var isOrthogonal: Bool {
+        if case .box = steps[0].stroke { true } else { false }
+    }
+
+    /// The cell for a mark on the link.
+    var middle: Point { steps[steps.count / 2].cell }
+
     private init(steps: [Step]) { self.steps = steps }
 
     /// Returns the start of the route, up to the step with this index.
@@ -68,7 +76,8 @@ struct LinkRoute: Sendable {
 
     /// Creates a line between the middles of two nodes; nil if no cell lies between them.
     ///
-    /// The line is a parabola whose apex is `bulge` columns to the side of the straight line.
+    /// The line is a parabola whose apex is `bulge` columns to the side of the straight line. It
+    /// is drawn in braille dots if `hasDots`, and otherwise in characters such as `/`.
     init?(from source: Rect, to destination: Rect, bulge: Double, hasDots: Bool) {
         var steps = Self.parabola(from: source, to: destination, bulge: bulge)
         guard let first = steps.first, let last = steps.last else { return nil }
@@ -163,9 +172,6 @@ struct LinkRoute: Sendable {
         }
         return thin
     }
-
-    /// The cell for a mark on the link.
-    var middle: Point { steps[steps.count / 2].cell }
 }
 
 extension Range<Int> {

@@ -6,8 +6,7 @@
 ///
 /// A state of the search is a cell together with the heading in which the line enters it. It has
 /// the number `4 * (row * columns + column) + heading`. One more state stands for the destination.
-/// A port is a cell on the edge of a box at which the line begins or ends. A stroke is the piece of
-/// an earlier line that passes through a cell.
+/// A port is a cell on the edge of a box at which the line begins or ends.
 extension LinkRouter {
     private static let bendCost = 5
     private static let crossingCost = 6
@@ -136,18 +135,18 @@ extension LinkRouter {
         if heading != next && isCovered(cell.moved(next)) { cost += Self.bendCost }
         // The end of another line is where its arrowhead goes.
         if isLineEnd[cell] { cost += Self.crossingCost }
-        guard let stroke = strokes[cell] else { return cost }
+        guard let otherLine = strokes[cell] else { return cost }
 
         // Another line passes through the cell.
         if isCovered(cell.moved(next)) || isCovered(cell.moved(heading.opposite)) {
             cost += Self.crossingAtNodeCost
         }
-        switch stroke {
+        switch otherLine {
         case .dots, .slant:
             // The other line is slanted or curved, so this one is not mistaken for a part of it.
             return cost + Self.crossingCost
         case .box(let takenSides):
-            // The other line is a box-drawing character, such as `─` or `╮`, like this one.
+            // The other line has horizontal and vertical pieces, like this one.
             let crossesAtRightAngle = heading == next && takenSides & usedSides == 0
             if crossesAtRightAngle { return cost + Self.crossingCost }
             return mayOverlap ? cost + Self.overlapCost : nil
@@ -165,10 +164,8 @@ extension Rect {
         let across = abs(cell.column - middle.column)
         let down = abs(cell.row - middle.row)
 
-        // Corners cost extra, but not in a box of one or two rows, whose left and right sides
-        // consist of nothing else. Taller nodes usually have odd sizes, so that all four corners
-        // are half the height and half the width from the middle cell. With an even size, the
-        // corners that are nearer to that cell count as ordinary ports.
+        // Corners cost extra, except in a box of one or two rows, whose left and right sides
+        // consist of nothing else. If a size is even, only the corners furthest from the middle do.
         let isCorner = rows > 2 && down == rows / 2 && across == columns / 2
         let cornerCost = 8
 

@@ -5,7 +5,7 @@
 /// the line an obstacle for later lines.
 ///
 /// ```
-/// straight     turn     elbow       curve          detour
+/// straight     uTurn    elbow       curve          detour
 /// n0 ─── n1    n0╮        n0          ⡠⠔⠒⠢⢄        ╭───────╮
 ///              n1╯     ╭──╯         n0  n1  n2    n0  n1  n2
 ///                      n1
@@ -43,10 +43,10 @@ struct LinkRouter {
     /// from the nodes.
     var closenessCost = 2
 
-    init(boxes: [Rect], bounds: Rect, hasDots: Bool) {
+    init(boxes: [Rect], bounds: Rect, usesBraille: Bool) {
         self.boxes = boxes
         self.bounds = bounds
-        self.usesBraille = hasDots
+        self.usesBraille = usesBraille
         owners = CellMap(Self.noOwner, columns: bounds.columns, rows: bounds.rows)
         bundles = CellMap(Self.noBundle, columns: bounds.columns, rows: bounds.rows)
         strokes = CellMap(nil, columns: bounds.columns, rows: bounds.rows)
@@ -72,7 +72,7 @@ struct LinkRouter {
             }
         }
         isLineEnd[route.steps[0].cell] = true
-        isLineEnd[route.steps[route.steps.count - 1].cell] = true
+        isLineEnd[route.lastStep.cell] = true
     }
 
     /// Returns a horizontal or vertical line; nil if the boxes are not aligned, or if it is
@@ -156,8 +156,8 @@ struct LinkRouter {
 
     /// Returns the line with the first of `bulges` that passes no other box; nil if there is none.
     /// A bulge is the distance of the apex from the straight line, in columns, and is positive
-    /// towards the middle of the picture. A long line that grazes, that is, touches, another box or
-    /// a label is the last resort.
+    /// towards the middle of the picture. A long line that touches another box or a label is the
+    /// last resort.
     func curve(from source: Int, to destination: Int, bulges: [Double]) -> LinkRoute? {
         func isFreeOrOwnBox(_ cell: Point) -> Bool {
             let owner = owners[cell]
@@ -173,7 +173,7 @@ struct LinkRouter {
             >= (end.row - start.row) * (middle.column - start.column)
         let signedBulges = bulges.map { isPositiveInwards ? $0 : -$0 }
 
-        var firstGrazing: LinkRoute?
+        var lastResort: LinkRoute?
         for bulge in signedBulges {
             let route = LinkRoute(
                 from: boxes[source], to: boxes[destination], bulge: bulge, hasDots: usesBraille)
@@ -187,9 +187,9 @@ struct LinkRouter {
                 Direction.all.allSatisfy { isFreeOrOwnBox(step.cell.moved($0)) }
             }
             if keepsDistance || route.steps.count <= Self.longestShortCurve { return route }
-            firstGrazing = firstGrazing ?? route
+            lastResort = lastResort ?? route
         }
-        return firstGrazing
+        return lastResort
     }
 
     /// Returns the line through `corners`; nil if it meets another box or a label, or a line of

@@ -33,9 +33,6 @@ extension ClusterPicture {
         let isImportant = batch.standsOut && message.role == .useful
         if isBusy && !isImportant { return false }
 
-        // The plan keeps some messages from flying, such as those that would cross the drawn tree
-        // of the heap topology. They are shown only at the two ends of their way, at the sender
-        // and the receiver, which is left to `drawMessages`.
         if plan.showsMessagesOnlyAtEnds(from: message.source, to: message.destination) {
             return false
         }
@@ -52,8 +49,7 @@ extension ClusterPicture {
     mutating func drawOnLine(_ batch: ShownBatch, of link: LinkPlan.Link) -> Bool {
         let message = messages[batch.index]
         var steps = link.route(from: message.source).steps[...]
-        // The last cell of a one-way link holds the link's arrowhead. The batch keeps off that cell
-        // if the line runs straight through it. If the line bends there, the batch may cover it.
+        // Keep off the arrowhead in the last cell of a one-way link, unless the line bends there.
         let endsStraight = steps[steps.count - 1].isStraight
         if !link.isMutual, steps.count > 1, endsStraight { steps.removeLast() }
 
@@ -82,8 +78,7 @@ extension ClusterPicture {
     private func hidesOtherLine(_ shape: Shape, ownSteps: ArraySlice<LinkRoute.Step>) -> Bool {
         shape.text.indices.contains { offset in
             let cell = Point(column: shape.start.column + offset, row: shape.start.row)
-            // Such lines consist of box-drawing characters, such as `─` and `│`. Slanted lines have
-            // other kinds of strokes, and may be covered.
+            // A `.box` stroke is a box-drawing character, such as `─` or `│`.
             guard case .box? = plan.router.strokes[cell] else { return false }
             return !ownSteps.contains { $0.cell == cell }
         }

@@ -30,8 +30,8 @@ extension ClusterPicture {
     }
 
     /// Draws the batches among the messages at `indices`, which are ordered by importance. Entry i
-    /// of `ranks` is that of `messages[i]`. Returns the indices that are left to be drawn as plain
-    /// arrowheads or dots: messages that are not batches, and batches that found no room.
+    /// of `ranks` is the importance of `messages[i]`. Returns the indices that are left to be drawn
+    /// as plain arrowheads or dots: messages that are not batches, and batches that found no room.
     mutating func drawBatches(among indices: [Int], ranks: [Rank]) -> [Int] {
         var shownArcs = Set<LinkPlan.Arc>()
         var rest: [Int] = []
@@ -90,12 +90,10 @@ extension ClusterPicture {
     /// would read as the number of a node.
     private mutating func draw(_ batch: ShownBatch, on label: LinkLabel) {
         guard !hasMessage(at: label.markCell) else { return }
-        // A label at rest is grey too, so a grey batch would hardly show. It takes the style
-        // `.useful` here, while a batch with the value in focus keeps the style `.batch`.
+        // A label at rest is grey too, so a grey batch needs a colour to show.
         let isGrey = batch.style == Self.greyBatchStyle
         write(label, style: isGrey ? .useful : batch.style)
         // Claim the label, so that later messages leave it alone.
         messageIndexAt.fill(label.area, with: Int32(batch.index))
     }
-
 }

@@ -102,10 +102,6 @@ extension ClusterPicture {
 
     /// Returns the nodes that get a mark because a cut isolates them. A side is one of the parts
     /// into which the cut divides the cluster.
-    ///
-    /// - With groups, these are the nodes whose side has less than half of their group.
-    /// - If all links are drawn, there are none, because the cut links are marked instead.
-    /// - Otherwise, these are all nodes outside the largest side.
     static func isolatedNodes(
         in snapshot: ClusterSnapshot, _ layout: ClusterLayout, _ plan: LinkPlan
     ) -> NodeSet {
@@ -114,19 +110,24 @@ extension ClusterPicture {
         let isDivided = sides.contains { $0 > 0 }
         guard isDivided else { return NodeSet() }
 
-        if let groups = layout.groups?.groups {
-            let isolatedNodes = groups.flatMap { group in
-                let parts = Dictionary(grouping: group.nodes) { sides[$0.index] }.values
-                return parts.filter { 2 * $0.count < group.nodes.count }.joined()
-            }
-            return NodeSet(isolatedNodes)
-        }
+        if let groups = layout.groups?.groups { return minorities(in: groups, sides: sides) }
 
-        // With `showsLinksOfOneNodeOnly`, the map has the links of just one node.
+        // If all links are drawn, the cut links are marked instead of the nodes.
         let drawsAllLinks =
             snapshot.showsLinks && !snapshot.showsLinksOfOneNodeOnly && !plan.omitsLinks
-        if drawsAllLinks { return NodeSet() }
+        return drawsAllLinks ? NodeSet() : nodesOutsideLargestSide(sides)
+    }
 
+    /// Returns the nodes whose side has less than half of their group.
+    private static func minorities(in groups: [GroupLayout.Group], sides: [Int]) -> NodeSet {
+        let nodes = groups.flatMap { group in
+            let parts = Dictionary(grouping: group.nodes) { sides[$0.index] }.values
+            return parts.filter { 2 * $0.count < group.nodes.count }.joined()
+        }
+        return NodeSet(nodes)
+    }
+
+    private static func nodesOutsideLargestSide(_ sides: [Int]) -> NodeSet {
         // Among sides of equal size, the one with the lowest number counts as the largest.
         let sizeOfSide = Dictionary(grouping: sides) { $0 }.mapValues(\.count)
         let largest = sizeOfSide.max { one, other in

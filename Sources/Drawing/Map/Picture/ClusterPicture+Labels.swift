@@ -18,7 +18,7 @@ extension ClusterPicture {
     mutating func drawLabels() {
         for label in plan.labels {
             let isTravelled = label.destinations.contains {
-                self.isOnFollowedTree(from: label.source, to: $0)
+                isOnFollowedTree(from: label.source, to: $0)
             }
             let isSelected =
                 label.source == pane.selectedNode
@@ -27,7 +27,7 @@ extension ClusterPicture {
             write(label, style: isTravelled ? .tree : restingStyle)
         }
 
-        // A key tells the user how to read the labels, such as `→n6: sends to n6`.
+        // These tell the user how to read the labels, such as `→n6: sends to n6`.
         for (text, area) in plan.explanations { canvas.writeLine(text, in: area) }
 
         markArrivalsOfFollowedValue()
@@ -43,8 +43,7 @@ extension ClusterPicture {
                 continue
             }
 
-            // A node's port is a cell next to it for such arrows. The arrow points from there at
-            // the node, wherever the source is.
+            // The port is a cell beside the node, with the direction from there to the node.
             guard let port = entryPort(of: receiver) else { continue }
             canvas[port.cell] = Cell(glyph: glyphs.arrows[port.heading.rawValue], style: .tree)
         }

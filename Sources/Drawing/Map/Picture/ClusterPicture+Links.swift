@@ -1,13 +1,12 @@
 import Engine
 import Text
 
-/// The state of the links in this frame: traffic, the selection, faults, and the path over which
-/// the followed value (`ClusterPane.followedValue`) has spread.
+/// The state of the links in this frame: traffic, the selection, faults, and the tree of links over
+/// which the value that the user follows has spread.
 ///
 /// The canvas already has the plain lines of the `LinkPlan`, so most of this only restyles them. A
-/// "mutual" link is one line for both directions. A link is "travelled" if the followed value first
-/// reached a node over it. A cut is a set of blocked links, and the wall is the line that is drawn
-/// between its sides.
+/// *mutual* link is one line for both directions. A link is *travelled* if it is on the followed
+/// value's tree. A *cut* is a set of blocked links, such as a partition.
 extension ClusterPicture {
     /// The number of messages in flight from which a link is drawn heavy.
     private static let heavyTraffic = 4
@@ -21,6 +20,22 @@ extension ClusterPicture {
     /// Draws the states in order of importance. Each pass covers the earlier ones, also in cells
     /// that several links share.
     mutating func drawLinks() {
+        drawTraffic()
+        if needsLinesBeyondPlan { drawOmittedLinks() }
+        for link in plan.links where isSelected(link) {
+            restyle(link, .title, weight: LineWeight.double)
+        }
+        for link in plan.links where link.isAdded { drawAdded(link) }
+        for link in plan.links where isTravelled(link) { restyle(link, .tree) }
+        for link in plan.links where snapshot.isCrashedPeer(link.destination) {
+            restyle(link, .cut)  // a dead link has the colour of a cut one
+        }
+        for link in plan.links where showsCut(link) { drawCut(link) }
+        for link in plan.links { drawArrowheads(of: link) }
+    }
+
+    /// Emphasizes the links that have several messages in flight.
+    private mutating func drawTraffic() {
         for (index, link) in plan.links.enumerated() {
             if messageCountsByLink[index] >= Self.heavyTraffic {
                 restyle(link, .link, weight: emphasizedLineGlyphs)
@@ -28,32 +43,18 @@ extension ClusterPicture {
                 restyle(link, .label)  // brighter than a link at rest
             }
         }
-
-        // The selected node and the followed value may use links that have no line in the plan.
-        // Such links get a line now. They occur in two cases:
-        // - The plan has left out links, because they were too many or found no room.
-        // - The protocol lets each node choose its own peers, outside the planned links. This case
-        //   is skipped if nodes are drawn in groups, such as data centres. The plan then knows only
-        //   the groups, and cannot route a line to a node.
-        let hasChosenPeers = pane.peersOfSelectedNode != nil
-        if plan.omitsLinks || (hasChosenPeers && !layout.isGrouped) { drawOmittedLinks() }
-
-        for link in plan.links where isSelected(link) {
-            restyle(link, .title, weight: LineWeight.double)
-        }
-        for link in plan.links where link.isAdded { drawAdded(link) }
-        for link in plan.links where isTravelled(link) { restyle(link, .tree) }
-        // If the nodes of a protocol file choose their peers, a link to a node that is down takes
-        // the colour of a cut, without its gaps. For the line, only `destination` is tested, even
-        // if the link is mutual. Each arrowhead tests the node at which it points.
-        for link in plan.links where snapshot.isCrashedPeer(link.destination) {
-            restyle(link, .cut)
-        }
-        for link in plan.links where isCut(link, by: snapshot.blockedLinks) { drawCut(link) }
-        for link in plan.links { drawArrowheads(of: link) }
     }
 
     // MARK: States
+
+    /// True if the selected node or the followed value may use links that have no line in the plan.
+    private var needsLinesBeyondPlan: Bool {
+        if plan.omitsLinks { return true }
+        // The plan for groups, such as data centres, cannot route a line to a single node.
+        if layout.isGrouped { return false }
+        let choosesOwnPeers = pane.peersOfSelectedNode != nil
+        return choosesOwnPeers
+    }
 
     /// True for a link of the selected node. If that node chooses its own peers, only the links to
     /// those peers count.
@@ -76,15 +77,19 @@ extension ClusterPicture {
             || (link.isMutual && isOnFollowedTree(from: link.destination, to: link.source))
     }
 
-    private func isCut(_ link: LinkPlan.Link, by cut: BlockedLinks) -> Bool {
-        !cut.isEmpty
-            && (cut.contains(from: link.source, to: link.destination)
-                || (link.isMutual && cut.contains(from: link.destination, to: link.source)))
+    /// True if the link is to be marked as cut. It needs no mark if it crosses the `wall`, the line
+    /// that is drawn between the sides of the cut.
+    private func showsCut(_ link: LinkPlan.Link) -> Bool {
+        guard isBlocked(link) else { return false }
+        guard let wall else { return true }
+        return !wall.separates(link.source, link.destination)
     }
 
-    /// True if the line between the sides of a cut crosses the link, so that it needs no mark.
-    private func isAtWall(_ link: LinkPlan.Link) -> Bool {
-        wall?.separates(link.source, link.destination) ?? false
+    private func isBlocked(_ link: LinkPlan.Link) -> Bool {
+        guard !snapshot.blockedLinks.isEmpty else { return false }
+        if snapshot.blockedLinks.contains(from: link.source, to: link.destination) { return true }
+        return link.isMutual
+            && snapshot.blockedLinks.contains(from: link.destination, to: link.source)
     }
 
     // MARK: Lines
@@ -125,29 +130,30 @@ extension ClusterPicture {
             return step.stroke.glyph
         }
 
-        // The added line usually hides the other line in this cell, so that a crossing does not
-        // look like a junction. In two cases, hiding would lose too much, and both are drawn:
+        // The added line hides the other, so that a crossing does not look like a junction. They
+        // merge only if they share a side, or if the other line would vanish altogether.
         //
-        //     case                                      added   other   result
-        //     they cross                                ─       │       ─
-        //     they share a side (`runsAlong`)           ─       ┐       ┬
-        //     the other line is only this cell long     ─       │       ┼
-        let runsAlong = own & other != 0
-        // The other line is one cell long if each side to which it leads has a node or a label in
-        // the next cell. Sides to which it does not lead pass the test.
-        let isOtherOneCellLong = Direction.all.allSatisfy { side in
-            let leadsThere = other & side.bit != 0
-            let isNodeOrLabelThere = isCovered(step.cell.moved(side))
-            return !leadsThere || isNodeOrLabelThere
+        //     case                             added   other   result
+        //     they cross                       ─       │       ─
+        //     they share a side                ─       ┐       ┬
+        //     the other has only this cell     ─       │       ┼
+        let sharesSide = own & other != 0
+        guard sharesSide || isWholeLine(step.cell, sides: other) else { return step.stroke.glyph }
+        return LineWeight.light[Int(own | other)]
+    }
+
+    /// True if the line that leaves `cell` through `sides` has no other cell: a node or a label
+    /// lies beyond each of them.
+    private func isWholeLine(_ cell: Point, sides: UInt8) -> Bool {
+        for side in Direction.all where sides & side.bit != 0 {
+            guard isCovered(cell.moved(side)) else { return false }
         }
-        return runsAlong || isOtherOneCellLong
-            ? LineWeight.light[Int(own | other)] : step.stroke.glyph
+        return true
     }
 
     /// Draws a cut link, with a gap in every fourth cell, starting two cells from its middle:
     /// `── ─╳─ ──`. `drawFaultMarks` adds the cross later.
     private mutating func drawCut(_ link: LinkPlan.Link) {
-        guard !isAtWall(link) else { return }
         restyle(link, .cut)
         let middle = link.route.steps.count / 2
         for (index, step) in link.route.steps.enumerated() where abs(index - middle) % 4 == 2 {
@@ -190,9 +196,7 @@ extension ClusterPicture {
             head.glyph = end.forward.isHorizontal ? "↔" : "↕"
         }
 
-        let looksCut =
-            (isCut(link, by: snapshot.blockedLinks) && !isAtWall(link))
-            || snapshot.isCrashedPeer(destination)
+        let looksCut = showsCut(link) || snapshot.isCrashedPeer(destination)
         let style = looksCut ? .cut : highlightStyle(of: link, isTravelled: isArcTravelled)
         canvas[head.cell] = Cell(glyph: head.glyph, style: style)
     }
@@ -225,7 +229,7 @@ extension ClusterPicture {
                 if isImpaired { canvas[link.route.middle] = Cell(glyph: sign, style: .warning) }
             }
         }
-        for link in plan.links where !isAtWall(link) && isCut(link, by: snapshot.blockedLinks) {
+        for link in plan.links where showsCut(link) {
             canvas[link.route.middle] = Cell(glyph: glyphs.cut, style: .cut)
         }
 
@@ -247,5 +251,4 @@ extension ClusterPicture {
         case .partition, .cut, .kill, .pause: nil
         }
     }
-
 }
