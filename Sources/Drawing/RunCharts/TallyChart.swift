@@ -36,12 +36,10 @@ package struct TallyChart {
     private static let marginColumns = 2
     /// The least height of a plot that gives up its lowest row for the line of the axis.
     private static let minRowsForAxisLine = 5
-    /// The least height of an area in which a block can be a whole row high. The *area* of a bar is
-    /// the rows in which it can grow. An area with fewer rows is *low*.
+    /// The least number of rows for a bar at which a block can be a whole row high.
     private static let minRowsForFullBlocks = 4
-    /// The number of blocks that fill a low area. If some bar has more blocks than this, all blocks
-    /// shrink so that this bar fits.
-    private static let blocksPerLowArea = 8
+    /// The number of blocks that fill a bar with fewer rows than `minRowsForFullBlocks`.
+    private static let blocksInFewRows = 8
     /// The characters `▁` to `█` draw heights in eighths of a row.
     private static let eighthsPerRow = 8
 
@@ -96,7 +94,7 @@ package struct TallyChart {
         let showsCount = "\(highestCount)".count < place.columns
         let hasRowForCount = place.rows > 1
 
-        // 1. Leave a column as a gap to the next bar, and room for the count.
+        // Leave a column as a gap to the next bar, and room for the count.
         var bar = place.leftColumns(max(1, place.columns - 1))
         if hasRowForCount {
             bar = bar.droppingRows(1)
@@ -104,36 +102,23 @@ package struct TallyChart {
             bar.columns = 1
         }
 
-        // 2. Draw the blocks. `capacity` is the number of blocks that fill the bar's area. It grows
-        // with the highest count, so that each bar fits. With 4 rows (32 eighths) and a capacity of
-        // 8, a block is 4 eighths high.
-        let hasFullBlocks = bar.rows >= Self.minRowsForFullBlocks
-        let usualCapacity = hasFullBlocks ? bar.rows : Self.blocksPerLowArea
+        // Blocks shrink from their usual height if the highest count would not fit.
+        let usualCapacity = bar.rows >= Self.minRowsForFullBlocks ? bar.rows : Self.blocksInFewRows
         let capacity = max(highestCount, usualCapacity)
-        let areaEighths = bar.rows * Self.eighthsPerRow
-        // The height is rounded up. Rounding down would give several small counts the same height.
-        let barEighths = (count * areaEighths + capacity - 1) / capacity
-        ColumnChart(heights: [barEighths], peak: areaEighths, barColumns: bar.columns)
-            .draw(on: &canvas, in: bar, style: .bar)
+        drawBlocks(count, capacity: capacity, on: &canvas, in: bar)
         guard let topRow = bar.rowRange.first(where: { canvas[bar.column, $0] != .blank }) else {
             return
         }
 
-        // 3. Highlight the top row for the newest block. A cell has only one colour, so skip this
-        // unless all older blocks fit below that row.
-        //
-        // Each row holds `capacity / bar.rows` blocks. With 4 rows and a capacity of 8, a bar of 3
-        // or 4 blocks has one row below its top, which holds 8 * 1 / 4 = 2 blocks. So the third
-        // block is highlighted, and the fourth is not. The rounding in step 2 does not affect this
-        // test: it goes to the next eighth, and so never past the edge of a row.
+        // A cell has only one colour, so the newest block stands out only if no older block
+        // reaches into the top row.
         let olderBlockCount = count - 1
         let rowsBelowTop = bar.endRow - 1 - topRow
-        let capacityBelowTop = capacity * rowsBelowTop / bar.rows
-        if isNewest, olderBlockCount <= capacityBelowTop {
+        let blocksBelowTop = capacity * rowsBelowTop / bar.rows
+        if isNewest, olderBlockCount <= blocksBelowTop {
             for column in bar.columnRange { canvas[column, topRow].style = .metric }
         }
 
-        // 4. Write the count.
         guard showsCount else { return }
         let label = StyledText("\(count)", isNewest ? .metric : .label)
         if hasRowForCount {
@@ -142,5 +127,14 @@ package struct TallyChart {
         } else {
             canvas.writeLine(label, in: place.droppingColumns(1))
         }
+    }
+
+    /// Draws a stack of `count` blocks, of which `capacity` would fill `bar`.
+    private func drawBlocks(_ count: Int, capacity: Int, on canvas: inout Canvas, in bar: Rect) {
+        let fullEighths = bar.rows * Self.eighthsPerRow
+        // Round up. Rounding down would give several small counts the same least height.
+        let eighths = (count * fullEighths + capacity - 1) / capacity
+        ColumnChart(heights: [eighths], peak: fullEighths, barColumns: bar.columns)
+            .draw(on: &canvas, in: bar, style: .bar)
     }
 }

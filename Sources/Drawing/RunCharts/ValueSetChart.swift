@@ -2,8 +2,7 @@ package import Engine
 import Text
 
 /// The chart of the values pane, which shows the nodes that hold each value. It is a matrix if the
-/// area has room to identify every node, and otherwise a list. These are its three forms, each of
-/// which is drawn by an extension in a file of its own:
+/// area has room to identify every node, and otherwise a list. These are its three forms:
 ///
 /// ```
 ///  rows                columns                     list

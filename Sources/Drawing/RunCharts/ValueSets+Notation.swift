@@ -12,13 +12,13 @@ extension ValueSets {
     package func lines(of node: NodeID, after start: StyledText, columns: Int, rows: Int)
         -> [StyledText]
     {
-        // The last word includes the closing brace.
         let held = ranges.values(of: node, separatesPresumed: true)
         func word(_ index: Int) -> StyledText {
             let text = held[index].values.setNotation
             return held[index].isPresumed ? .faint("(\(text))") : .metric(text)
         }
         guard let lastIndex = held.indices.last else { return [start + .label("{}")] }
+        // The last word includes the closing brace.
         let lastWord = word(lastIndex) + .label("}")
 
         var finishedLines: [StyledText] = []

@@ -1,7 +1,7 @@
 package import Engine
 import Text
 
-/// Grouping values by the side of a partition that holds them.
+/// Gathering values by the side of a partition that holds them.
 ///
 /// A chart of the nodes' values has a row or a column for each *entry*, a group of values. An entry
 /// normally has consecutive values. But during a partition, new values appear on either side,
@@ -38,7 +38,6 @@ extension ValueSets {
     ///
     /// In `shown`, the caller has already split off the highlighted value as a range of its own.
     func entriesBySide(of shown: [HeldRange], atMost count: Int) -> [Entry]? {
-        // `scrollEnd` limits the chart to older values, and is set only if the user has scrolled back.
         let hasScrolledBack = scrollEnd != nil
         let isUserBrowsing = hasScrolledBack || selected != nil
         guard let partition, !isUserBrowsing, count >= Self.minEntriesBySide else { return nil }
@@ -69,24 +68,20 @@ extension ValueSets {
             sharedEntries(of: shared, separatesComplete: hasRoomForTwoShared) + sideEntries
 
         // 3. Repeat the highlighted value, unless it already has an entry of its own.
-        guard entries.count < count,
-            let highlightedRange = shown.first(where: {
-                $0.values.lowerBound == highlightedValueNumber
-            }),
+        guard entries.count < count else { return entries }
+        let highlightedRange = shown.first { $0.values.lowerBound == highlightedValueNumber }
+        guard let highlightedRange,
             !entries.contains(where: { $0.values == highlightedRange.values })
         else { return entries }
         return entries + [Entry([highlightedRange])]
     }
 
-    /// Returns the labels for the values that only the side called `name` holds, longest first.
-    /// They are alternatives, of which the chart picks one that fits.
+    /// Returns the alternative labels for the values that only one side holds, longest first.
     private func labels(ofSide name: String, in partition: Partition) -> [String] {
-        // The chart also names nodes, so a bare list of nodes would not read as a label for values.
-        // Its long label therefore begins with "from".
+        // A bare list of nodes would not read as a label for values, so it begins with "from".
         let longLabel = partition.areNamesPlaces ? "\(name) only" : "from \(name)"
 
-        // A narrow chart has room for "left" and "right". Longer names need a last resort. It is
-        // the same for both sides, whose entries must then be told apart by their holders.
+        // A narrow chart has room for "left" and "right". Longer names fall back to "side".
         let areNamesShort = partition.names.allSatisfy {
             $0.columns <= ValueSetChart.minLabelColumns
         }

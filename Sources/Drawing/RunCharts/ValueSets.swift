@@ -13,9 +13,9 @@ import Text
 /// 2 entries    0-30  31-33
 /// ```
 ///
-/// During a partition, values may instead be grouped by side; see `ValueSets+Sides.swift`.
+/// During a partition, values may instead be gathered by side; see `ValueSets+Sides.swift`.
 package struct ValueSets {
-    /// All values, ascending. The `values` of each range are a closed range, such as `0...30`.
+    /// All values, ascending.
     let ranges: [HeldRange]
     /// The number of nodes that are not down. A value that so many nodes hold is *complete*.
     let liveCount: Int
@@ -39,14 +39,13 @@ package struct ValueSets {
 
     package var isEmpty: Bool { ranges.isEmpty }
 
-    /// The number of the followed value, which is drawn in colour; nil for none.
+    /// The number of the *highlighted* value: the followed one, drawn in colour. Nil for none.
     var highlightedValueNumber: Int? { (selected ?? automaticValue)?.index }
 
-    /// Returns the ranges before `scrollEnd`. The highlighted value and the newest value are split off
-    /// into ranges of their own, and so are the next newest values until there are `count` ranges,
+    /// Returns the ranges before `scrollEnd`. The highlighted value and the newest value are split
+    /// off into ranges of their own. So are the next newest values, until there are `count` ranges
     /// or `maxSplitOff` newest values stand alone.
     private func shownRanges(filling count: Int) -> [HeldRange] {
-        // The range is closed, so its upper bound is the newest value itself.
         var newest = ranges.last?.values.upperBound ?? 0
         if let scrollEnd { newest = min(scrollEnd - 1, newest) }
 

@@ -19,29 +19,11 @@ import Text
 ///   1 100   2        3-4  ≤400   2
 /// ```
 package struct HopScale {
-    /// The depth for which there is room even if the trees are shallower, so that the trees of
-    /// successive values and topologies can be compared.
-    private static let usualDepth = 8
-
-    /// The largest `pitch`.
-    private static let maxPitch = 4
-    /// The pitch that leaves one free line between two rows.
-    private static let spacedPitch = 2
-
-    /// The number of lines from one row to the next, 1 to `maxPitch`.
-    private let pitch: Int
-    /// The lines that are left over if each hop has a row and the pitch is 1; otherwise 0. The
-    /// first hops each get one of them as a free line below their row. With 2 extra lines, the
-    /// hops 0 to 4 are on the lines 0, 2, 4, 5 and 6.
-    private let extraLines: Int
-    /// The number of hops that share a row. The origin has a row of its own.
-    let hopsPerRow: Int
+    private let spacing: Spacing
     /// The largest number of nodes in a row.
     let maxNodesPerRow: Int
     /// The time until the last node of any tree.
     let longestTime: TimeSpan
-    /// True if the heading has a line of its own; false if it overwrites the origin's labels.
-    private let hasHeadingLine: Bool
     /// The width of each `Label`, at the index of its raw value.
     private let labelWidths: [Int]
 
@@ -51,83 +33,74 @@ package struct HopScale {
         // The origin is hop 0, so a tree has one hop more than its depth.
         let depth = (trees.map(\.hops.count).max() ?? 1) - 1
         let nodeCount = trees.map(\.nodeCount).max() ?? 1
-        let linesBelowOrigin = lines - 1
-        longestTime = trees.flatMap(\.hops).map(\.latency).max() ?? .zero
-
-        // 1. Choose the pitch. `depth` is what the trees need. `reservedDepth` adds room that is
-        // only nice to have: for `otherDepth`, and for `usualDepth` if the cluster has enough
-        // nodes. `spacing.plannedDepth` is `reservedDepth` if that many rows fit with free lines
-        // between them, and otherwise `depth`.
         let deepestPossible = nodeCount - 1
-        let reservedDepth = max(1, depth, otherDepth, min(Self.usualDepth, deepestPossible))
-        let hasBars = trees.contains(where: Self.isDrawnAsBars)
-        let spacing = Self.spacing(
-            depth: depth, reservedDepth: reservedDepth, lines: linesBelowOrigin,
-            atMost: hasBars ? Self.spacedPitch : Self.maxPitch)
-        pitch = spacing.pitch
+        let desiredDepth = max(1, depth, otherDepth, min(Self.usualDepth, deepestPossible))
 
-        // 2. Let hops share rows if there are too few lines.
-        let sharesRows = depth > linesBelowOrigin
-        let hopsPerRow = sharesRows ? Self.hopsPerSharedRow(depth: depth, lines: lines) : 1
-        self.hopsPerRow = hopsPerRow
-        extraLines = pitch == 1 && !sharesRows ? linesBelowOrigin - depth : 0
+        // The rows of a large tree are bars, unless they are histograms of times. A bar needs at
+        // most one free line.
+        let hasBars = trees.contains { $0.isLarge && !$0.showsTimes }
+        let spacing = Self.bestSpacing(
+            depth: depth, desiredDepth: desiredDepth, lines: lines,
+            pitchLimit: hasBars ? Self.spacedPitch : Self.maxPitch)
+        self.spacing = spacing
 
-        // 3. Decide whether the heading gets a line.
-        if sharesRows {
-            // `hopsPerSharedRow` has left a line for the heading.
-            hasHeadingLine = true
-        } else if pitch == 1 {
-            // Lines are scarce, and the branches come first: any spare lines have become
-            // `extraLines`. None is left for the heading, so it overwrites the origin's labels.
-            hasHeadingLine = false
-        } else {
-            // The heading gets a line if the rows leave one over.
-            hasHeadingLine = pitch * spacing.plannedDepth < linesBelowOrigin
-        }
-
-        // 4. Measure the rows and their labels.
-        let rows = trees.flatMap { Self.rows(of: $0, hopsPerRow: hopsPerRow) }
+        let rows = trees.flatMap { Self.rows(of: $0, hopsPerRow: spacing.hopsPerRow) }
         maxNodesPerRow = rows.map(\.nodeCount).max() ?? 1
+        longestTime = trees.flatMap(\.hops).map(\.latency).max() ?? .zero
         labelWidths = Label.allCases.map { label in
             rows.map { $0.text(of: label).count }.reduce(Label.minWidth, max)
         }
     }
 
-    /// Returns true if each row of `tree` is a plain bar, which needs at most one free line below
-    /// it. A tree that is too large for single nodes has either bars or histograms of times.
-    private static func isDrawnAsBars(_ tree: SpreadTree) -> Bool {
-        let hasHistograms = tree.showsTimes
-        return tree.isLarge && !hasHistograms
-    }
+    // MARK: Spacing
 
-    /// Returns the number of hops per row for a tree that is too deep for `lines`.
-    private static func hopsPerSharedRow(depth: Int, lines: Int) -> Int {
-        // The heading and the origin take a line each.
-        let rowCount = max(1, lines - 2)
-        // In a picture of a single line, a tree of depth 1 is too deep, yet gets 1 hop per row
-        // here. `SpreadPicture` would take that to mean that each hop has a row of its own, and
-        // might draw branches to a row that does not fit. So return at least 2. In a picture of
-        // under three lines, the rows that still do not fit are cut off.
-        return max(2, roundHopsPerRow(toFit: depth, into: rowCount))
-    }
-
-    /// A pitch, and the depth of tree for which it was chosen.
+    /// The distribution of the hops over the lines.
     private struct Spacing {
-        let pitch: Int
-        let plannedDepth: Int
+        /// The number of lines from one row to the next, 1 to `maxPitch`.
+        var pitch = 1
+        /// The number of first hops that have a free line below them although the pitch is 1. With
+        /// 2 extra lines, the hops 0 to 4 are on the lines 0, 2, 4, 5 and 6.
+        var extraLines = 0
+        /// The number of hops that share a row. The origin has a row of its own.
+        var hopsPerRow = 1
+        /// True if the heading has a line of its own; false if it overwrites the origin's labels.
+        var hasHeadingLine: Bool
     }
 
-    /// Chooses the widest pitch at which `reservedDepth` rows fit into `lines`. If that leaves no
-    /// free line between the rows, the reserve is given up, and only the actual `depth` counts.
-    private static func spacing(
-        depth: Int, reservedDepth: Int, lines: Int, atMost limit: Int
-    ) -> Spacing {
-        let reservedPitch = min(limit, lines / reservedDepth)
-        if reservedPitch >= spacedPitch {
-            return Spacing(pitch: reservedPitch, plannedDepth: reservedDepth)
+    /// The depth for which there is room even if the trees are shallower, so that the trees of
+    /// successive values and topologies can be compared.
+    private static let usualDepth = 8
+    /// The pitch that leaves one free line between two rows.
+    private static let spacedPitch = 2
+    private static let maxPitch = 4
+
+    /// Returns the most generous spacing at which the hops down to `depth` fit into `lines`.
+    private static func bestSpacing(depth: Int, desiredDepth: Int, lines: Int, pitchLimit: Int)
+        -> Spacing
+    {
+        let linesBelowOrigin = lines - 1
+
+        // 1. Free lines between all rows, with room down to `desiredDepth`.
+        let pitch = min(pitchLimit, linesBelowOrigin / desiredDepth)
+        if pitch >= spacedPitch {
+            return Spacing(pitch: pitch, hasHeadingLine: pitch * desiredDepth < linesBelowOrigin)
         }
-        let pitch = spacedPitch * depth <= lines ? spacedPitch : 1
-        return Spacing(pitch: pitch, plannedDepth: depth)
+
+        // 2. One free line between all rows, with room only down to `depth`.
+        let spacedLines = spacedPitch * depth
+        if spacedLines <= linesBelowOrigin {
+            return Spacing(pitch: spacedPitch, hasHeadingLine: spacedLines < linesBelowOrigin)
+        }
+
+        // 3. A row for each hop. All spare lines go to the branches, and none to the heading.
+        if depth <= linesBelowOrigin {
+            return Spacing(extraLines: linesBelowOrigin - depth, hasHeadingLine: false)
+        }
+
+        // 4. Two or more hops in each row, below a line for the heading and one for the origin.
+        let rowCount = max(1, lines - 2)
+        let hopsPerRow = max(2, roundHopsPerRow(toFit: depth, into: rowCount))
+        return Spacing(hopsPerRow: hopsPerRow, hasHeadingLine: true)
     }
 
     /// Returns the least round number of hops per row with which `depth` hops fit into `rowCount`.
@@ -139,6 +112,20 @@ package struct HopScale {
         return (least + unit - 1) / unit * unit
     }
 
+    /// Returns the line of the row that has `hop`.
+    func line(ofHop hop: Int) -> Int {
+        let headingLines = spacing.hasHeadingLine ? 1 : 0
+        let row = (hop + spacing.hopsPerRow - 1) / spacing.hopsPerRow
+        let extraLinesAbove = min(hop, spacing.extraLines)
+        return headingLines + row * spacing.pitch + extraLinesAbove
+    }
+
+    /// True if each hop has a row of its own.
+    var hasRowPerHop: Bool { spacing.hopsPerRow == 1 }
+
+    /// The first hop without a free line below it; `Int.max` if every hop has one.
+    var firstCompactHop: Int { spacing.pitch == 1 ? spacing.extraLines : .max }
+
     // MARK: Rows
 
     /// One or more hops of a tree.
@@ -146,6 +133,8 @@ package struct HopScale {
         /// A slice of the tree's hops, so its indices are the numbers of the hops.
         let hops: ArraySlice<SpreadTree.Hop>
 
+        /// The number of the row's first hop.
+        var firstHop: Int { hops.startIndex }
         var nodeCount: Int { hops.reduce(0) { $0 + $1.nodes.count } }
 
         fileprivate func text(of label: Label) -> String {
@@ -158,9 +147,8 @@ package struct HopScale {
 
         /// The numbers of the hops, such as `3` or `1-2`.
         private var hopsText: String {
-            let first = hops.startIndex
-            let last = hops.endIndex - 1
-            return first == last ? "\(first)" : "\(first)-\(last)"
+            let lastHop = hops.endIndex - 1
+            return firstHop == lastHop ? "\(firstHop)" : "\(firstHop)-\(lastHop)"
         }
 
         /// The time of the row's last arrival, such as `200`. It is written `≤200` if the first
@@ -175,7 +163,9 @@ package struct HopScale {
     }
 
     /// Returns the rows of `tree`, the origin's row first.
-    func rows(of tree: SpreadTree) -> [Row] { Self.rows(of: tree, hopsPerRow: hopsPerRow) }
+    func rows(of tree: SpreadTree) -> [Row] {
+        Self.rows(of: tree, hopsPerRow: spacing.hopsPerRow)
+    }
 
     private static func rows(of tree: SpreadTree, hopsPerRow: Int) -> [Row] {
         let originRow = Row(hops: tree.hops.prefix(1))
@@ -184,18 +174,6 @@ package struct HopScale {
         }
         return [originRow] + otherRows
     }
-
-    /// Returns the line of the row that has `hop`.
-    func line(ofHop hop: Int) -> Int {
-        let headingLines = hasHeadingLine ? 1 : 0
-        let row = (hop + hopsPerRow - 1) / hopsPerRow
-        let extraLinesAbove = min(hop, extraLines)
-        return headingLines + row * pitch + extraLinesAbove
-    }
-
-    /// The first hop without a free line below it. From this hop on, the branches to the children
-    /// must run sideways in the parents' own row. It is `Int.max` if every hop has a free line.
-    var firstCompactHop: Int { pitch == 1 ? extraLines : .max }
 
     // MARK: Labels
 
@@ -252,7 +230,7 @@ package struct HopScale {
 
         for row in rows(of: tree) {
             let parts = shown.map { StyledText(aligned(row.text(of: $0), for: $0), $0.style) }
-            write(parts, line: line(ofHop: row.hops.startIndex))
+            write(parts, line: line(ofHop: row.firstHop))
         }
 
         // The heading comes last, since it may have to overwrite the origin's labels.

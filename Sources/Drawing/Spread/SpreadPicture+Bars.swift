@@ -20,9 +20,6 @@ import Text
 ///   3 300 120  ████████
 ///   4 400 240  ████████████████
 /// ```
-///
-/// A tree keeps hop i at index i of an array. A row's `hops` is a slice of that array, and a slice
-/// keeps the array's indices. So `row.hops.startIndex` is the number of the row's first hop.
 extension SpreadPicture {
     /// The cells after a name: one for a mark, and one for a line.
     private static let columnsAfterName = 2
@@ -38,8 +35,7 @@ extension SpreadPicture {
             let widestRow = scale.maxNodesPerRow * slotColumns - Self.columnsAfterName
             guard widestRow <= body.columns else { continue }
 
-            // Every node of the final tree, `finalTree`, has a slot. The slot stays empty until the node
-            // is in the tree so far, `tree`.
+            // Every node of the final tree has a slot, which stays empty until the value arrives.
             var places: [Place] = []
             for row in scale.rows(of: finalTree) {
                 for (slot, node) in depthFirstNodes(of: row).enumerated() where tree.contains(node)
@@ -47,7 +43,7 @@ extension SpreadPicture {
                     let label = labels[node.index]
                     let area = Rect(
                         column: body.column + slot * slotColumns,
-                        row: scale.line(ofHop: row.hops.startIndex), columns: label.columns, rows: 1
+                        row: scale.line(ofHop: row.firstHop), columns: label.columns, rows: 1
                     )
                     places.append(Place(node: node, area: area, label: label))
                 }
@@ -63,8 +59,7 @@ extension SpreadPicture {
         func subtree(of node: NodeID) -> [NodeID] {
             [node] + nodes.filter { finalTree.parent(of: $0) == node }.flatMap(subtree)
         }
-        let firstHop = row.hops.startIndex
-        return nodes.filter { finalTree.hop(of: $0) == firstHop }.flatMap(subtree)
+        return nodes.filter { finalTree.hop(of: $0) == row.firstHop }.flatMap(subtree)
     }
 
     /// Joins each node to the node on its left, if that is its parent.
@@ -88,17 +83,17 @@ extension SpreadPicture {
         // The fullest row has the longest bar, with at most two cells for each of its nodes.
         let fullCount = scale.maxNodesPerRow
         let fullLength = max(1, min(body.columns - 1, 2 * fullCount))
-        // `pick` chooses the character for a terminal with braille, with blocks, or with ASCII.
+        // The characters are for terminals with braille, with blocks, and with ASCII only.
         let glyph = glyphs.pick("▁", "▁", "#")
 
         for row in scale.rows(of: tree) {
-            let line = scale.line(ofHop: row.hops.startIndex)
+            let line = scale.line(ofHop: row.firstHop)
             let count = row.nodeCount
             // The length is proportional to the count, and rounded to the nearest cell.
             let length = max(1, (count * fullLength + fullCount / 2) / fullCount)
 
-            // The row's nodes are spread evenly over the bar, hop after hop. Each cell takes the
-            // colour of the node at its middle, which is (cell + ½) / length of the way along.
+            // The row's nodes are spread evenly over the bar. Each cell takes the colour of the
+            // node at its middle, which is (cell + ½) / length of the way along.
             var remainingHops = row.hops
             var nodesInPassedHops = 0
             for cell in 0..<length {

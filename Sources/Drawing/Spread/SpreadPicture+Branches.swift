@@ -46,7 +46,7 @@ extension SpreadPicture {
         var cell: Cell { Cell(glyph: LineWeight.light[Int(directions)], style: kind.style) }
     }
 
-    /// Draws a branch for each message of the final tree, `finalTree`, that has left its sender.
+    /// Draws a branch for each message of the final tree that has left its sender.
     func drawBranches(of layout: SpreadLayout, in geometry: Geometry, on canvas: inout Canvas) {
         // A cell's glyph depends on all branches through it, so they are collected first.
         var junctions: [Point: Junction] = [:]
@@ -62,7 +62,7 @@ extension SpreadPicture {
             guard departure <= now else { continue }
 
             var steps = steps(to: node, in: layout, geometry)[...]
-            // A node joins the tree so far, `tree`, when its message arrives.
+            // A node joins `tree` when its message arrives.
             let isInFlight = !tree.contains(node)
             if isInFlight {
                 // Keep the first step, and the share of the others that the message has travelled.

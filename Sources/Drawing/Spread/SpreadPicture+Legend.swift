@@ -66,9 +66,7 @@ extension SpreadPicture {
             explain(glyphs.repair, .repair, repair?.name ?? "repair")
         }
         let areCopiesCounted = !arrivals.redundantCounts.isEmpty
-        if areCopiesCounted {
-            explain(glyphs.redundant, .redundant, "redundant copy")
-        }
+        if areCopiesCounted { explain(glyphs.redundant, .redundant, "redundant copy") }
         return notes
     }
 }

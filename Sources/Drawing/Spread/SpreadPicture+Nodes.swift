@@ -12,8 +12,7 @@ extension SpreadPicture {
     func holds(_ node: NodeID) -> Bool {
         guard map.snapshot.nodeStates[node.index] != .down else { return false }
 
-        // `valueSpread` is the run's record of the value's present holders. A snapshot has it only for
-        // recent values. Without it, assume that a node that once got the value still has it.
+        // The holders of an old value are not tracked. Assume that no node has lost it.
         guard let valueSpread else { return tree.hasReached(node) }
         return valueSpread.holders.contains(node)
     }

@@ -51,8 +51,7 @@ extension SpreadPicture {
             return heights
         }
 
-        // `finalTree` is the final tree, and `tree` the tree so far. The peak is that of `finalTree`, so that
-        // the heights are not rescaled while the value spreads.
+        // The peak is that of the final tree, so that the scale stays while the value spreads.
         let scale = geometry.scale
         let peak = scale.rows(of: finalTree).flatMap { heights(of: $0, in: finalTree) }.max() ?? 1
 
@@ -60,7 +59,7 @@ extension SpreadPicture {
         // takes the lines `top..<bottom`. Line 0 is left for the times.
         var top = 1
         for row in scale.rows(of: tree) {
-            let bottom = scale.line(ofHop: row.hops.startIndex) + 1
+            let bottom = scale.line(ofHop: row.firstHop) + 1
             if bottom - top > Self.maxLinesWithoutGap { top += 1 }
             let area = geometry.body.droppingRows(top).topRows(bottom - top)
             ColumnChart(heights: heights(of: row, in: tree), peak: peak)

@@ -22,7 +22,7 @@ import Text
 /// 3. *Bars*, whose lengths show the numbers of nodes.
 ///
 /// *Marks* stand after a node, such as `◦` for a redundant copy. The arrowheads (`▼`) are messages
-/// in flight. Extensions in files of their own draw the nodes, the branches and the other parts.
+/// in flight.
 package struct SpreadPicture {
     /// The map of the same cluster, which has the nodes' states and colours.
     @Indirect var map: ClusterPane
@@ -36,9 +36,8 @@ package struct SpreadPicture {
     /// The nodes that hold the value now, which may be fewer than the tree has, since a crash can
     /// lose a value. Nil if the value is so old that the snapshot no longer tracks it.
     let valueSpread: ValueSpread?
-    /// True if arrivals by a repair, such as anti-entropy, are marked. They are not marked in a
-    /// large cluster, nor if no node gets the value by the protocol's ordinary forwarding
-    /// (`dissemination`), as with anti-entropy alone.
+    /// True if arrivals by a repair, such as anti-entropy, are marked. False in a large cluster,
+    /// and if no node gets the value by the protocol's ordinary forwarding.
     let marksRepairs: Bool
     /// A topology to compare with, and the hops that a flood from the same origin needs in it; nil
     /// for none. The picture draws a line at that depth.
@@ -46,7 +45,7 @@ package struct SpreadPicture {
     /// The node whose path from the origin is highlighted; nil for none.
     package var highlightedNode: NodeID?
     /// The final trees of all pictures that stand side by side for comparison; empty for a single
-    /// picture. `geometry` uses them to give the pictures the same form.
+    /// picture.
     package var comparedFinalTrees: [SpreadTree] = []
 
     /// Creates the picture of `arrivals`. If known, `expected` has these and the future arrivals.
@@ -84,8 +83,7 @@ package struct SpreadPicture {
         let body = bounds.leftColumns(waiting.area.column)
             .droppingColumns(scale.labelColumns(in: area.columns))
 
-        // Returns nil if the tree is too wide. `firstCompactHop` is the first row without a free
-        // line below it; from there on, the branches take up room within the rows.
+        // Returns nil if the tree is too wide.
         func layout(of tree: SpreadTree) -> SpreadLayout? {
             SpreadLayout.layout(
                 for: SpreadLayout.Input(
@@ -93,11 +91,10 @@ package struct SpreadPicture {
                     firstCompactHop: scale.firstCompactHop))
         }
 
-        // A tree needs a row for each hop. And if two clusters of 100 nodes stand side by side, and
-        // only one fits as a tree, neither is drawn as a tree, so that they can be compared.
+        // Clusters of equal size that stand side by side are drawn as trees only if all of them
+        // fit, so that they can be compared.
         let comparable = comparedFinalTrees.filter { $0.nodeCount == finalTree.nodeCount }
-        let hasRowPerHop = scale.hopsPerRow == 1
-        let mayBeTree = hasRowPerHop && comparable.allSatisfy { layout(of: $0) != nil }
+        let mayBeTree = scale.hasRowPerHop && comparable.allSatisfy { layout(of: $0) != nil }
         return Geometry(
             scale: scale, waiting: waiting, body: body,
             layout: mayBeTree ? layout(of: finalTree) : nil)
@@ -117,7 +114,6 @@ package struct SpreadPicture {
             // The tree does not fit, but the names do.
             drawChains(places, on: &picture)
         } else if tree.showsTimes {
-            // Hops take unequal times, which a histogram in each row shows.
             drawTimes(in: geometry, on: &picture)
         } else {
             drawBars(in: geometry, on: &picture)
@@ -127,12 +123,13 @@ package struct SpreadPicture {
         // Marks take only the cells that the nodes have left free.
         for place in places { drawMarks(of: place, on: &picture) }
         drawWaiting(in: geometry, on: &picture)
-        drawRival(in: geometry, on: &picture)
+        drawComparedDepth(in: geometry, on: &picture)
         canvas.draw(picture, column: area.column, row: area.row)
     }
 
-    /// Draws a dashed line at the depth of the `comparedTopology`, if that leaves a free line below the tree.
-    private func drawRival(in geometry: Geometry, on canvas: inout Canvas) {
+    /// Draws a dashed line at the depth of the `comparedTopology`, if that leaves a free line below
+    /// the tree.
+    private func drawComparedDepth(in geometry: Geometry, on canvas: inout Canvas) {
         guard let (name, depth) = comparedTopology else { return }
         let body = geometry.body
         let line = geometry.scale.line(ofHop: depth)

@@ -13,10 +13,9 @@ package struct SpreadTree: Equatable, Sendable {
     package struct Hop: Equatable, Sendable {
         /// The nodes, in the order of arrival.
         package var nodes: [NodeID] = []
-        /// The time until the first of them had the value. Like `latency`, it has passed through
-        /// `withoutJitter(_:atHop:)`, which may round it to a whole number of hops.
+        /// The time until the first of them had the value, without the jitter of delivery.
         var earliest: TimeSpan
-        /// The time until the last of them had the value.
+        /// The time until the last of them had the value, without the jitter of delivery.
         package var latency = TimeSpan.zero
     }
 
@@ -34,18 +33,17 @@ package struct SpreadTree: Equatable, Sendable {
     /// The number of nodes that got the value, but not along a known path, and so are not in the
     /// tree. For example, a read may show the value at a real node although no message was seen.
     private(set) var untracedCount = 0
-    /// True if hops take unequal times, because nodes have a bandwidth limit, or take time to check
-    /// a value before they forward it. A picture without room for the nodes then shows histograms
-    /// of arrival times instead of bars.
+    /// True if hops take unequal times, which a picture can show as histograms: nodes have a
+    /// bandwidth limit, or take time to check a value before they forward it.
     let showsTimes: Bool
     private let arrivals: [ValueArrivals.Arrival]
     /// Entry i is for node i.
     private var entries: [Entry]
 
     /// Creates the tree of a value in the cluster of `snapshot`. O(nodes + arrivals).
-    package init(_ spread: ValueArrivals, in snapshot: ClusterSnapshot) {
-        let acceptedAt = spread.acceptedAt
-        arrivals = spread.arrivals
+    package init(_ record: ValueArrivals, in snapshot: ClusterSnapshot) {
+        let acceptedAt = record.acceptedAt
+        arrivals = record.arrivals
         showsTimes = snapshot.scenario.hasSlowSenders
         entries = Array(repeating: Entry(), count: snapshot.nodeStates.count)
 
@@ -106,7 +104,7 @@ package struct SpreadTree: Equatable, Sendable {
         return hop < 0 ? nil : Int(hop)
     }
 
-    /// Returns the node that told `node`; nil for the origin, and outside the tree.
+    /// Returns the node from which `node` got the value; nil for the origin, and outside the tree.
     package func parent(of node: NodeID) -> NodeID? {
         contains(node) ? arrival(at: node)?.source : nil
     }
@@ -116,32 +114,17 @@ package struct SpreadTree: Equatable, Sendable {
 }
 
 extension ClusterSnapshot {
-    /// Returns the *nominal* time of an arrival after `hop` hops: the `measured` time without the
-    /// jitter of delivery. Six hops of 100 ms may take 603 ms, which the screen shows as 600.
-    ///
-    /// This takes two functions of the same name. Each returns its input if it does not round:
-    ///
-    /// * The snapshot's `nominalTime` rounds to the nearest multiple of a hop's time. It knows when
-    ///   the screen must show measured times, as in a test with limits on the latency.
-    /// * The scenario's `nominalTime` does not know that, but can round to a given number of hops.
+    /// Returns the time of an arrival after `hop` hops, without the jitter of delivery. Six hops of
+    /// 100 ms may take 603 ms, which the screen shows as 600.
     fileprivate func withoutJitter(_ measured: TimeSpan, atHop hop: Int) -> TimeSpan {
-        // The snapshot decides whether to round. An unchanged time either must stay as measured or
-        // is a multiple already. In both cases, there is nothing to do.
-        let nearestMultiple = self.nominalTime(measured)
-        guard nearestMultiple != measured else { return measured }
+        // Round only a time that the rest of the screen rounds too.
+        let nearestWholeHops = nominalTime(measured)
+        guard nearestWholeHops != measured else { return measured }
 
-        // The scenario chooses the multiple. On a long path, the jitter can add up to a whole hop,
-        // so that the nearest multiple is one too many. So prefer the time of exactly `hop` hops.
-        // If that is too far off to be jitter, keep the nearest multiple.
-        return rounded(measured, toHops: hop) ?? nearestMultiple
-    }
-
-    /// Returns the time of exactly `hops` hops; nil if `measured` is too far from that time for the
-    /// difference to be jitter. `measured` must not be a multiple of a hop's time.
-    private func rounded(_ measured: TimeSpan, toHops hops: Int) -> TimeSpan? {
-        // `measured` is no multiple, so rounding would change it. An unchanged time thus means that
-        // the scenario has found it too far off.
-        let rounded = scenario.timeWithoutJitter(measured, hops: hops)
-        return rounded == measured ? nil : rounded
+        // On a long path, the jitter can add up to a whole hop. So prefer the true number of hops,
+        // if jitter can explain the difference.
+        let roundedToHop = scenario.timeWithoutJitter(measured, hops: hop)
+        let wasRounded = roundedToHop != measured
+        return wasRounded ? roundedToHop : nearestWholeHops
     }
 }

@@ -36,9 +36,9 @@ struct AdjacencyList: Sendable {
         if overlay.isImplicitCompleteGraph(nodeCount: nodeCount) {
             // A complete graph that is too large to store link by link.
             self.init(completeGraphOf: nodeCount)
-        } else if let formula = overlay.uneditedBuiltIn {
+        } else if let topology = overlay.uneditedBuiltIn {
             // A built-in topology yields one list at a time, without building the whole graph.
-            self.init(nodeCount: nodeCount) { formula.neighbors(of: $0, nodeCount: nodeCount) }
+            self.init(nodeCount: nodeCount) { topology.neighbors(of: $0, nodeCount: nodeCount) }
         } else {
             self.init(overlay.neighbors(nodeCount: nodeCount))
         }
