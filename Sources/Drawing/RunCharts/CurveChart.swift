@@ -100,7 +100,7 @@ package struct CurveChart {
         while endTime < latestTime { endTime = (endTime * 1.5).rounded(.up) }
         self.endTime = endTime
 
-        // The styles only serve to tell the curves apart. Their usual meanings do not apply.
+        // The styles are chosen for their colours alone.
         let symbols: [Unicode.Scalar] =
             glyphs == .ascii ? ["#", "o", "+", "x"] : ["●", "○", "+", "x"]
         let styles: [Style] = [.bar, .lagging, .metric, .repair]
@@ -180,20 +180,24 @@ package struct CurveChart {
         let roundingError = 1e-9
         guard let last = line.last, x <= last.x + roundingError else { return nil }
 
-        // Find the index of the first corner after `x`, which ends up in `low`. The search is
-        // binary, because the line of a million nodes may have a million corners.
+        let next = indexOfFirstCorner(after: x, in: line)
+        guard next > 0 else { return line[0].height }
+        guard next < line.count else { return last.height }
+        let left = line[next - 1]
+        let right = line[next]
+        return left.height + (right.height - left.height) * (x - left.x) / (right.x - left.x)
+    }
+
+    /// Returns `line.count` if no corner is after `x`. The search is binary, because the line of a
+    /// million nodes may have a million corners.
+    private static func indexOfFirstCorner(after x: Double, in line: [Corner]) -> Int {
         var low = 0
         var high = line.count
         while low < high {
             let middle = (low + high) / 2
             if line[middle].x > x { high = middle } else { low = middle + 1 }
         }
-
-        guard low > 0 else { return line[0].height }
-        guard low < line.count else { return last.height }
-        let left = line[low - 1]
-        let right = line[low]
-        return left.height + (right.height - left.height) * (x - left.x) / (right.x - left.x)
+        return low
     }
 
     /// Returns the time at `offset` columns from the left of `plot`.

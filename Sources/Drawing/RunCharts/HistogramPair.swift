@@ -13,15 +13,14 @@ import Text
 /// ```
 ///
 /// A bar is a share of its own histogram, so a side with many values does not dwarf one with few.
-/// Samples that are *held up*, as by a fault, get a separate bar at the right end, so that they do
-/// not stretch the axis.
+/// Samples that are late or missing, as after a fault, get a separate bar at the right end, so that
+/// they do not stretch the axis.
 package struct HistogramPair {
     /// The samples of one side of the comparison.
     package struct Histogram {
         let heading: StyledText
         let latencies: LatencyHistogram
-        /// The number of samples that are held up: late or still missing. They are not in
-        /// `latencies`.
+        /// The number of samples that are late or missing. They are not in `latencies`.
         let lateOrMissingCount: Int
         /// The number of samples of which the bars are shares: those so far or, if more are
         /// expected, the expected number.
@@ -30,12 +29,13 @@ package struct HistogramPair {
         package var placeholder = ""
 
         package init(
-            heading: StyledText, latencies: LatencyHistogram, heldUpCount: Int, expectedCount: Int
+            heading: StyledText, latencies: LatencyHistogram, heldUpCount lateOrMissingCount: Int,
+            expectedCount: Int
         ) {
             self.heading = heading
             self.latencies = latencies
-            self.lateOrMissingCount = heldUpCount
-            total = max(1, expectedCount, latencies.count + heldUpCount)
+            self.lateOrMissingCount = lateOrMissingCount
+            total = max(1, expectedCount, latencies.count + lateOrMissingCount)
         }
 
         /// Returns `count` in millionths of the total, rounded up so that one sample is visible.
@@ -50,21 +50,22 @@ package struct HistogramPair {
     private let axisSource: LatencyChart
     /// The number of samples that one broadcast value adds to a histogram.
     private let samplesPerValue: Int
-    /// The label of the column for samples that are held up.
+    /// The label of the bar for the samples that are late or missing.
     package var lateOrMissingLabel = ""
     /// True to mark the latency limits of the challenges on the changed side (see `LimitLines`).
     package var hasLimits = false
 
     package init(
-        _ histograms: Pair<Histogram>, scale: LatencyScale, growth: LatencyChart.Expectations
+        _ histograms: Pair<Histogram>, scale: LatencyScale,
+        growth expectations: LatencyChart.Expectations
     ) {
         self.histograms = histograms
         var chart = LatencyChart(
             latencies: histograms.changed.latencies, scale: scale,
             comparison: histograms.baseline.latencies)
-        chart.expectations = growth
+        chart.expectations = expectations
         axisSource = chart
-        samplesPerValue = growth.samplesPerValue
+        samplesPerValue = expectations.samplesPerValue
     }
 
     /// The horizontal and the vertical scale of both histograms.
@@ -74,8 +75,8 @@ package struct HistogramPair {
         let peak: Int
     }
 
-    /// The width of the bar for the samples that are held up.
-    private static let heldUpColumns = 3
+    /// The width of the bar for the samples that are late or missing.
+    private static let lateOrMissingColumns = 3
     /// The least height of a *tall* histogram, with its heading. A tall histogram spends one row on
     /// a base line, and one on the text above its bars.
     private static let minTallRows = 7
@@ -83,7 +84,7 @@ package struct HistogramPair {
     private static let minColumnsForGap = 3
 
     package func draw(on canvas: inout Canvas, in area: Rect) {
-        let axis = axisSource.axis(columns: area.columns - Self.heldUpColumns)
+        let axis = axisSource.axis(columns: area.columns - Self.lateOrMissingColumns)
         let peaks = histograms.map { histogram in
             let highestBar = axis.countsPerBar(of: histogram.latencies).max() ?? 0
             return histogram.share(of: max(highestBar, histogram.lateOrMissingCount))
@@ -113,8 +114,7 @@ package struct HistogramPair {
 
         canvas.write(histogram.placeholder, wrappedIn: plot, style: .label)
 
-        // The free row serves either the counts above the bars, or the labels of the limits. With
-        // limits, neither side has counts, although only the changed side shows the limits.
+        // The free row serves either the counts above the bars, or the labels of the limits.
         let barColumns = scales.axis.barColumns
         let hasCounts = isTall && !hasLimits && suitsCounts(histogram, barColumns: barColumns)
 
@@ -137,8 +137,8 @@ package struct HistogramPair {
             let place = plot.droppingColumns(bar * barColumns).leftColumns(barColumns - gap)
             drawBar(count, in: place, style: side == .baseline ? .faint : .bar)
         }
-        let heldUpPlace = plot.droppingColumns(plot.columns - Self.heldUpColumns)
-        drawBar(histogram.lateOrMissingCount, in: heldUpPlace, style: .lagging)
+        let lateOrMissingPlace = plot.droppingColumns(plot.columns - Self.lateOrMissingColumns)
+        drawBar(histogram.lateOrMissingCount, in: lateOrMissingPlace, style: .lagging)
 
         if hasLimits, isTall, side == .changed, histogram.placeholder.isEmpty {
             LimitLines(latencies: histogram.latencies, axis: scales.axis, plot: plot).draw(
@@ -148,23 +148,22 @@ package struct HistogramPair {
 
     /// Returns true if the bars of `histogram` can be labelled with their numbers of samples.
     ///
-    /// The heights of the bars are shares, so in general a higher count need not have a higher bar
-    /// than a count on the other side. Counts are therefore shown only in the histogram of a single
-    /// broadcast value, where they are numbers of nodes.
+    /// That takes the histogram of a single broadcast value, whose bars count nodes. Other counts
+    /// would not match the heights of the bars, which are shares.
     private func suitsCounts(_ histogram: Histogram, barColumns: Int) -> Bool {
         let isOfSingleValue = histogram.total == samplesPerValue
         guard isOfSingleValue else { return false }
 
         // No count exceeds the total. It must fit above any bar, and not touch the next count.
         let digitCount = "\(histogram.total)".count
-        return digitCount < barColumns && digitCount <= Self.heldUpColumns
+        return digitCount < barColumns && digitCount <= Self.lateOrMissingColumns
     }
 
     private func drawLabels(of axis: any LatencyAxis, on canvas: inout Canvas, in line: Rect) {
-        let hasHeldUpSamples = histograms.both.contains { $0.lateOrMissingCount > 0 }
-        let heldUp = StyledText(hasHeldUpSamples ? lateOrMissingLabel : "", .lagging)
+        let hasLateOrMissing = histograms.both.contains { $0.lateOrMissingCount > 0 }
+        let lateOrMissing = StyledText(hasLateOrMissing ? lateOrMissingLabel : "", .lagging)
         ChartAxes.drawLabels(
-            axis.tickLabels, ending: .joining([.label(axis.unit), heldUp]),
+            axis.tickLabels, ending: .joining([.label(axis.unit), lateOrMissing]),
             on: &canvas, in: line)
     }
 }

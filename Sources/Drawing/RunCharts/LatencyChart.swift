@@ -12,8 +12,8 @@ import Text
 ///     0     200    400    600 ms
 /// ```
 ///
-/// A chart with a `expectations` is *live*: its samples are still coming in, so its axes are chosen to
-/// stay steady. `LatencyAxis` divides the latencies into bars, and `LimitLines` draws the limits.
+/// A chart with `expectations` is *live*: its samples are still coming in, so its axes are chosen
+/// to stay steady. A live chart with few rows is *compact*: it has no heading and no base line.
 package struct LatencyChart {
     let latencies: LatencyHistogram
     /// True to mark the challenge's limits.
@@ -43,10 +43,10 @@ package struct LatencyChart {
     /// The smallest size of a readable chart.
     package static let minSize = (columns: 20, rows: 5)
 
-    /// The smallest size of a live chart, which omits its heading and its base line if necessary.
+    /// The smallest size of a live chart.
     package static let minLiveSize = (columns: 20, rows: 3)
 
-    /// The least height at which a live chart has its heading and its base line.
+    /// The least height at which a live chart is not compact.
     private static let minFullRows = 8
     /// The least height at which a compact chart spends a row on the labels of the limits.
     private static let minRowsForLimits = 5
@@ -62,9 +62,8 @@ package struct LatencyChart {
 
     /// The division of the chart's area.
     private struct Layout {
-        /// True for a low live chart, which has no base line and no `sampleNoun`.
         let isCompact: Bool
-        /// True if there is a row above the plot, for the `sampleNoun` and the labels of the limits.
+        /// True if there is a row above the plot, for the heading and the labels of the limits.
         let hasTopRow: Bool
         let hasVerticalAxis: Bool
         /// The area of the bars.
@@ -77,14 +76,7 @@ package struct LatencyChart {
         let axis = axis(columns: plot.columns)
         let bars = axis.countsPerBar(of: latencies)
         let comparisonBars = comparisonBars(on: axis)
-
-        // The peak is the count at the top of the vertical axis. In a live chart, it is at least a
-        // third of the samples of one value, rounded up, so that the first few samples do not fill
-        // the height.
-        let samplesPerValue = expectations?.samplesPerValue ?? 0
-        let leastPeak = (samplesPerValue + 2) / 3
-        let comparisonPeak = Int((comparisonBars.max() ?? 0).rounded(.up))
-        let peak = max(bars.max() ?? 0, comparisonPeak, leastPeak)
+        let peak = peak(of: bars, and: comparisonBars)
 
         drawAxes(axis, peak: peak, layout: layout, on: &canvas, in: area)
 
@@ -101,6 +93,15 @@ package struct LatencyChart {
         let heading = layout.isCompact ? "" : sampleNoun
         canvas.write(heading, column: area.column, row: area.row, style: .label)
         if hasLimits { LimitLines(latencies: latencies, axis: axis, plot: plot).draw(on: &canvas) }
+    }
+
+    /// Returns the count at the top of the vertical axis. In a live chart, it is at least a third
+    /// of the samples of one value, so that the first few samples do not fill the height.
+    private func peak(of bars: [Int], and comparisonBars: [Double]) -> Int {
+        let samplesPerValue = expectations?.samplesPerValue ?? 0
+        let leastPeak = (samplesPerValue + 2) / 3
+        let comparisonPeak = Int((comparisonBars.max() ?? 0).rounded(.up))
+        return max(bars.max() ?? 0, comparisonPeak, leastPeak)
     }
 
     private func drawAxes(
@@ -177,13 +178,12 @@ package struct LatencyChart {
         let both = [latencies, comparison]
         let longest = both.compactMap { $0?.maximum }.max() ?? .zero
         let maximum = expectations?.axisEnd(covering: longest) ?? longest
+        let hop = expectations?.hopTime ?? .zero
         guard scale == .logarithmic else {
-            return LinearLatencyAxis(
-                upTo: maximum, columns: columns, hop: expectations?.hopTime ?? .zero)
+            return LinearLatencyAxis(upTo: maximum, columns: columns, hop: hop)
         }
         let minimum = both.compactMap { $0?.minimum }.min() ?? .zero
-        return LogarithmicLatencyAxis(
-            from: minimum, upTo: maximum, columns: columns, hop: expectations?.hopTime ?? .zero)
+        return LogarithmicLatencyAxis(from: minimum, upTo: maximum, columns: columns, hop: hop)
     }
 
     /// Returns the bar heights of the comparison, scaled so that it has as many samples as this

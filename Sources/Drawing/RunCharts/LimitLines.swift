@@ -9,12 +9,11 @@ import Text
 ///  ▂▂██▄▄┊
 /// ```
 ///
-/// The challenges are two broadcast exercises, named "3d" and "3e" (see `ChallengeLimits`). Each
-/// limits the median and the maximum latency.
+/// The challenges are two broadcast exercises, named "3d" and "3e". Each limits the median and the
+/// maximum latency.
 ///
-/// The lines are drawn after the bars, and the labels go into the cells that are still blank. A
-/// line for whose label there is no room is left out, because nobody could tell what it means. The
-/// axis may end before some limits; the first of these is named at the right end, with `▶`.
+/// A line for whose label there is no room is left out, because nobody could tell what it means.
+/// The axis may end before some limits; the first of these is named at the right end, with `▶`.
 struct LimitLines {
     /// The latencies that are judged.
     let latencies: LatencyHistogram
@@ -30,7 +29,7 @@ struct LimitLines {
         let style: Style
     }
 
-    /// The styles that a limit can have: met, exceeded, and not measured yet.
+    /// The styles that a limit can have: met, exceeded, and not measured yet. No bar has them.
     private static let styles: [Style] = [.pass, .fail, .label]
 
     /// The median and the maximum limit of each challenge. In this order, the limits ascend.
@@ -67,17 +66,12 @@ struct LimitLines {
     func draw(on canvas: inout Canvas) {
         let limits = limits
         // The limits ascend, so those on the axis come first, and entry i belongs to limit i.
-        let columns = limits.compactMap { axis.column(at: $0.milliseconds) }.map {
-            plot.column + $0
-        }
+        let offsets = limits.compactMap { axis.column(at: $0.milliseconds) }
+        let columns = offsets.map { plot.column + $0 }
 
         for (index, column) in columns.enumerated() {
-            // Find the column before which this line's label should end. The `- 1` leaves a blank
-            // column before the next line. If the two lines are very close, `end` is not beyond
-            // this line; the `+ 1` then keeps the line's own column in the area.
-            let isLastLine = index == columns.count - 1
-            let end = isLastLine ? plot.endColumn : columns[index + 1] - 1
-            let areas = labelAreas(endingBefore: max(column + 1, end))
+            let nextLineColumn = columns.dropFirst(index + 1).first
+            let areas = labelAreas(forLineAt: column, before: nextLineColumn)
             drawLine(limits[index], at: column, labelledInAnyOf: areas, on: &canvas)
         }
 
@@ -86,10 +80,14 @@ struct LimitLines {
         }
     }
 
-    /// Returns the areas in which a label may stand, the best first. It should end before
-    /// `endColumn`, to leave room for the next line's label. It should also stay in the plot,
-    /// because other labels may fit only into the top row.
-    private func labelAreas(endingBefore endColumn: Int) -> [Rect] {
+    /// Returns the areas in which a line's label may stand, the best first. The label should end
+    /// before the next line, if there is one, to leave room for that line's label. It should also
+    /// stay in the plot, because other labels may fit only into the top row.
+    private func labelAreas(forLineAt column: Int, before nextLineColumn: Int?) -> [Rect] {
+        let blankBeforeNextLine = nextLineColumn.map { $0 - 1 }
+        let endOfOwnLine = column + 1
+        let endColumn = max(endOfOwnLine, blankBeforeNextLine ?? plot.endColumn)
+
         let plotBeforeNextLine = plot.leftColumns(endColumn - plot.column)
         let topRowBeforeNextLine = topRow.leftColumns(endColumn - plot.column)
         return [plotBeforeNextLine, topRowBeforeNextLine, topRow, plot]
@@ -130,14 +128,8 @@ struct LimitLines {
     private func label(from names: [String], at column: Int, in area: Rect, on canvas: Canvas)
         -> Label?
     {
-        // A line runs from its label down to the axis. If an earlier limit's label lies across this
-        // column, the new label must be lower, or its line would run through the earlier one. A
-        // label in the top row is no obstacle, because no line runs through that row.
-        //
-        // The canvas does not record what a cell belongs to. But the bars use none of the limits'
-        // `styles`, so a cell with such a style is taken to be part of an earlier limit.
-        let lowestCrossedRow = plot.rowRange.last { Self.styles.contains(canvas[column, $0].style) }
-        let firstFreeRow = lowestCrossedRow.map { $0 + 1 } ?? area.row
+        // The line must start below the labels of other limits, or it would run through them.
+        let firstFreeRow = rowBelowOtherLimits(in: column, on: canvas) ?? area.row
 
         for name in names {
             let endsWithinArea = column + name.columns < area.endColumn
@@ -156,6 +148,13 @@ struct LimitLines {
             }
         }
         return nil
+    }
+
+    /// Returns the row below the lowest cell of the plot's `column` that has a limit's style; nil
+    /// if no limit has been drawn there.
+    private func rowBelowOtherLimits(in column: Int, on canvas: Canvas) -> Int? {
+        let lowestRow = plot.rowRange.last { Self.styles.contains(canvas[column, $0].style) }
+        return lowestRow.map { $0 + 1 }
     }
 
     /// Names a limit that is beyond the axis. The text is at the right end of the top row, above

@@ -12,9 +12,6 @@ import Text
 ///  │ bar 0 │ bar 1 │ bar 2 │
 ///      0      100     200     ms
 /// ```
-///
-/// This works out exactly for a hop that is a round number. Any other hop is rounded down: with
-/// hops of 150 ms, bars of 100 ms still keep the hops apart, but do not centre them all.
 struct LinearLatencyAxis: LatencyAxis, Hashable {
     /// The span of a bar; the middle of bar i is i times this.
     let barMilliseconds: Int
@@ -23,6 +20,7 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
     /// The distance between two ticks.
     let tickMilliseconds: Int
     let hop: TimeSpan
+    let unit = "ms"
 
     /// The number of bars to which a short axis with a constant hop is extended, if they fit.
     private static let shortAxisBars = 16
@@ -30,39 +28,33 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
 
     /// Creates an axis for latencies up to `maximum` in `columns` cells, 1 or more.
     ///
-    /// The span is found in three stages. The numbers are for hops of 150 ms, a `maximum` of 5,200
-    /// ms and 80 columns:
-    ///
-    ///     hopSpan     100   the hop, rounded down to a round number; 1 without a constant hop
-    ///     roundSpan   200   the least round span from `hopSpan` on at which the bars fit
-    ///     span        300   the final choice, which need not be round
-    ///
     /// - Parameters:
     ///   - hop: The time of a hop if that is constant, and otherwise zero.
     ///   - narrowestBar: The least number of columns that a bar should get. With a constant hop,
-    ///     `spanForHops` may overrule it.
+    ///     bars may be narrower if they then fill the axis.
     init(upTo maximum: TimeSpan, columns: Int, hop: TimeSpan = .zero, narrowestBar: Int = 2) {
         self.hop = hop
         let hasConstantHop = hop > .zero
 
-        // 1. Find `hopSpan` and `roundSpan`.
-        let hopSpan = Self.roundedDown(hop)
+        // 1. Start with about one bar per hop, or per millisecond, and go through the round numbers
+        // until the bars fit.
+        let finestSpan = hasConstantHop ? Self.roundedDown(hop) : 1
         let maxBarCount = max(1, columns / narrowestBar)
-        var roundSpan = hopSpan
+        var roundSpan = finestSpan
         while Self.barCount(upTo: maximum, span: roundSpan) > maxBarCount {
             roundSpan = Self.roundNumber(after: roundSpan)
         }
 
-        // 2. Choose the final span. Bars of `hopSpan` keep the hops apart, so they stay if they
-        // fit. If they do not, `spanForHops` looks for a multiple of `hopSpan` that leaves little
-        // of the width unused. Without a constant hop, `roundSpan` is final.
+        // 2. If there is no room for a bar per hop, prefer a span whose bars fill the axis, even if
+        // it is not round.
         var span = roundSpan
-        if hasConstantHop, roundSpan > hopSpan {
-            span = Self.spanForHops(of: hopSpan, near: roundSpan, upTo: maximum, columns: columns)
+        if hasConstantHop, roundSpan > finestSpan {
+            let candidates = Self.multiples(of: finestSpan, through: 2 * roundSpan)
+            span = candidates.first { Self.fills(columns, upTo: maximum, span: $0) } ?? roundSpan
         }
         barMilliseconds = span
 
-        // 3. Empty bars fill the remaining columns. With a constant hop, they extend the axis only
+        // 3. Empty bars take the remaining columns. With a constant hop, they extend the axis only
         // by a quarter or to `shortAxisBars`, so that its labels do not suggest hops that never
         // come.
         let neededCount = Self.barCount(upTo: maximum, span: span)
@@ -71,8 +63,7 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         if hasConstantHop { count = min(count, max(Self.shortAxisBars, neededCount * 5 / 4)) }
         barCount = max(1, count)
 
-        // 4. Choose the ticks: the closest that leave room for any label and two blank columns.
-        // They build on `roundSpan`, because their labels must be round even if `span` is not.
+        // 4. Choose the closest round ticks that leave room for any label and two blank columns.
         let longestLabel = (span * (barCount - 1)).grouped
         let labelColumns = longestLabel.columns + 2
         // The time that so many columns stand for, rounded up.
@@ -80,11 +71,9 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         tickMilliseconds = Self.tickDistance(atLeast: minTickMilliseconds, roundSpan: roundSpan)
     }
 
-    /// Returns the least round number from `minimum` on that is a multiple of `roundSpan`.
-    ///
-    /// If the bars have that span, each tick is then in the middle of a bar: bars of 20 ms get
-    /// ticks every 100 ms rather than every 50. If step 2 of `init` has chosen another span, the
-    /// ticks stay round, and can be off the middles.
+    /// Returns the least round number from `minimum` on that is a multiple of `roundSpan`. Bars of
+    /// that span then have the ticks in their middles: bars of 20 ms get ticks every 100 ms rather
+    /// than every 50.
     private static func tickDistance(atLeast minimum: Int, roundSpan: Int) -> Int {
         var tick = roundSpan
         while tick < minimum || !tick.isMultiple(of: roundSpan) {
@@ -96,8 +85,6 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
     var ticks: [Int] {
         Array(stride(from: 0, to: barMilliseconds * barCount, by: tickMilliseconds))
     }
-
-    let unit = "ms"
 
     func column(at milliseconds: Int) -> Int? {
         // Zero is in the middle of the first bar.
@@ -122,29 +109,16 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         return span
     }
 
-    /// Tries some multiples of `hopSpan`, from fine to coarse, and returns the first whose bars
-    /// fill at least three quarters of the columns; `roundSpan` if none does.
-    ///
-    /// All bars have the same whole number of columns, which may be just one. So fewer bars can
-    /// fill more columns. For latencies up to 5,200 ms in 80 columns, 60 must be filled:
-    ///
-    ///     span   bars   columns each   filled
-    ///      100     53              1       53
-    ///      200     27              2       54   `roundSpan`
-    ///      300     18              4       72   the result
-    private static func spanForHops(
-        of hopSpan: Int, near roundSpan: Int, upTo maximum: TimeSpan, columns: Int
-    ) -> Int {
-        // Try spans up to twice `roundSpan`. To keep them few, go in steps of about a tenth of
-        // `roundSpan`, but of at least `hopSpan`.
-        let hopsPerRoundSpan = roundSpan / hopSpan
-        let step = hopSpan * max(1, hopsPerRoundSpan / 10)
-        let spans = stride(from: step, through: 2 * roundSpan, by: step)
-        return spans.first { fills(columns, upTo: maximum, span: $0) } ?? roundSpan
+    /// Returns ascending multiples of `span` up to `limit`, in even steps. If there are many, the
+    /// steps are about a twentieth of `limit`.
+    private static func multiples(of span: Int, through limit: Int) -> StrideThrough<Int> {
+        let step = span * max(1, limit / span / 20)
+        return stride(from: step, through: limit, by: step)
     }
 
     /// Returns true if bars of `span` milliseconds fit into `columns`, and take at least three
-    /// quarters of them.
+    /// quarters of them. Each bar has the same whole number of columns, so in 80 columns, 27 bars
+    /// take only 27 × 2 = 54, but 18 bars take 18 × 4 = 72.
     private static func fills(_ columns: Int, upTo maximum: TimeSpan, span: Int) -> Bool {
         let count = barCount(upTo: maximum, span: span)
         guard count <= columns else { return false }

@@ -10,11 +10,14 @@ import Text
 ///  n1 ■ ■ ? ✗ ✗ ■ ■ ■
 /// ```
 ///
-/// If the matrix does not fit, a row or a column stands for a group of nodes. Alive is then a small
-/// dot (·), and dead a full block (█). If only some pairs of an observer and a subject in a cell
-/// have the status dead, the cell is shaded (▒). A cell of two observers and one subject is more
-/// exact: a half block (▀, ▄) shows which of the two has declared the subject dead. A
-/// dash (─) means that the observers of the row are down.
+/// If the matrix does not fit, a row or a column stands for a group of nodes, and a cell shows:
+///
+///     ·     all are alive
+///     ?     some are suspect, and none is dead
+///     █     all are dead, for every observer
+///     ▀ ▄   the one subject is dead for the upper, or the lower, of two observers
+///     ▒     any other mixture with dead subjects
+///     ─     the observers are down
 package struct MembershipChart {
     private let matrix: MembershipMatrix
     /// Entry i has the observers of row i.

@@ -20,19 +20,16 @@ struct MarkingOverlay {
     private let hasAllColors: Bool
 
     /// The styles of the shades -4 to 4, from dark blue over green to dark orange. They are chosen
-    /// for their colours alone; elsewhere on the map, the `heard` styles show arrival times.
+    /// for their colours alone.
     private static let styles: [Style] = [
         .heard5, .heard4, .heard2, .heard0, .holder, .heard6, .heard7, .heard8, .heard9,
     ]
 
-    /// Creates the overlay. `colorSupport` tells what the terminal can show: `.colors` if it has
-    /// all colours, and another case if it has few or none.
     init(_ marking: Marking, scale colorSupport: ArrivalDisplay) {
         self.marking = marking
         hasAllColors = colorSupport == .colors
     }
 
-    /// True if the marks are the steps of a scale.
     private var isScale: Bool { marking.scale != nil }
 
     private var showsSymbols: Bool { !isScale || !hasAllColors }
@@ -74,16 +71,14 @@ struct MarkingOverlay {
         }
 
         let states = pane.snapshot.nodeStates
-        // The marks may be about one broadcast value. The nodes then list their values.
-        let isAboutValue = marking.value != nil
-        let heldValues = isAboutValue ? pane.tileValues(in: layout) : nil
+        // If the marks are about one broadcast value, the nodes list their values.
+        let heldValues = marking.value != nil ? pane.tileValues(in: layout) : nil
         for index in layout.positions.indices.prefix(states.count) where states[index] == .running {
             let node = NodeID(index)
             guard let mark = marking.mark(of: node) else { continue }
             let area = layout.area(of: index)
             let style = style(of: mark)
             let textStyle = node == pane.selectedNode ? .selected : style
-            canvas.fill(area, with: Cell(glyph: " ", style: style))
 
             let hasRoomForName = !layout.isTerritory && area.columns >= 2
             guard hasRoomForName else {
@@ -91,6 +86,7 @@ struct MarkingOverlay {
                 continue
             }
 
+            canvas.fill(area, with: Cell(glyph: " ", style: style))
             let nameRow = area.rows == 2 ? area.row : area.middle.row
             let name = MarkedNodeName(of: node, in: layout, of: pane)
             let symbol = showsSymbols ? mark.symbol : nil
@@ -122,7 +118,6 @@ struct MarkingOverlay {
         for row in 0..<canvas.rows {
             for column in 0..<canvas.columns where !keptStyles.contains(canvas[column, row].style) {
                 guard let firstNode = map.nodes[column, row].first?.lowerBound else { continue }
-                let isMiddle = map.territory.middle(of: firstNode).column == column
                 guard let mark = marking.mark(of: NodeID(firstNode)) else {
                     // The picture below may have coloured this cell for another node in it, and
                     // that colour would look like one more mark. So only the grey outline stays.
@@ -131,6 +126,7 @@ struct MarkingOverlay {
                     continue
                 }
                 canvas[column, row] = cell(of: mark)
+                let isMiddle = map.territory.middle(of: firstNode).column == column
                 if hasSymbolsOnlyInMiddle && !isMiddle { canvas[column, row].glyph = " " }
             }
         }

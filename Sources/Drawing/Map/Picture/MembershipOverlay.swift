@@ -69,7 +69,7 @@ package struct MembershipOverlay {
     }
 
     /// Returns the node's name, shortened to `columns`. The narrowest nodes get only their number:
-    /// `12` for `n12`. That is the `editNumber`, which stays when other nodes are removed.
+    /// `12` for `n12`.
     private static func name(of node: NodeID, within columns: Int, _ pane: ClusterPane) -> String {
         columns == minColumnsForName
             ? "\(pane.snapshot.overlay.editNumber(of: node))"
@@ -90,7 +90,7 @@ package struct MembershipOverlay {
                 } else {
                     let tile = Tile(
                         area: layout.area(of: index), hasSign: showsAliveSigns || status != .alive)
-                    drawNode(NodeID(index), on: &canvas, in: tile, of: pane)
+                    drawTile(NodeID(index), on: &canvas, in: tile, of: pane)
                 }
             }
         }
@@ -118,7 +118,7 @@ package struct MembershipOverlay {
 
     /// Draws a node's name, with the sign of its status before it and that of an outage after it.
     /// A node of several rows also has its status, or `probing`, as a word in its last row.
-    private func drawNode(
+    private func drawTile(
         _ node: NodeID, on canvas: inout Canvas, in tile: Tile, of pane: ClusterPane
     ) {
         let area = tile.area
@@ -200,7 +200,7 @@ extension MemberStatus {
         }
     }
 
-    /// The style of the status as coloured text, such as a symbol in `MembershipChart`.
+    /// The style of the status as coloured text.
     package var style: Style {
         switch self {
         case .alive: .informed

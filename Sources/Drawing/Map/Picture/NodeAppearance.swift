@@ -2,26 +2,15 @@ import Engine
 
 /// The colours and symbols with which `ClusterPicture` draws one node.
 ///
-/// A node is a *tile*, which is a box with its name, or a *dot* of one cell, or a nameless patch of
-/// colour in a very large cluster. Some layouts put the nodes into *groups*, such as data centres,
-/// with a frame around each group.
+/// A node is drawn as a *tile*, which is a box with its name, or as a *dot* of one cell. It is
+/// *filled* if it holds the value in focus, which is the value that the picture follows.
 ///
-/// A node is *filled* if it holds the value in focus, which is the value that the picture follows.
 /// Four facts affect its look, and each takes priority over those before it:
 ///
 /// 1. the time at which the value arrived, which gives the colour;
-/// 2. a mistake that the node has made, if it is a real program and not a simulated node;
+/// 2. a mistake that the node has made, if it is a real program;
 /// 3. isolation from most other nodes by a partition;
 /// 4. an outage, that is, a crash or a pause.
-///
-/// Tiles and dots take their colour from these styles:
-///
-///     tile, filled                        fillStyle
-///     tile, not filled                    textStyle
-///     dot, filled and with a colorIndex   fillStyle
-///     any other dot                       glyphStyle
-///
-/// A tile that `isPresumed` and has no `colorIndex` is drawn without `fillStyle`.
 struct NodeAppearance {
     /// True if the node has no outage, and holds the value in focus or, without a focus, is up to
     /// date.
@@ -34,9 +23,9 @@ struct NodeAppearance {
     var colorIndex: Int?
     /// The arrival time as a digit, in a terminal that has too few colours for it; otherwise nil.
     var digit: Unicode.Scalar?
-    /// The style that marks a node as filled. An arrival time gives it its colour.
+    /// The style of a filled tile, and of a filled dot that shows an arrival time.
     var fillStyle = Style.holder
-    /// The style of glyphs on the plain background of the map, such as a `sign` beside its tile.
+    /// The style of any other dot, and of a `sign` beside a tile.
     var glyphStyle: Style
     /// The style of the name in a tile that is not filled.
     var textStyle = Style.label
@@ -50,9 +39,7 @@ struct NodeAppearance {
     /// True if the arrival time is known, but the terminal has too few colours to show it.
     var needsArrivalAsText: Bool { digit != nil }
 
-    /// The fill of a node that has made a mistake.
-    private static let mistakeFill = Style.outdated
-    /// The least width of a node in a group for which the node shows the sign of a repair.
+    /// The least width at which a node in a group, such as a data centre, shows a repair's sign.
     private static let minColumnsForRepairSign = 4
 
     init(of node: NodeID, in picture: ClusterPicture) {
@@ -70,36 +57,14 @@ struct NodeAppearance {
         }
         glyphStyle = isHolder ? .informed : .frame
 
-        // 1. The arrival time.
         if isHolder { showArrival(at: node, in: picture) }
-
-        // 2. A mistake, whose colour replaces that of the arrival time. Tiles and dots use
-        // different styles, so both change: `fillStyle` here, and `glyphStyle` in `markFault`.
-        // `digit` can stay, since a dot shows its sign in preference to its digit.
-        if picture.pane.nodesWithMistakes.contains(node) {
-            fillStyle = Self.mistakeFill
-            colorIndex = nil
-            markFault(with: picture.glyphs.mistake, style: .fail)
-        }
-
-        // 3. Isolation.
-        if picture.isolatedNodes.contains(node) {
-            if picture.layout.nodeSize == .dot, !picture.layout.isGrouped {
-                // The sign of isolation is a cross. It would take the only cell of a dot, and the
-                // node would look dead. So only the colour changes, in both of a dot's styles.
-                fillStyle = .cut
-                glyphStyle = .cut
-            } else {
-                markFault(with: picture.glyphs.cut, style: .cut)
-            }
-        }
-
-        // 4. An outage.
+        if picture.pane.nodesWithMistakes.contains(node) { showMistake(in: picture) }
+        if picture.isolatedNodes.contains(node) { showIsolation(in: picture) }
         if let outage { markFault(with: outage.glyph, style: outage.style) }
     }
 
-    /// Shows when the value arrived at the node, and whether a repair brought it. Both facts come
-    /// from the `arrivalMap`, so a node without an arrival there shows neither.
+    /// Shows when the value arrived at the node, and the node's part in a repair. Does nothing if
+    /// the arrival time is unknown.
     private mutating func showArrival(at node: NodeID, in picture: ClusterPicture) {
         guard let colorIndex = picture.pane.arrivalMap?.colorIndex(at: node.index) else { return }
         self.colorIndex = colorIndex
@@ -110,20 +75,12 @@ struct NodeAppearance {
         showRepair(at: node, in: picture)
     }
 
-    /// Shows the node's part in a repair, where `ClusterPicture.drawRepairs` has no room to do so.
-    /// A node without an arrival time does not get here, and so gets neither of the two marks.
-    ///
-    /// `drawRepairs` puts a symbol beside each repaired tile. It also draws a heavy line for a few
-    /// notable repairs, such as the *crossing*, which brought the value across a healed partition.
+    /// Marks a repair on the node itself, where the picture has no room to draw it outside.
     private mutating func showRepair(at node: NodeID, in picture: ClusterPicture) {
-        // If a heavy line has no room, its sender and receiver get a colour of their own instead.
-        // With several such pairs, nobody could tell which nodes belong together. So `endsOfUnroutedRepair`
-        // has just the first pair.
-        let isEndOfMissingLine = picture.endsOfUnroutedRepair.contains(node)
-        if isEndOfMissingLine { fillStyle = .crossingEnd }
+        // If no line fits between the sender and the receiver, both get a colour of their own.
+        if picture.endsOfUnroutedRepair.contains(node) { fillStyle = .crossingEnd }
 
-        // There is no room for a symbol beside a dot, or beside a node in a group. So the symbol
-        // becomes the node's own `sign`, unless the node in the group is too narrow for it.
+        // There is no room for a symbol beside a dot, or beside a node in a group.
         let layout = picture.layout
         let showsRepairAsSign =
             layout.nodeSize == .dot
@@ -131,6 +88,24 @@ struct NodeAppearance {
         guard showsRepairAsSign else { return }
         let isRepaired = picture.pane.arrivalMap?.repairedNodes.contains(node) ?? false
         if isRepaired { sign = picture.glyphs.repair }
+    }
+
+    /// Gives the node the sign of a mistake, and a mistake's colour in place of the arrival time's.
+    private mutating func showMistake(in picture: ClusterPicture) {
+        colorIndex = nil
+        fillStyle = .outdated
+        markFault(with: picture.glyphs.mistake, style: .fail)
+    }
+
+    private mutating func showIsolation(in picture: ClusterPicture) {
+        if picture.layout.nodeSize == .dot, !picture.layout.isGrouped {
+            // The sign of isolation, a cross, would replace the dot, and the node would look dead.
+            // So only the colour changes.
+            fillStyle = .cut
+            glyphStyle = .cut
+        } else {
+            markFault(with: picture.glyphs.cut, style: .cut)
+        }
     }
 
     private mutating func markFault(with sign: Unicode.Scalar, style: Style) {

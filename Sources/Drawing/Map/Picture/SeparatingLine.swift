@@ -112,11 +112,9 @@ struct SeparatingLine {
             let here = cell(column, row)
             if isCovered(here) { return behindNodeCost }
 
-            // If the links can change from frame to frame, they are ignored. Otherwise the line
-            // would move whenever a link comes or goes.
+            // Links that can change from frame to frame are ignored, so that the line stays still.
             let isOnLink = plan.router.strokes[here] != nil
-            let linksCanChange = plan.input.isVolatile
-            if isOnLink, !linksCanChange {
+            if isOnLink, !plan.input.isVolatile {
                 return intactCells.contains(here) ? intactCrossingCost : cutCrossingCost
             }
 

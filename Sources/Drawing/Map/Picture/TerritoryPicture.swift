@@ -17,8 +17,7 @@ struct TerritoryPicture {
     @Indirect private var pane: ClusterPane
     private let glyphs: ClusterGlyphs
     private let territory: any Territory
-    /// The cell that fills the area of a node without the value. It is the legend's `lackingCell`
-    /// if such areas are drawn, and otherwise blank.
+    /// The cell that fills the area of a node without the value; blank if such areas are not drawn.
     private let lackingFill: Cell
     private(set) var canvas: Canvas
     private let states: [NodeState]
@@ -71,8 +70,8 @@ struct TerritoryPicture {
 
     /// Returns true if the areas of nodes without the value are drawn, instead of staying blank.
     ///
-    /// A tree needs these areas to show its shape. A picture that shows which nodes are up to date
-    /// needs them too. Sometimes no node is up to date, and that picture would then be empty.
+    /// A tree needs these areas to show its shape, and a picture of the nodes that are up to date
+    /// needs them while no node is.
     private static func fillsLackingNodes(_ pane: ClusterPane, in layout: ClusterLayout) -> Bool {
         let isTree = layout.levels != nil
         return isTree || pane.isAboutAllValues
@@ -157,7 +156,7 @@ struct TerritoryPicture {
     }
 
     /// Returns the side of the partition that a cell belongs to; nil if there is none. A cell
-    /// without nodes can have a side too, since the territory assigns it to a node, its `owner`.
+    /// between nodes belongs to the node that is its `owner`.
     private func side(of cell: Point) -> Int? {
         territory.owner(of: cell).map { sides[$0] }
     }

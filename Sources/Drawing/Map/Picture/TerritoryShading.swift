@@ -8,12 +8,9 @@ import Engine
 ///
 /// The first rule that applies decides what a cell shows:
 ///
-/// 1. Fewer than half of its nodes are holders: a dot if the cell is in a tree and has any holder,
-///    `░` if a message is bringing the value, and otherwise `lackingFill`. Nodes that are down
-///    count like any others, so a region that has crashed without the value looks empty.
-/// 2. Some node that is not down lacks the value: a half block, `▀` or `▄`. A few crashed nodes
-///    thus do not keep their cell from being completed.
-/// 3. The cell is complete: the latest arrival time of its nodes, or else `█`.
+/// 1. Fewer than half of its nodes are holders: the cell is mostly empty.
+/// 2. Some node that is not down lacks the value: a half block, `▀` or `▄`.
+/// 3. All nodes are holders or down: the latest arrival time of the holders, or else `█`.
 struct TerritoryShading {
     private let glyphs: ClusterGlyphs
     /// True if the picture shows the levels of a tree (`TreeLevels`), and false for a `TileGrid`.
@@ -27,7 +24,7 @@ struct TerritoryShading {
     /// The time at which each node got the value in focus; nil if unknown.
     private let arrivalMap: ArrivalMap?
     /// The way to show these times: as colours or as digits.
-    private let scale: ArrivalDisplay
+    private let arrivalDisplay: ArrivalDisplay
     /// Entry i is true if a message in flight is about to deliver the value to node i.
     private var isArriving: [Bool]
 
@@ -40,7 +37,7 @@ struct TerritoryShading {
         holders = pane.filledNodes
         states = snapshot.nodeStates
         arrivalMap = pane.arrivalMap
-        scale = pane.arrivalDisplay(in: layout)
+        arrivalDisplay = pane.arrivalDisplay(in: layout)
 
         let nodeCount = snapshot.neighbors.count
         isArriving = Array(repeating: false, count: nodeCount)
@@ -70,9 +67,8 @@ struct TerritoryShading {
     /// Returns the cell for some nodes. `nodeRows` has a range of nodes for each row of the grid,
     /// or each level of the tree, that lies in the cell; the upper ones come first.
     private func cell(for nodeRows: [Range<Int>]) -> Cell {
-        // If levels of a tree share a cell, only the lowest level is counted, so that the few nodes
-        // of the upper levels do not hide how far a value has spread. But if the picture shows
-        // which nodes are up to date, all levels are counted: any of them may have missed a value.
+        // In a tree, a single value is judged by the lowest level in the cell, so that the few
+        // nodes of the upper levels do not hide how far it has spread.
         let countedRows = isTree && !isAboutAllValues ? nodeRows.suffix(1) : nodeRows[...]
         let tally = tally(of: countedRows)
 
@@ -88,7 +84,7 @@ struct TerritoryShading {
         }
 
         // Rule 3: all nodes are holders, or down.
-        return arrivalMap?.cell(forLatestOf: countedRows, among: holders, scale)
+        return arrivalMap?.cell(forLatestOf: countedRows, among: holders, arrivalDisplay)
             ?? TerritoryPicture.filledCell
     }
 
@@ -118,7 +114,8 @@ struct TerritoryShading {
         return tally
     }
 
-    /// Returns the cell for nodes of which fewer than half are holders.
+    /// Returns the cell for nodes of which fewer than half are holders: a dot for the first holders
+    /// in a tree, `░` if a message is bringing the value, and otherwise `lackingFill`.
     private func mostlyEmptyCell(for nodeRows: [Range<Int>], _ tally: Tally) -> Cell {
         // In a tree, a dot or `░` takes the colours of the empty cells around it. In a grid, it is
         // plain grey.
@@ -133,15 +130,9 @@ struct TerritoryShading {
         return tally.isValueArriving ? Cell(glyph: "░", style: style) : lackingFill
     }
 
-    /// Returns the cell for nodes of which some, but not all, are holders.
-    ///
-    /// The empty half hints at where the value is lacking. If that is in the cell's top row of
-    /// nodes, which may be its only row, the cell is `▄`. If it is further down, as in the lowest
-    /// of several levels of a tree, the cell is `▀`.
+    /// Returns the cell for nodes of which some, but not all, are holders. Its empty half hints at
+    /// where the value is lacking: in the top row of nodes (`▄`), or further down (`▀`).
     private func halfBlock(lacksInTopRow: Bool) -> Cell {
-        // A picture of the nodes that are up to date has a single colour, for half and full blocks.
-        // In a picture of one value, a complete cell can show its arrival time. An incomplete cell
-        // has no such time yet, and borrows the fixed colour of a chart's bars.
         let style = isAboutAllValues ? TerritoryPicture.filledCell.style : .bar
         return Cell(glyph: lacksInTopRow ? "▄" : "▀", style: style)
     }

@@ -41,12 +41,11 @@ struct TileValues {
     /// Returns true if a node is likely to get a newer value before an older one: if values follow
     /// each other closely, or if clients keep sending values and the nodes batch them.
     private static func expectsGaps(in snapshot: ClusterSnapshot) -> Bool {
-        // Clients send either at the workload's `rate`, or by a schedule (`isPaced`). A schedule
-        // with a short, fixed interval is a stream.
+        // The clients of a paced workload send by a schedule, and not at the `rate`.
         let workload = snapshot.scenario.workload
         let hasHighRate = !workload.isPaced && workload.rate > maxOrderlyRate
-        return workload.isRapidlyPaced || hasHighRate
-            || (workload.rate > 0 && snapshot.sendsBatches)
+        if workload.isRapidlyPaced || hasHighRate { return true }
+        return workload.rate > 0 && snapshot.sendsBatches
     }
 
     /// Returns the width of a set with one gap, such as `{10-12 15}`: three numbers, two braces, a
