@@ -11,11 +11,6 @@ import Engine
 /// The *scale* explains the colours of the nodes. The *entries* explain the numbers and the symbols
 /// in the picture. Each part comes as a list of wordings, best first. The functions here list the
 /// combinations of entries in order of preference, and a `LegendRow` picks the first that fits.
-/// That order is a judgement of what a viewer would miss most: as a rule, the numbers.
-///
-/// `each(followedBy:)` makes the combinations. For the lists `a, b` and `x, y`, it returns the
-/// texts `a  x`, `a  y`, `b  x` and `b  y`, in that order. An empty text adds nothing, not even a
-/// gap.
 extension ClusterPane {
     /// The room for a legend, which one scale and one entry share.
     struct LegendRow {
@@ -45,11 +40,8 @@ extension ClusterPane {
 
     /// Returns a scale with as many entries as fit; empty if nothing has room.
     func scaleWithEntries(of layout: ClusterLayout, in row: LegendRow) -> StyledText {
-        // The sign `◆` marks a repair, which brings a node values that it has missed. Either list
-        // can explain it: in a protocol with batches and anti-entropy, `numberEntries` offers
-        // wordings such as `[3] batch of 3  ◆ gossip`. To avoid a second explanation, the symbols
-        // omit the sign if the best wording of the numbers has text in the style `.repair`. This is
-        // decided before the fitting, so a narrow row may leave the sign unexplained.
+        // The best wording of the numbers may already explain `◆`, the sign of a repair message:
+        // `[3] batch of 3  ◆ gossip`. The symbols then do not repeat it.
         let numbers = numberEntries(in: layout)
         let numbersExplainRepair = numbers.first?.spans.contains { $0.style == .repair } ?? false
         let symbols = symbolEntries(in: layout, includingRepair: !numbersExplainRepair)
@@ -62,8 +54,8 @@ extension ClusterPane {
     private func scaleWithSymbols(
         _ symbols: [StyledText], of layout: ClusterLayout, in row: LegendRow
     ) -> StyledText {
-        // Nodes may list their values as a set such as `{0-4}`. That nearly explains itself, so its
-        // entry is an extra: it may join the symbols, but does not replace them.
+        // The entry for sets of values, such as `{0-4}`, is an extra: it may join the symbols, but
+        // does not replace them.
         let sets = tileValues(in: layout)?.legends ?? []
         let symbolsOrNothing: [StyledText] = symbols.isEmpty ? [.empty] : symbols
         var withSets: [StyledText] = []
@@ -72,20 +64,18 @@ extension ClusterPane {
         }
         let choices = row.fittingBesideHeading(withSets) + symbols
 
-        // The entry is chosen first, and must leave room just for the shortest scale in the list.
-        // With the whole list, a long entry could reduce the scale to `████ late`. So the short
-        // scales are removed from the list: the shortest one that remains is sure of its room.
-        var scales = row.scales
-        let hasValueCrossedHealedPartition = arrivalAcrossCut != nil
-        if hasValueCrossedHealedPartition {
-            // `arrivalAcrossCut` is the arrival that brought the value across. The symbols that explain it
-            // are worth more than the heading. So only the very shortest scale is removed.
-            scales.withoutHeading = Array(scales.withoutHeading.dropLast())
-        } else {
-            // Ordinary symbols get only the room that a scale with a heading leaves.
-            scales.withoutHeading = []
-        }
-        return LegendRow(scales: scales, columns: row.columns).text(withFirstOf: choices)
+        return LegendRow(scales: scalesBesideSymbols(row.scales), columns: row.columns)
+            .text(withFirstOf: choices)
+    }
+
+    /// Returns the scales that may stand beside symbols. The symbols get only the room that the
+    /// shortest of these leaves, so they cannot reduce the scale to a bare `████ late`.
+    private func scalesBesideSymbols(_ all: ArrivalMap.ScaleVersions) -> ArrivalMap.ScaleVersions {
+        // The heading gives way only to the symbols of a value that has crossed a healed cut.
+        let mayOmitHeading = arrivalAcrossCut != nil
+        var scales = all
+        scales.withoutHeading = mayOmitHeading ? Array(all.withoutHeading.dropLast()) : []
+        return scales
     }
 
     /// Returns the legend for a picture with numbers. It has the first of these that fits:
@@ -110,11 +100,11 @@ extension ClusterPane {
         // The explanation of batches is not shortened to make room for symbols.
         let bestWording = Array(numbers.prefix(1))
         let allowedBesideSymbols = snapshot.sendsBatches ? bestWording : numbers
+        // `each(followedBy:)` joins every wording of one list with every wording of the other.
         let withSymbols = allowedBesideSymbols.each(followedBy: symbols)
 
         // If the protocol has no symbols of its own, `withProtocolSymbols` equals `numbers`.
-        let protocolSymbols = symbolMarkingLegend
-        let withProtocolSymbols = [protocolSymbols].each(followedBy: numbers)
+        let withProtocolSymbols = [symbolMarkingLegend].each(followedBy: numbers)
         let allButTersest = Array(withProtocolSymbols.dropLast())
 
         var choices = row.fittingBesideHeading(withSymbols)  // 1.

@@ -68,11 +68,9 @@ extension ClusterPane {
         let showsOnlyNumber = box.columns == ClusterLayout.NodeSize.number.columns
         if showsOnlyNumber { return box.column - 1 }
 
-        // The rest is a special case for GossipSub, the protocol with a mesh. It marks silent nodes
-        // with `s`, which would read as a part of the name if it took the one blank before it:
-        // `sn12`. Other protocols get no such care, even if their symbols are letters too.
-        let isGossipSub = snapshot.hasMesh
-        guard isGossipSub, box.rows == 1, box.columns > 2 else { return box.column }
+        // A protocol with a mesh (GossipSub) marks silent nodes with `s`. Right before a name, that
+        // would read as a part of it: `sn12`.
+        guard snapshot.hasMesh, box.rows == 1, box.columns > 2 else { return box.column }
         let hasOneBlankBeforeName =
             canvas[box.column, box.row].glyph == " " && canvas[box.column + 1, box.row].glyph != " "
         return hasOneBlankBeforeName ? box.column - 1 : box.column
@@ -84,16 +82,13 @@ extension ClusterPane {
     /// neither, or if the pane shows a symbol marking.
     var colorMarking: Marking? {
         guard symbolMarking == nil else { return nil }
-        // `marking(about:)` itself falls back on the marking of the whole cluster.
         return snapshot.protocolState.marking(about: focus?.value)
     }
 
     /// The overlay that draws the colour marking and its legend; nil to keep the usual picture.
     var markingOverlay: MarkingOverlay? {
         guard let colorMarking else { return nil }
-        // The overlay also replaces the usual legend, which is about broadcast values. While no
-        // node is marked, a run with such values keeps that legend. A run without any has no use
-        // for it, and shows the overlay's legend from the start.
+        // Until a node is marked, a run with broadcast values keeps the legend about those.
         if colorMarking.groups.isEmpty && snapshot.protocolState.hasValues { return nil }
         return MarkingOverlay(colorMarking, scale: arrivalDisplay)
     }

@@ -1,11 +1,8 @@
 import Engine
 import Text
 
-/// The parts of the map that show the peers which the selected node has chosen to send values to.
-///
-/// The nodes of two kinds of protocol choose peers: those of GossipSub, and those of some protocol
-/// files, which the user writes. In this file, a node's *mesh* is its chosen peers, in either kind.
-/// The word comes from GossipSub, and the screen uses it only for that protocol.
+/// The parts of the map that show the selected node's *mesh*: the peers that it has chosen to send
+/// values to. Nodes choose peers in GossipSub, and in some protocol files, which the user writes.
 ///
 /// Dense links would be a tangle, so the picture depends on their number:
 ///
@@ -15,11 +12,8 @@ import Text
 /// protocol file   all links, no mesh            only the selected node's links
 /// ```
 ///
-/// With dense links, the node's mesh gets whole lines, and each of its other neighbours gets a
-/// *stub*, the first cells of a line.
-///
-/// `isGossipSub` picks the row of the table, and `hasDenseChosenLinks` the column. Both are local
-/// names for properties of the snapshot, and are defined near the end of this file.
+/// With dense links (`showsLinksOfOneNodeOnly`), the node's mesh gets whole lines, and each of its
+/// other neighbours gets a *stub*, the first cells of a line.
 extension ClusterPane {
     /// The links of one node.
     struct Mesh {
@@ -34,19 +28,21 @@ extension ClusterPane {
     /// nodes. In a larger cluster, those messages would hide the mesh.
     private static let maxNodesWithOtherMessages = 200
 
+    /// True for GossipSub, the only protocol for which the screen uses the word "mesh".
+    private var isGossipSub: Bool { snapshot.hasMesh }
+
     /// The mesh of the selected node; nil if the picture shows none.
     var mesh: Mesh? {
         // GossipSub shows a mesh at any density, and a protocol file only if its links are dense.
-        guard snapshot.isGossipSub || snapshot.hasDenseChosenLinks else { return nil }
+        guard isGossipSub || snapshot.showsLinksOfOneNodeOnly else { return nil }
         guard let node = selectedNode, node.index < snapshot.neighbors.count else { return nil }
-        // `peersOfSelectedNode` is the selected node's own report of its peers, in either kind of protocol.
         guard let peers = peersOfSelectedNode else { return nil }
         return Mesh(node: node, peers: peers, others: snapshot.neighbors(of: node, outside: peers))
     }
 
     /// The adjacency lists of the links that get a line.
     var drawnNeighbors: [[NodeID]] {
-        guard snapshot.hasDenseChosenLinks else { return snapshot.drawnLinks }
+        guard snapshot.showsLinksOfOneNodeOnly else { return snapshot.drawnLinks }
         var lists = [[NodeID]](repeating: [], count: snapshot.neighbors.count)
         guard let mesh else { return lists }
         lists[mesh.node.index] = mesh.peers
@@ -77,24 +73,23 @@ extension ClusterPane {
 
     // MARK: Title, legend and letters
 
-    /// The titles for a picture of dense links, longest first; empty for any other picture.
+    /// The titles for a picture of dense links, longest first; empty for any other picture. For
+    /// example: `cluster ── 25 nodes, 300 links; the mesh of n3 has 6 of its 24 peers`.
     var meshTitles: [String] {
-        guard snapshot.hasDenseChosenLinks, let mesh else { return [] }
+        guard snapshot.showsLinksOfOneNodeOnly, let mesh else { return [] }
         let name = snapshot.names[mesh.node]
         let count = mesh.peers.count
-        let nodesAndLinks = sizePhrase  // Such as `25 nodes, 300 links`; `nodesPhrase` is `25 nodes`.
 
-        // The links that a protocol file has chosen are not called a mesh.
-        guard snapshot.isGossipSub else {
+        guard isGossipSub else {
             return [
-                "\(nodesAndLinks); those of \(name) are drawn",
+                "\(sizePhrase); those of \(name) are drawn",
                 "\(nodesPhrase); the links of \(name)",
             ]
             .map { "cluster ── \($0)" }
         }
         let ofTotal = mesh.others.isEmpty ? "" : " of its \((count + mesh.others.count).grouped)"
         return [
-            "\(nodesAndLinks); the mesh of \(name) has \(count)\(ofTotal) peers",
+            "\(sizePhrase); the mesh of \(name) has \(count)\(ofTotal) peers",
             "\(nodesPhrase); the mesh of \(name) has \(count)\(ofTotal) peers",
             "\(nodesPhrase); mesh of \(name)",
         ].map { "cluster ── \($0)" }
@@ -112,36 +107,38 @@ extension ClusterPane {
     ///
     /// If n3 has no peers outside its mesh, the parts about them are left out.
     func meshEntries(in layout: ClusterLayout) -> [StyledText] {
-        guard let mesh, snapshot.isGossipSub, !layout.isGrouped else { return [] }
+        guard let mesh, isGossipSub, !layout.isGrouped else { return [] }
         let name = snapshot.names[mesh.node]
 
-        // The samples look like the picture. With dense links, the selected node's lines are
-        // slanted, and consist of braille dots if the terminal has those.
-        let isDotted = glyphs == .braille && snapshot.hasDenseChosenLinks
-        var meshSample = StyledText(isDotted ? "⠶⠶" : "══", .title)
-        var otherSample = StyledText(isDotted ? "⠒" : "─", .link)
-        var selectedNodeEntry = StyledText.empty
+        let meshSign: StyledText
+        let otherSign: StyledText
+        let long: StyledText
         if layout.hasUngroupedDots {
-            // Nodes of one cell show the mesh by the letters of `drawMeshLetters` instead.
-            meshSample = .sign("m", .title)
-            otherSample = .sign("p", .label)
-            selectedNodeEntry = .sign("+", .selected) + .faint(" \(name)")
+            meshSign = .sign("m", .title)
+            otherSign = .sign("p", .label)
+            let selected: StyledText = .sign("+", .selected) + .faint(" \(name)")
+            long = .joining([selected, meshSign + .faint(" mesh")])
+        } else {
+            // As in the picture, dense links consist of braille dots if the terminal has those.
+            let isBraille = glyphs == .braille && snapshot.showsLinksOfOneNodeOnly
+            meshSign = StyledText(isBraille ? "⠶⠶" : "══", .title)
+            otherSign = StyledText(isBraille ? "⠒" : "─", .link)
+            long = meshSign + .faint(" mesh of \(name)")
         }
 
-        let brief = meshSample + .faint(" mesh")
-        let isNodeAlreadyNamed = selectedNodeEntry.columns > 0
-        let long = isNodeAlreadyNamed ? brief : meshSample + .faint(" mesh of \(name)")
-        guard !mesh.others.isEmpty else { return [.joining([selectedNodeEntry, long]), brief] }
+        let brief = meshSign + .faint(" mesh")
+        guard !mesh.others.isEmpty else { return [long, brief] }
         return [
-            .joining([selectedNodeEntry, long, otherSample + .faint(" other peer")]),
-            .joining([brief, otherSample + .faint(" peer")]), brief,
+            .joining([long, otherSign + .faint(" other peer")]),
+            .joining([brief, otherSign + .faint(" peer")]),
+            brief,
         ]
     }
 
     /// Shows the mesh in a picture whose nodes are single cells: the selected node becomes `+`, its
     /// mesh `m`, and its other peers `p`.
     func drawMeshLetters(on canvas: inout Canvas, layout: ClusterLayout) {
-        guard let mesh, snapshot.isGossipSub, layout.hasUngroupedDots else { return }
+        guard let mesh, isGossipSub, layout.hasUngroupedDots else { return }
 
         // A letter replaces the cell that shows whether the node has the value. So the `p`s are
         // left out if they would cover a quarter of the cluster or more.
@@ -160,23 +157,13 @@ extension ClusterPane {
     }
 }
 
-extension ClusterSnapshot {
-    /// True if the protocol is GossipSub. The snapshot's `hasMesh` uses the word as the screen
-    /// does, so it is false for a protocol file.
-    fileprivate var isGossipSub: Bool { hasMesh }
-
-    /// True if the nodes choose their peers, in either kind of protocol, and the links are dense.
-    /// The snapshot names this after its effect: the map shows just one mesh, the selected node's.
-    fileprivate var hasDenseChosenLinks: Bool { showsLinksOfOneNodeOnly }
-}
-
 extension ClusterPicture {
     /// The length of a stub in cells.
     private static let stubLength = 2
 
     /// Draws the start of a line from each peer outside the mesh towards the selected node.
     mutating func drawStubsOfNonMeshLinks() {
-        guard snapshot.hasDenseChosenLinks, !layout.isGrouped, layout.nodeSize != .dot,
+        guard snapshot.showsLinksOfOneNodeOnly, !layout.isGrouped, layout.nodeSize != .dot,
             let mesh = pane.mesh
         else { return }
         for peer in mesh.others {

@@ -135,7 +135,7 @@ extension ClusterPane {
 
     /// The phrase about cut links: `2 parts of 13 and 12`, or `cut n0|n3`.
     private var partition: [String] {
-        // A partition's parts are also called *sides*. Cut links need not split the cluster.
+        // Cut links need not split the cluster.
         guard snapshot.hasSeveralSides else {
             if let onlyCutLink { return [onlyCutLink] }
             return briefPartition

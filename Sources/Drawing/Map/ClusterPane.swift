@@ -10,8 +10,8 @@ import Text
 /// Value 5, new at n14: 23 of 25 …        caption
 /// ```
 ///
-/// The pane only describes what to show. The dashboard's `MapView` creates one from a snapshot,
-/// sets the properties that apply, and draws it. Three types then do the work, in this order:
+/// The pane only describes what to show. Its user creates it from a snapshot, sets the properties
+/// that apply, and draws it. Three types then do the work, in this order:
 ///
 /// 1. `ClusterLayout` decides where the nodes are, and how large. It is cached.
 /// 2. `LinkPlan` routes the lines between the nodes of that layout. It is cached too, except while
@@ -19,13 +19,10 @@ import Text
 /// 3. `ClusterPicture` copies the plan's lines, and adds what changes from frame to frame:
 ///    messages, faults and the nodes' colours.
 ///
-/// If the nodes do not fit, the layout is a "territory", in which each node is a patch of colour.
-/// A territory that fills the picture has no links, so `TerritoryPicture` replaces steps 2 and 3.
-/// A territory can also be divided into the frames of groups, such as data centres. Lines join
-/// those frames, so it takes the usual three steps.
+/// If the nodes do not fit, the layout is a *territory*, in which each node is a patch of colour.
+/// Unless it is divided into groups, it has no links, and `TerritoryPicture` does steps 2 and 3.
 ///
-/// Most pictures are about one broadcast value, the `focus`. `arrivals`, `arrivalMap` and
-/// `arrivalAcrossCut` give details about that value, and `followedValue` adds the tree of a value's path.
+/// Most pictures are about one broadcast value, the `focus`.
 package struct ClusterPane {
     @Indirect package var snapshot: ClusterSnapshot
     package var glyphs: GlyphSet
@@ -177,29 +174,23 @@ package struct ClusterPane {
 
         let layout = currentLayout(columns: columns, rows: rows)
 
-        // A protocol may *mark* its nodes with colours of its own. The picture is then drawn from a
-        // copy of this pane without the arrival times, which would colour the nodes too.
+        // If the protocol marks nodes with its own colours, these replace those of arrival times.
         let basePane = paneUnderMarking
         var drawn =
             layout.isUngroupedTerritory
             ? TerritoryPicture(basePane, layout: layout, columns: columns, rows: rows).canvas
             : ClusterPicture(basePane, layout: layout, columns: columns, rows: rows).canvas
 
-        // These go on top of either kind of picture, each only if it applies.
-        // The statuses that a failure detector gives the nodes, such as suspect:
+        // The layers on top of the picture. Each draws nothing if it does not apply.
         membership?.draw(on: &drawn, layout: layout, of: self)
-        // The protocol's own colours for its nodes (nil if the protocol shows symbols instead):
         markingOverlay?.draw(on: &drawn, layout: layout, of: self)
-        // The protocol's own symbols, such as `*` for a hub:
         drawSymbolMarking(on: &drawn, layout: layout)
-        // Letters for the selected node's peers in GossipSub, if nodes are single cells:
         drawMeshLetters(on: &drawn, layout: layout)
-        // The link that the user is drawing:
         linkDraft?.draw(on: &drawn, layout: layout, glyphs: ClusterGlyphs(glyphs))
 
         // Below a large tree, a bar counts the nodes that each hop has reached.
         if let place = layout.hopBarArea, let hops = basePane.arrivalMap?.hopCounts {
-            HopBar(hops, nodeCount: layout.positions.count, scale: arrivalDisplay(in: layout))
+            HopBar(hops, nodeCount: layout.positions.count, display: arrivalDisplay(in: layout))
                 .draw(on: &drawn, in: place)
         }
 
@@ -217,12 +208,9 @@ package struct ClusterPane {
 
     // MARK: Content for both kinds of picture
 
-    /// Returns the way in which `layout` shows arrival times: `arrivalDisplay`, with one exception.
-    ///
-    /// The exception concerns terminals with few colours, whose `arrivalDisplay` is `.digitsOnColors`. They
-    /// can draw `.colors` too, but the darker shades become patterns of dots. Those look patchy
-    /// around a node's name, which is why such terminals use digits. A territory has no names, so
-    /// there they use the shades.
+    /// Returns the way in which `layout` shows arrival times. A terminal with few colours uses
+    /// digits, because its stippled shades look patchy around a name. A territory has no names, so
+    /// it keeps the shades.
     func arrivalDisplay(in layout: ClusterLayout) -> ArrivalDisplay {
         arrivalDisplay == .digitsOnColors && layout.isTerritory ? .colors : arrivalDisplay
     }
@@ -231,32 +219,27 @@ package struct ClusterPane {
     /// link. Without it, a repair would be easy to miss.
     private static let repairLingerHops: Int64 = 4
 
-    /// The *repairs* that get a dotted path. A repair is a message that brings a node values which
-    /// it has missed. Listed are those that are bringing the value in focus to a node that lacks
-    /// it, and those that have recently done so.
+    /// The ends of the repairs that get a dotted path: those that are bringing the value in focus
+    /// to a node that lacks it, and those that have recently done so. A *repair* is a message with
+    /// values that its receiver has missed.
     var dottedRepairPaths: [(source: NodeID, destination: NodeID)] {
-        guard let focus else { return [] }
-        // The paths are meant for a full repair, such as anti-entropy, whose messages need not
-        // follow the links. A partial repair, such as retries, does follow them. The decision is
-        // made for the protocol as a whole, and not for each message:
-        //
-        //     the protocol's `repair`                      paths
-        //     partial only                                 none
-        //     full, perhaps with retries (`.allValues`)    for each repair, even a retry
-        //     nil: it declares none                        for any repair that it sends anyway
-        if let repair = snapshot.scenario.broadcastProtocol.repair, repair.scope != .allValues {
-            return []
-        }
+        guard let focus, !hasOnlyPartialRepair else { return [] }
 
         let hopTime = snapshot.scenario.network.meanLatencies.upperBound
         let coming = snapshot.messages.filter {
             $0.role == .repair && $0.brings(focus.value) && !focus.holders.contains($0.destination)
         }
-        // Despite its name, `isByRepair` holds for an arrival by any kind of repair.
         let recent = (arrivals?.arrivals ?? []).filter {
             $0.isByRepair && $0.at + hopTime * Self.repairLingerHops > snapshot.now
         }
         return coming.map { ($0.source, $0.destination) }
             + recent.compactMap { arrival in arrival.source.map { ($0, arrival.node) } }
+    }
+
+    /// True if the protocol has only a partial repair, such as retries. Its messages follow the
+    /// links, and so need no paths of their own.
+    private var hasOnlyPartialRepair: Bool {
+        guard let repair = snapshot.scenario.broadcastProtocol.repair else { return false }
+        return repair.scope != .allValues
     }
 }

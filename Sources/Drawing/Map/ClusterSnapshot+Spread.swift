@@ -11,7 +11,7 @@ extension ClusterSnapshot {
     package var liveCount: Int { nodeStates.count { $0 != .down } }
 
     /// Returns how far `value` has spread; nil if the snapshot does not track it. It tracks the
-    /// recent values, and one `followedOlderValue` that the user follows.
+    /// recent values, and an older one if the user follows it.
     package func spread(of value: ValueID?) -> ValueSpread? {
         if let followedOlderValue, followedOlderValue.value == value { return followedOlderValue }
         return recentValues.last { $0.value == value }
@@ -84,7 +84,6 @@ extension ClusterSnapshot {
     private var valuesNeedListedLinks: Bool {
         if ignoresLinks || hasImplicitLinks { return false }
 
-        // `hasFullLossRepair` covers anti-entropy, and also a full repair built into the protocol.
         let broadcast = scenario.broadcastProtocol
         let repairsWithAnyPeer = broadcast.hasFullLossRepair && !broadcast.gossipsWithNeighbors
         return !repairsWithAnyPeer

@@ -9,7 +9,7 @@ import Text
 /// new nodes per hop   hop 8          hop 9
 /// ```
 ///
-/// `ClusterPane` draws it below the tree. The parts have the same colours as the nodes on the map.
+/// The parts have the same colours as the nodes on the map.
 struct HopBar {
     /// A section of the bar: one hop, all nodes that a fault has delayed, or `…` for omitted hops.
     private struct Part {
@@ -30,21 +30,19 @@ struct HopBar {
     private let parts: [Part]
     private let nodeCount: Int
 
-    init(_ hops: HopCounts, nodeCount: Int, scale: ArrivalDisplay) {
+    init(_ hops: HopCounts, nodeCount: Int, display: ArrivalDisplay) {
         self.nodeCount = nodeCount
         var parts = hops.newNodeCounts.enumerated().map { index, count in
             let hop = index + 1
-            let style = ArrivalMap.backgroundStyle(colorIndex: hops.colorIndex(ofHop: hop), scale)
+            let style = ArrivalMap.backgroundStyle(colorIndex: hops.colorIndex(ofHop: hop), display)
             return Part(count: count, label: count.compactText, style: style, name: "hop \(hop)")
         }
         if hops.lateCount > 0 {
             // The colours for late arrivals follow the usual ones.
             let firstLateColorIndex = ArrivalColor.onTime.count
-            let style = ArrivalMap.backgroundStyle(colorIndex: firstLateColorIndex, scale)
-            parts.append(
-                Part(
-                    count: hops.lateCount, label: "\(hops.lateCount.compactText) late", style: style
-                ))
+            let style = ArrivalMap.backgroundStyle(colorIndex: firstLateColorIndex, display)
+            let label = "\(hops.lateCount.compactText) late"
+            parts.append(Part(count: hops.lateCount, label: label, style: style))
         }
         self.parts = parts
     }

@@ -10,8 +10,7 @@ extension Scenario {
 
     /// Returns the time within which a value should reach every node.
     ///
-    /// - Parameter knownHops: The number of hops to the farthest node; 0 if it is not known. The
-    ///   label `stepCount` means the same: a step is a hop.
+    /// - Parameter knownHops: The number of hops to the farthest node; 0 if it is not known.
     package func expectedPropagationTime(stepCount knownHops: Int = 0) -> TimeSpan {
         let hopCount = Int64(expectedHops(knownHops: knownHops))
         let latencies = network.meanLatencies
@@ -35,8 +34,7 @@ extension Scenario {
         // A sender checks the value, and uploads its copies one after another. Allow for the upload
         // of this copy, and of two copies before it.
         let sending = broadcastProtocol.validationTime + uploadTime * 3
-        // A protocol with rounds takes its pace from them: the latency counts only if it is longer
-        // than the wait for the rounds. Without rounds, `roundWait` is zero.
+        // Rounds, if the protocol has any, set the pace unless the messages are slower.
         return max(roundWait, batchWait + latency) + sending
     }
 
@@ -54,22 +52,16 @@ extension Scenario {
             return max(Self.leastHopCount, doublings + roundsForLastNodes)
         }
 
-        // `guessedHops` can be too high, since it rests on the longest distance in the graph. *Slow
-        // senders* have a bandwidth limit or a validation time, so each surplus hop adds much time.
-        // With slow senders, the guess is therefore dropped if the graph is drawn without a fixed
-        // shape (`.free`), as most random graphs are.
-        let isGuessRisky = hasSlowSenders && overlay.outline == .free
-        if isGuessRisky { return max(Self.leastHopCount, knownHops) }
+        // The hops of slow senders, which have a bandwidth limit or a validation time, are too long
+        // for a generous guess of their number. Only regular shapes, such as grids, keep the guess.
+        let hasRegularShape = overlay.outline != .free
+        if hasSlowSenders && !hasRegularShape { return max(Self.leastHopCount, knownHops) }
 
         return max(Self.leastHopCount, knownHops, guessedHops)
     }
 
     /// A guess of the hops from the topology: about its diameter, but at most the side of a square
-    /// grid with as many nodes.
-    ///
-    /// The cap lets long topologies share the grid's scale of colours, unless `knownHops` is
-    /// larger. For 100 nodes, both a grid and a line get 10 hops, although the line has a diameter
-    /// of 99.
+    /// grid with as many nodes. For 100 nodes, the guess is 10 hops in both a grid and a line.
     private var guessedHops: Int {
         // A protocol may bring a topology of its own.
         var topology = overlay
@@ -77,14 +69,13 @@ extension Scenario {
 
         // The way from the middle of a grid to a corner is about as long as one side.
         let gridHops = Overlay.gridSide(nodeCount: nodeCount)
-        // Skip the search for the diameter where it is of no use. A grid needs none. Nor does a
-        // small cluster: 25 nodes get a guess of at most 5 hops, whatever their diameter, and
-        // `expectedHops` raises any such guess to `leastHopCount`, 8.
-        if gridHops <= Self.leastHopCount || topology == .grid { return gridHops }
+        if topology == .grid { return gridHops }
+        // A small cluster gets `leastHopCount` whatever its diameter, so skip the search for it.
+        if gridHops <= Self.leastHopCount { return gridHops }
         if topology.isImplicitCompleteGraph(nodeCount: nodeCount) { return 1 }
 
         guard let diameter = roughDiameter(of: topology) else { return gridHops }
-        // One more hop makes up for some of the diameter's error.
+        // The search may have missed a path with one more hop.
         return min(gridHops, diameter + 1)
     }
 
@@ -93,8 +84,7 @@ extension Scenario {
     private func roughDiameter(of topology: Overlay) -> Int? {
         Self.diameters.value(for: DiameterKey(overlay: topology, nodeCount: nodeCount)) {
             let graph = topology.graph(nodeCount: nodeCount)
-            // `stepLimit` is the budget for an exact result, which searches from every node.
-            // Without a budget, the searches start from only `sampleLimit` nodes.
+            // With no steps to spend on an exact result, this searches from a sample of one node.
             return graph.hopStatistics(stepLimit: 0, sampleLimit: 1)?.diameter
         }
     }

@@ -39,9 +39,9 @@ extension ClusterLayout {
         let previous = ClusterLayout(
             before: transition, nodeCount: positions.count, columns: columns, rows: rows)
         // The "smoothstep" curve makes the nodes start and stop gently.
-        let share = transition.progress * transition.progress * (3 - 2 * transition.progress)
+        let eased = transition.progress * transition.progress * (3 - 2 * transition.progress)
         func between(_ start: Int, _ end: Int) -> Int {
-            start + Int((Double(end - start) * share).rounded())
+            start + Int((Double(end - start) * eased).rounded())
         }
 
         // Only the positions move. The nodes have their final size and text from the start.

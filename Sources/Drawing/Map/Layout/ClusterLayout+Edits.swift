@@ -70,9 +70,9 @@ extension ClusterLayout {
 
         // Replay the edits. During the loop, the layout's arrays are indexed by edit number.
         var layout = self
-        var room = AddedNodePlacer(self, of: overlay.base, in: area)
+        var placer = AddedNodePlacer(self, of: overlay.base, in: area)
         for (index, edit) in edits.enumerated() {
-            if case .removeNode(let number) = edit { room.remove(number) }
+            if case .removeNode(let number) = edit { placer.remove(number) }
             guard edit == .addNode else { continue }
 
             let number = layout.positions.count
@@ -89,8 +89,8 @@ extension ClusterLayout {
             }
 
             let neighbors = Self.firstNeighbors(of: number, in: edits[(index + 1)...])
-            guard let box = room.add(Rect(columns: width, rows: nodeSize.rows), linkedTo: neighbors)
-            else { return nil }
+            let unplacedBox = Rect(columns: width, rows: nodeSize.rows)
+            guard let box = placer.add(unplacedBox, linkedTo: neighbors) else { return nil }
             layout.positions.append(box.middle)
             // The new node may lie between rows, so the arrow keys no longer move row by row.
             layout.isInRows = false

@@ -16,70 +16,69 @@ extension ClusterLayout {
         var labelColumns = 0
         /// The columns that a node adds to its label's width, on both sides together.
         var padding = 0
-        /// An estimate of the cells that a node needs for its links. It serves only to judge
-        /// whether the picture would be too crowded; the placement chooses the actual gaps.
+        /// An estimate of the cells that a node needs for its links, by which to judge crowding.
         let estimatedGap: CellBox.Size
-        /// The largest share of the picture that the nodes and their gaps may take. Raising it
-        /// keeps this form in more crowded pictures; lowering it moves on to the next form sooner.
+        /// The largest share of the picture that the nodes and their gaps may take.
         let maxCoverage: Double
 
         func width(of label: String) -> Int { max(size.columns, label.columns + padding) }
 
+        private static let wideGap = CellBox.Size(columns: 5, rows: 2)
+        private static let narrowGap = CellBox.Size(columns: 1, rows: 1)
+        private static let noGap = CellBox.Size(columns: 0, rows: 0)
+
         /// Returns the forms, best first. `sizes` are the possible node sizes, from wide to narrow.
-        /// Group 1 below uses those with a *value set*, a second row such as `{0-4}`.
         static func all(sizes: [NodeSize], graph: GraphPlacement.Key) -> [NodeForm] {
-            let wide = CellBox.Size(columns: 5, rows: 2)
-            let narrow = CellBox.Size(columns: 1, rows: 1)
-            let twoRows = NodeSize(columns: 5, rows: 2)
-            let oneRow = NodeSize(columns: 3, rows: 1)
-            let count = graph.nodeCount
+            var forms = fixedWidthForms(sizes: sizes, nodeCount: graph.nodeCount)
+            forms.append(twoRowForm(for: graph))
+            forms += oneRowForms
+            forms.append(NodeForm(size: .dot, estimatedGap: noGap, maxCoverage: 0.5))
+            return forms
+        }
 
-            // 1. Nodes with value sets. Unlike the next forms, they do not grow with their labels.
-            // Their width is fixed, and labels are shortened to leave a blank cell on either side.
-            // The narrowest size is left out: it just holds a name, without those two cells.
+        /// Returns the forms whose width suits a *value set*, a second row such as `{0-4}`. Labels
+        /// are shortened to leave a blank cell on either side.
+        private static func fixedWidthForms(sizes: [NodeSize], nodeCount: Int) -> [NodeForm] {
+            // The narrowest size just holds a name, without those two cells.
             let sizesWithRoomForBlanks = sizes.filter(\.hasValueSet).dropLast()
-            let valueSetCoverage = count <= largestSmallCluster ? 0.5 : 0.35
-            var forms = sizesWithRoomForBlanks.map { size in
+            let maxCoverage = nodeCount <= largestSmallCluster ? 0.5 : 0.35
+            return sizesWithRoomForBlanks.map { size in
                 NodeForm(
-                    size: size, labelColumns: size.columns - 2, estimatedGap: wide,
-                    maxCoverage: valueSetCoverage)
+                    size: size, labelColumns: size.columns - 2, estimatedGap: wideGap,
+                    maxCoverage: maxCoverage)
             }
+        }
 
-            // 2. Nodes that grow to hold their label and a blank cell on either side. The first of
-            //    these forms still has a second row for the value set; the others have none.
-            //
+        /// Returns the form that also has two rows, but grows with its label.
+        private static func twoRowForm(for graph: GraphPlacement.Key) -> NodeForm {
             // A graph with few links needs less room for lines, so its nodes may cover more.
-            // Counting the links means building the graph. That is skipped from `smallestSlowGraph`
-            // nodes on: so large a graph counts as not sparse.
-            let maxSparseDegree = 5
-            let isSparse =
-                count < smallestSlowGraph
-                && graph.overlay.neighbors(nodeCount: count).joined().count
-                    <= maxSparseDegree * count
-            forms += [
-                NodeForm(
-                    size: twoRows, labelColumns: 15, padding: 2, estimatedGap: wide,
-                    maxCoverage: isSparse ? 0.45 : 0.35),
-                NodeForm(
-                    size: oneRow, labelColumns: 15, padding: 2, estimatedGap: narrow,
-                    maxCoverage: 0.3),
-                NodeForm(
-                    size: oneRow, labelColumns: 10, padding: 2, estimatedGap: narrow,
-                    maxCoverage: 0.3),
-            ]
+            NodeForm(
+                size: NodeSize(columns: 5, rows: 2), labelColumns: 15, padding: 2,
+                estimatedGap: wideGap, maxCoverage: isSmallAndSparse(graph) ? 0.45 : 0.35)
+        }
 
-            // 3. Bare labels, ever shorter and more crowded.
-            forms += [
-                NodeForm(size: oneRow, labelColumns: 10, estimatedGap: narrow, maxCoverage: 0.45),
-                NodeForm(size: oneRow, labelColumns: 7, estimatedGap: narrow, maxCoverage: 0.55),
-                NodeForm(size: oneRow, labelColumns: 5, estimatedGap: narrow, maxCoverage: 0.6),
-            ]
+        private static func isSmallAndSparse(_ graph: GraphPlacement.Key) -> Bool {
+            let nodeCount = graph.nodeCount
+            guard nodeCount < smallestSlowGraph else { return false }
 
-            // 4. Dots, in at most every second cell.
-            return forms + [
-                NodeForm(
-                    size: .dot, estimatedGap: CellBox.Size(columns: 0, rows: 0), maxCoverage: 0.5)
-            ]
+            let maxMeanDegree = 5
+            let degreeSum = graph.overlay.neighbors(nodeCount: nodeCount).joined().count
+            return degreeSum <= maxMeanDegree * nodeCount
+        }
+
+        /// The forms that show only a label, ever shorter and more crowded.
+        private static let oneRowForms = [
+            oneRow(labelColumns: 15, padding: 2, maxCoverage: 0.3),
+            oneRow(labelColumns: 10, padding: 2, maxCoverage: 0.3),
+            oneRow(labelColumns: 10, padding: 0, maxCoverage: 0.45),
+            oneRow(labelColumns: 7, padding: 0, maxCoverage: 0.55),
+            oneRow(labelColumns: 5, padding: 0, maxCoverage: 0.6),
+        ]
+
+        private static func oneRow(labelColumns: Int, padding: Int, maxCoverage: Double) -> Self {
+            NodeForm(
+                size: NodeSize(columns: 3, rows: 1), labelColumns: labelColumns, padding: padding,
+                estimatedGap: narrowGap, maxCoverage: maxCoverage)
         }
     }
 
@@ -92,14 +91,12 @@ extension ClusterLayout {
 
     /// The largest graph that is laid out. Larger graphs are territories.
     private static let largestLaidOut = 2_000
-    /// The number of nodes from which a layout counts as slow, so that the main loop does not wait
-    /// for it.
+    /// The smallest graph whose layout takes long enough to delay the response to a key.
     private static let smallestSlowGraph = 200
     private static let graphs = Cache<GraphKey, ClusterLayout?>()
 
-    /// True in a thread that must not wait. Before it lays out a graph, `ClusterLayout`'s
-    /// initializer asks `shouldSkipSlowLayout`, which reads this flag. If the layout is pending, the
-    /// initializer makes a territory instead, and does not call `withFreeOutline`.
+    /// True in a thread that must not wait. A slow graph is then drawn as a territory until another
+    /// thread has laid it out.
     @TaskLocal package static var skipsSlowLayouts = false
 
     /// True if the thread must not wait, and the topology's layout is slow and not yet known.
@@ -113,7 +110,7 @@ extension ClusterLayout {
     }
 
     /// Returns the layout of the graph in `key`; nil if nodes of this form do not fit. It computes
-    /// the placement if that is not cached, however long that takes.
+    /// the placement if that is not cached, so ask `shouldSkipSlowLayout` first.
     static func withFreeOutline(_ key: GraphPlacement.Key, as form: NodeForm, in area: Rect)
         -> ClusterLayout?
     {

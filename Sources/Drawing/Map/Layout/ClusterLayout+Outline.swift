@@ -20,14 +20,8 @@ extension ClusterLayout {
     typealias NodeGap = (columns: Int, rows: Int)
 
     /// The least height of a picture in which nodes with value sets may keep a margin from the
-    /// edges. A lower picture gives those cells to the links (see `Region.hasMargins`).
+    /// edges. A lower picture gives those cells to the links.
     private static let minRowsForMargins = 24
-
-    /// In a small cluster, the width in columns up to which nodes with value sets may be just one
-    /// cell apart. Wider nodes must be far enough apart to show messages on their links.
-    private static let widestWithShortLinks = 9
-    /// In the star of a larger cluster, the width up to which such nodes may be one cell apart.
-    private static let widestCloseLeaf = 7
 
     /// Returns the layout of a topology with a fixed outline; nil if nodes of this size do not fit.
     static func withFixedOutline(_ topology: GraphPlacement.Key, size: NodeSize, in area: Rect)
@@ -42,8 +36,7 @@ extension ClusterLayout {
             var region = Region(nodeCount: topology.nodeCount, size: size, area: area)
         else { return nil }
 
-        // 2. Spread the nodes. Those with value sets usually need wide gaps, so in a low
-        // picture they give up the margins, and spread from edge to edge.
+        // 2. Spread the nodes.
         region.hasMargins = !size.hasValueSet || area.rows >= minRowsForMargins
         // In the heap topology, links lead from the leaves back up the tree. They are written as
         // labels below the leaves, such as `→n6`, which need rows of their own.
@@ -91,25 +84,23 @@ extension ClusterLayout {
     }
 
     /// Returns the gap for nodes with value sets. As a rule, they are worth their size only if the
-    /// links stay long enough to watch messages move. The first case that applies decides:
-    ///
-    /// ```
-    /// small cluster   a narrow gap for nodes of up to 9 columns, else room for messages
-    /// tree            a narrow gap at the sides, and room for messages above and below
-    /// star            a narrow gap for nodes of up to 7 columns, else room for messages
-    /// any other       room for messages
-    /// ```
+    /// links stay long enough to watch messages move.
     private func requiredGapOfValueSets(in outline: Overlay.Outline) -> NodeGap {
         let roomForMessages: NodeGap = (columns: Self.messageColumns, rows: 2)
         let narrowGap: NodeGap = (columns: 1, rows: 1)
 
+        // A small cluster accepts short links, unless its nodes are wide.
         if positions.count <= Self.largestSmallCluster {
-            return nodeSize.columns <= Self.widestWithShortLinks ? narrowGap : roomForMessages
+            let widestWithShortLinks = 9
+            return nodeSize.columns <= widestWithShortLinks ? narrowGap : roomForMessages
         }
 
-        // The nodes of a tree's layer, and the leaves of a star, have no links between them.
+        // The links of a tree run between its layers, so the nodes of one layer may be close.
         if case .tree = outline { return (columns: narrowGap.columns, rows: roomForMessages.rows) }
-        if outline == .star, nodeSize.columns <= Self.widestCloseLeaf { return narrowGap }
+
+        // The leaves of a star may be close too, unless they are wide.
+        let widestCloseLeaf = 7
+        if outline == .star, nodeSize.columns <= widestCloseLeaf { return narrowGap }
         return roomForMessages
     }
 
@@ -136,14 +127,11 @@ extension ClusterLayout {
     // MARK: The demands of particular outlines
 
     /// Returns true if the layout meets the further demands of its outline, besides the gaps.
+    /// `hasLabels` is true if there are link labels below the leaves of a tree.
     private func isLegible(as outline: Overlay.Outline, hasLabels: Bool, in area: Rect) -> Bool {
         switch outline {
         case .tree(let arity):
-            // Only the heap topology has labels, so `hasLabels` identifies it.
-            if hasLabels { return isLegibleHeap(arity: arity, in: area) }
-
-            // An ordinary tree has just one demand. With value sets, its parents must be centred
-            // above their children. Otherwise the caller goes on to a smaller node size.
+            if hasLabels { return hasRoomForForksAndLabels(arity: arity, in: area) }
             return !nodeSize.hasValueSet || hasCenteredParents(arity: arity)
         case .line:
             return isLegibleLine
@@ -152,28 +140,15 @@ extension ClusterLayout {
             // Otherwise the next size, without the padding, gives those cells to the links.
             guard hasPaddedShortNames else { return true }
             return areNodesApart(by: (columns: Self.messageColumns, rows: 0), in: area)
-        case .circle, .star:
-            return true
-        case .free:
-            // Not reached: a graph without a fixed shape goes to `withFreeOutline` instead.
+        case .circle, .star, .free:
             return true
         }
-    }
-
-    /// Returns true if the lines from each parent of the heap to its children have room of their
-    /// own, and if tall nodes leave room for the labels.
-    ///
-    /// The function that tests this is called `hasRoomForForksAndLabels`, although ordinary trees do not use
-    /// it. This wrapper keeps that name from misleading the reader of `isLegible` above.
-    private func isLegibleHeap(arity: Int, in area: Rect) -> Bool {
-        hasRoomForForksAndLabels(arity: arity, in: area)
     }
 
     /// True if the nodes have the size of `█n10█`: one row, with a name and a cell on either side.
     private var hasPaddedShortNames: Bool {
         let hasThatSize = nodeSize.rows == 1 && nodeSize.columns == 5
-        // A node's width is rounded up to an odd number, so that it has a middle cell. The four
-        // characters of `n100` thus take five columns even without padding.
+        // Widths are rounded up to odd numbers, so `n100` takes five columns without any padding.
         let hasShortNames = positions.count <= 100
         return hasThatSize && hasShortNames
     }
