@@ -1,7 +1,7 @@
 import Engine
 
 /// The cell in which a message is drawn. A message moves along the cells of its way in proportion
-/// to the part of its travel time that has passed. That part, from 0 to 1, is called `share`.
+/// to the part of its travel time that has passed. That part, from 0 to 1, is called `progress`.
 extension ClusterPicture {
     /// The place of a message on its way: `·•▶` is the far tail, the near tail and the head.
     struct MessagePlace {
@@ -38,7 +38,7 @@ extension ClusterPicture {
     /// With `mayBeThinned`, a message on a crowded link goes to every second cell and has no tail.
     /// The line stays visible, and few cells change from frame to frame.
     func place(
-        from source: NodeID, to destination: NodeID, at share: Double, mayBeThinned: Bool = false
+        from source: NodeID, to destination: NodeID, at progress: Double, mayBeThinned: Bool = false
     )
         -> MessagePlace?
     {
@@ -48,7 +48,7 @@ extension ClusterPicture {
         if let groups = layout.groups, isBetweenNodes {
             guard let cells = groups.link(from: source, to: destination)?.cells else { return nil }
             let isForward = groups.groupOfNode[source.index] < groups.groupOfNode[destination.index]
-            return Self.placeAlongCells(at: share, count: cells.count) {
+            return Self.placeAlongCells(at: progress, count: cells.count) {
                 cells[isForward ? $0 : cells.count - 1 - $0]
             }
         }
@@ -60,13 +60,14 @@ extension ClusterPicture {
         }
 
         if let index = plan.link(from: source, to: destination) {
-            return placeOnLine(ofLink: index, from: source, at: share, mayBeThinned: mayBeThinned)
+            return placeOnLine(
+                ofLink: index, from: source, at: progress, mayBeThinned: mayBeThinned)
         }
 
         // Without a line, the message flies straight.
         guard let line = visiblePath(from: source, to: destination) else { return nil }
         return Self.placeAlongCells(
-            at: share, count: line.visible.count, heading: line.path.heading
+            at: progress, count: line.visible.count, heading: line.path.heading
         ) {
             line.path.cell(at: line.visible.lowerBound + $0)
         }
@@ -74,13 +75,13 @@ extension ClusterPicture {
 
     /// Returns the place on the line of `plan.links[index]`, seen from its end `source`.
     private func placeOnLine(
-        ofLink index: Int, from source: NodeID, at share: Double, mayBeThinned: Bool
+        ofLink index: Int, from source: NodeID, at progress: Double, mayBeThinned: Bool
     )
         -> MessagePlace?
     {
         let steps = plan.links[index].route.steps
         let isForward = plan.links[index].source == source
-        let position = Self.position(at: share, count: steps.count)
+        let position = Self.position(at: progress, count: steps.count)
         let stepIndex = isForward ? position : steps.count - 1 - position
         let heading = isForward ? steps[stepIndex].forward : steps[stepIndex].backward
 
@@ -95,24 +96,24 @@ extension ClusterPicture {
             if oddIndex >= steps.count { oddIndex = stepIndex - 1 }
             return MessagePlace(head: steps[oddIndex].cell, heading: heading)
         }
-        return Self.placeAlongCells(at: share, count: steps.count, heading: heading) {
+        return Self.placeAlongCells(at: progress, count: steps.count, heading: heading) {
             steps[isForward ? $0 : steps.count - 1 - $0].cell
         }
     }
 
     /// Returns the index of the head among `count` cells. If there are more than two, the first
     /// cell is left to the tail.
-    static func position(at share: Double, count: Int) -> Int {
+    static func position(at progress: Double, count: Int) -> Int {
         let first = count > 2 ? 1 : 0
-        return min(count - 1, first + Int(share * Double(count - first)))
+        return min(count - 1, first + Int(progress * Double(count - first)))
     }
 
     /// Returns the place on a way of `count` cells, which `cell` gives by index from the sender.
     /// Without a `heading`, the message points from the cell behind its head to the head.
     private static func placeAlongCells(
-        at share: Double, count: Int, heading: Direction? = nil, cell: (Int) -> Point
+        at progress: Double, count: Int, heading: Direction? = nil, cell: (Int) -> Point
     ) -> MessagePlace {
-        let index = position(at: share, count: count)
+        let index = position(at: progress, count: count)
         // A head in the first cell has no cell behind it, and points to the second cell instead.
         let behind = max(0, index - 1)
         let ahead = min(count - 1, behind + 1)

@@ -1,21 +1,25 @@
 import Engine
 
 /// The messages in flight. Each has a head, a tail and, if there is room, the number of its value.
-/// Only the value in focus, which the picture is about, is in colour. Functions name a message by
-/// its `index` in `messages`. Its `Rank` is its importance, and decides on its head.
-///
-/// A *batch* forwards several values at once, and is drawn as its size, such as `[3]`. Some
-/// protocols send a batch on schedule even if they have no values. Such an *empty batch* is a dot.
+/// Its `Rank` is its importance, and decides on its head. An `index` is a position in `messages`.
 ///
 /// ```
 /// ──·7▶───   the value in focus       ──·8•───   another value
 /// ──·◆────   anti-entropy             ━•━◦━━━━   a link under load
 /// ```
 ///
-/// In a picture with many messages (`isBusy`), the unimportant ones take less room. Such a
-/// *quiet* message gets no tail, and is left out where it would obscure a line.
+/// A *batch* forwards several values at once, and is drawn as its size, such as `[3]`. Some
+/// protocols send one on schedule even without values. Such an *empty batch* is a dot.
 extension ClusterPicture {
-    /// Returns the messages to draw, including calls to services such as a key-value store.
+    /// The tail of a message whose head has been drawn.
+    private struct PendingTail {
+        let index: Int
+        let rank: Rank
+        let place: MessagePlace
+        let style: Style
+    }
+
+    /// Returns the messages to draw.
     static func visibleMessages(in pane: ClusterPane) -> [InFlightMessage] {
         let snapshot = pane.snapshot
         var messages = snapshot.messages
@@ -25,12 +29,9 @@ extension ClusterPicture {
                 $0.departsAt > snapshot.now && $0.number != pane.selectedMessageNumber
             }
         }
-        // If the nodes choose their peers and the links are too dense, the map draws only the links
-        // of the selected node (its "mesh"). `messagesShownWithMesh` picks the messages to show
-        // together with that mesh: chiefly those from and to the node. That picture has no calls to
-        // services.
         if snapshot.showsLinksOfOneNodeOnly { return pane.messagesShownWithMesh(messages) }
 
+        // Real nodes may also call services, such as a key-value store.
         let calls = snapshot.serviceMessages.filter { $0.arrivesAt >= snapshot.now }
         return calls.isEmpty ? messages : messages + calls
     }
@@ -38,43 +39,16 @@ extension ClusterPicture {
     /// Draws the messages, most important first, and then their tails into the cells left over.
     mutating func drawMessages() {
         guard !messages.isEmpty else { return }
-        let duplicated = duplicatedNumbers
         let ranks = messages.map(importanceRank)
-        // Empty batches wait for step 3, except for one that the user has selected.
-        let nonempty = ranks.indices.filter { !isUnselectedEmptyBatch(messages[$0]) }
+        let allButEmptyBatches = ranks.indices.filter { !isUnselectedEmptyBatch(messages[$0]) }
         let mostImportantFirst = Rank.allCases.flatMap { rank in
-            nonempty.filter { ranks[$0] == rank }
+            allButEmptyBatches.filter { ranks[$0] == rank }
         }
 
-        // 1. The batches, and then the heads. `drawBatches` returns the messages that need a head:
-        // those that are not batches, and the batches that found no room or that a cut will stop.
+        // A batch that finds no room for its size gets a head, like any other message.
         let needingHeads = drawBatches(among: mostImportantFirst, ranks: ranks)
-        var tails: [(index: Int, place: MessagePlace, style: Style, rank: Rank)] = []
-        for index in needingHeads {
-            let message = messages[index]
-            let rank = ranks[index]
-            let isQuiet = self.isQuiet(message, rank)
+        let tails = drawHeads(of: needingHeads, ranks: ranks)
 
-            // If the link is shown as a label, such as `→n6`, the message lights up that label.
-            // Unless the message is quiet, its head also appears on a free side of the receiver.
-            // `drawMessageOnLabel` chooses that side, so it needs a head for each of the four directions.
-            if plan.showsMessagesOnlyAtEnds(from: message.source, to: message.destination) {
-                let heads = Direction.all.map { headCell(of: message, rank, heading: $0) }
-                drawMessageOnLabel(for: index, heads: heads, isQuiet: isQuiet)
-                continue
-            }
-
-            guard let place = place(of: message, isProminent: rank.isProminent) else { continue }
-            var look = headCell(of: message, rank, heading: place.heading)
-            if duplicated.contains(message.number) { look.glyph = glyphs.duplication }
-            let hasRoom = isQuiet ? leavesLineVisible(place.head) : isVacant(place.head)
-            guard hasRoom else { continue }
-            put(look, at: place.head, for: index)
-            if !isQuiet { tails.append((index, place, look.style, rank)) }
-        }
-
-        // 2. The tails, which come after all heads so that they take no cell from one. A busy
-        // picture with batches gets no tails.
         let isCrowdedWithBatches = isBusy && sendsBatches
         if !isCrowdedWithBatches {
             for tail in tails {
@@ -82,14 +56,44 @@ extension ClusterPicture {
             }
         }
 
-        // 3. The empty batches, where there is still room.
-        if nonempty.count < messages.count { drawEmptyBatches() }
+        let hasEmptyBatches = allButEmptyBatches.count < messages.count
+        if hasEmptyBatches { drawEmptyBatches() }
     }
 
-    /// Returns true for an unimportant message in a busy picture. A redundant message with several
-    /// values, such as anti-entropy between nodes that agree, is quiet in any picture.
+    /// Draws the heads of the messages at `indices`, where there is room, and returns their tails.
+    /// Entry i of `ranks` is that of `messages[i]`.
+    private mutating func drawHeads(of indices: [Int], ranks: [Rank]) -> [PendingTail] {
+        let duplicated = duplicatedNumbers
+        var tails: [PendingTail] = []
+        for index in indices {
+            let message = messages[index]
+            let rank = ranks[index]
+            let isQuiet = self.isQuiet(message, rank)
+
+            // Some links have a label, such as `→n6`, in place of a line.
+            if plan.showsMessagesOnlyAtEnds(from: message.source, to: message.destination) {
+                drawMessageOnLabel(for: index, rank, isQuiet: isQuiet)
+                continue
+            }
+
+            guard let place = place(of: message, isProminent: rank.isProminent) else { continue }
+            var head = headCell(of: message, rank, heading: place.heading)
+            if duplicated.contains(message.number) { head.glyph = glyphs.duplication }
+            let hasRoom = isQuiet ? leavesLineVisible(place.head) : isVacant(place.head)
+            guard hasRoom else { continue }
+            put(head, at: place.head, for: index)
+            if !isQuiet {
+                tails.append(PendingTail(index: index, rank: rank, place: place, style: head.style))
+            }
+        }
+        return tails
+    }
+
+    /// Returns true if a message must take little room: it gets no tail, and is left out where it
+    /// would obscure a line.
     private func isQuiet(_ message: InFlightMessage, _ rank: Rank) -> Bool {
         if isBusy && !rank.isProminent { return true }
+        // An example is anti-entropy between nodes that agree.
         return rank == .redundant && message.content.valueCount > 1
     }
 
@@ -108,7 +112,6 @@ extension ClusterPicture {
         guard !hasMessage(at: cell), !isCovered(cell), canvas.bounds.contains(cell) else {
             return false
         }
-        // The style `.crossing` is that of the heavy lines which `drawRepairs` draws.
         let isOnRepairLine = canvas[cell].style == .crossing
         return !isOnRepairLine
     }

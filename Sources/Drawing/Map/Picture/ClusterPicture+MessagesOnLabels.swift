@@ -11,31 +11,27 @@ import Engine
 ///  n15 n16        ▶ n6
 ///  ▶6  →8
 /// ```
-///
-/// A message's `heads` are the cells that show it for each direction of travel, indexed by
-/// `Direction.rawValue`. Important messages have arrows such as `▶`, and others a sign such as `•`.
 extension ClusterPicture {
     /// Shows `messages[index]` on its label, if it has one, and at its receiver. A *quiet* message
     /// is an unimportant one, which at most colours its label.
-    mutating func drawMessageOnLabel(for index: Int, heads: [Cell], isQuiet: Bool) {
+    mutating func drawMessageOnLabel(for index: Int, _ rank: Rank, isQuiet: Bool) {
         let message = messages[index]
         guard message.fate != .cut else { return }
 
         if let label = plan.label(from: message.source, to: message.destination) {
-            light(label, for: index, heads: heads, isQuiet: isQuiet)
+            light(label, for: index, rank, isQuiet: isQuiet)
         }
-        if !isQuiet { markPort(for: index, heads: heads) }
+        if !isQuiet { markPort(for: index, rank) }
     }
 
     /// Shows `messages[index]` on `label`, unless an earlier message is already shown there.
-    private mutating func light(_ label: LinkLabel, for index: Int, heads: [Cell], isQuiet: Bool) {
+    private mutating func light(_ label: LinkLabel, for index: Int, _ rank: Rank, isQuiet: Bool) {
         // The `markCell` is the label's arrow or, in a label without one (`6`), its first cell.
         guard !hasMessage(at: label.markCell) else { return }
-        let head = legibleHead(among: heads, heading: .right)
+        let head = legibleHead(of: messages[index], rank, heading: .right)
 
         if isQuiet {
-            // The style `.tree` shows the path of a value that the user follows. That path matters
-            // more than a quiet message.
+            // The path of the value that the user follows matters more than a quiet message.
             let isOnFollowedPath = canvas[label.markCell].style == .tree
             if !isOnFollowedPath { write(label, style: head.style) }
         } else {
@@ -44,23 +40,23 @@ extension ClusterPicture {
             if label.hasArrow && isArrow(head.glyph) { canvas[label.markCell] = head }
         }
 
-        // Record that the label's cells now show this message, so that later ones leave them alone.
         messageIndexAt.fill(label.area, with: Int32(index))
     }
 
     /// Draws the head of `messages[index]` at its receiver's port, if the message brings something
     /// new or is selected.
-    private mutating func markPort(for index: Int, heads: [Cell]) {
+    private mutating func markPort(for index: Int, _ rank: Rank) {
         let message = messages[index]
         guard message.role != .redundant || message.number == pane.selectedMessageNumber,
             let port = entryPort(of: message.destination), isVacant(port.cell)
         else { return }
-        put(legibleHead(among: heads, heading: port.heading), at: port.cell, for: index)
+        put(legibleHead(of: message, rank, heading: port.heading), at: port.cell, for: index)
     }
 
-    /// Returns the head for `heading`, adjusted so that it can be seen next to a label or a name.
-    private func legibleHead(among heads: [Cell], heading: Direction) -> Cell {
-        var head = heads[heading.rawValue]
+    /// Returns the head of a message, adjusted so that it can be seen next to a label or a name.
+    private func legibleHead(of message: InFlightMessage, _ rank: Rank, heading: Direction) -> Cell
+    {
+        var head = headCell(of: message, rank, heading: heading)
         // A link's label at rest is dim, so a dim message takes the brighter grey of ordinary text.
         let isDim = head.style == .redundant || head.style == .faint
         if isDim { head.style = .label }

@@ -11,8 +11,7 @@ import Text
 ///
 /// Here, n10 has queued three values for its next batch. The note of n11 tells when it got the
 /// value in focus, the value whose spread the picture shows: after about three units of time, whose
-/// length the legend gives. Nodes that are too small for more than their number
-/// (`layout.shortensNamesToNumbers`) get neither note.
+/// length the legend gives.
 extension ClusterPicture {
     /// Draws the length of the node's queue or, failing that, its arrival time. The time needs a
     /// note only if the terminal has too few colours to show it by the colour of the tile.
@@ -33,17 +32,15 @@ extension ClusterPicture {
     /// Draws the arrival time, such as `+3`, outside the tile, where it cannot be taken for a name
     /// or a value.
     private mutating func drawArrival(at index: Int) {
-        // A repair, a message that brings missed values, may have found no room for its line. Its
-        // sender and receiver (`endsOfUnroutedRepair`) then already have the notes "from" and "to".
+        // The ends of a repair without a line already have the notes "from" and "to".
         let hasFromOrToNote = endsOfUnroutedRepair.contains(NodeID(index))
         guard !layout.shortensNamesToNumbers, !hasFromOrToNote,
-            let mark = pane.arrivalMap?.timeNote(at: index)
+            let note = pane.arrivalMap?.timeNote(at: index)
         else { return }
 
-        // The terminal has either no colours, or just enough for "on time" and "late" (held up by a
-        // fault). In the second case, `.digitsOnColors`, a late node's colour says it all.
+        // A few colours are enough to tell late nodes apart.
         if arrivalDisplay == .digitsOnColors, pane.arrivalMap?.isLate(at: index) == true { return }
-        annotate(index, with: mark, style: .faint)
+        annotate(index, with: note, style: .faint)
     }
 
     /// Writes `text` above, beside or below a tile. Returns false if it has no room there.
@@ -85,9 +82,8 @@ extension ClusterPicture {
     /// Returns true if `cell` has no node, label or message, which would run together with a text.
     private func mayTouchText(_ cell: Point) -> Bool { !isCovered(cell) && !hasMessage(at: cell) }
 
-    /// Returns true if `cell` is free for text. A blank on the canvas is not enough, because some
-    /// things may be drawn after the text: nodes, which `isVacant` rules out, and the wall, which
-    /// is the line between the sides of a partition.
+    /// Returns true if `cell` is blank, and not reserved for a node or the wall of a cut, which may
+    /// be drawn after the text.
     private func mayHoldText(_ cell: Point) -> Bool {
         isVacant(cell) && canvas[cell] == .blank && !isOnWall(cell)
     }

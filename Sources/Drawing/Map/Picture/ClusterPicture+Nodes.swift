@@ -1,31 +1,21 @@
 import Engine
 import Text
 
-/// The nodes. Each is a tile with its name and, if there is room, its value set. A tile has the
-/// colour of the moment when the value in focus arrived, and is grey until then. `NodeAppearance`
-/// chooses the colours and signs; the code here places them. An `index` is that of a node.
+/// The nodes. Each is a tile with its name and, if there is room, its value set; in a large cluster
+/// it is a dot. `NodeAppearance` chooses the colours and signs, and the code here places them. An
+/// `index` is that of a node.
 ///
 /// ```
 /// █ n10 █   ░ n11 ░
 /// █{0-3}█   ░{0-2}░   █n12█
 /// ```
 ///
-/// The *value in focus* is the value whose spread the picture shows. A node that has it is
-/// *filled*. If the picture also draws that value's path, `pane.followedValue` has the path. A real node
-/// is *presumed* to have a value if the observed messages suggest so, but none of its replies to
-/// clients has shown it yet.
-///
-/// A `NodeAppearance` has three styles:
-///
-/// ```
-/// fillStyle   a tile in colour, with its text; a dot that shows an arrival time
-/// textStyle   the text in any other tile
-/// glyphStyle   glyphs on the map's plain background, such as other dots, or a sign beside a tile
-/// ```
+/// A node is grey until it is *filled*: it has the value whose spread the picture shows, and takes
+/// the colour of its arrival time. A real node is *presumed* to have the value if the observed
+/// messages suggest so, but none of its replies to clients has shown it yet.
 extension ClusterPicture {
     mutating func drawNodes() {
-        // A "territory" is the layout of last resort, for nodes that do not fit as tiles or dots.
-        // Each node is then a patch of colour without a name.
+        // Nodes that fit neither as tiles nor as dots are patches of colour in a territory.
         guard !layout.isTerritory else { return drawPatches() }
 
         let values = pane.tileValues(in: layout)
@@ -35,8 +25,7 @@ extension ClusterPicture {
                 drawDot(of: index, appearance)
             } else {
                 drawTile(of: index, values: values?.texts[index], appearance)
-                // Beside the tile: the length of its queue, `(3)`, or its arrival time, `+4`.
-                drawNote(at: index, appearance)
+                drawNote(at: index, appearance)  // its queue length or arrival time
             }
         }
     }
@@ -44,11 +33,11 @@ extension ClusterPicture {
     /// Draws a node that is a single cell.
     private mutating func drawDot(of index: Int, _ appearance: NodeAppearance) {
         let filledGlyph = appearance.digit ?? glyphs.fullNode
-        let sign = appearance.sign ?? (appearance.isFilled ? filledGlyph : glyphs.emptyNode)
+        let glyph = appearance.sign ?? (appearance.isFilled ? filledGlyph : glyphs.emptyNode)
         let hasArrivalColor = appearance.isFilled && appearance.colorIndex != nil
         let style = hasArrivalColor ? appearance.fillStyle : appearance.glyphStyle
         canvas[layout.positions[index]] = Cell(
-            glyph: sign, style: index == pane.selectedNode?.index ? .selected : style)
+            glyph: glyph, style: index == pane.selectedNode?.index ? .selected : style)
     }
 
     /// Draws a node's background, its name and `values` below it. A sign, such as that of an
@@ -90,35 +79,27 @@ extension ClusterPicture {
         }
     }
 
-    /// Returns the style of the text in a tile, which matches the tile's `background`.
-    private func styleOfText(_ appearance: NodeAppearance) -> Style {
-        guard appearance.isFilled else { return appearance.textStyle }
-        // A presumed node is filled too, but its tile is stippled (`░`). The stipple is in
-        // `fillStyle` only if the node has an arrival time. Otherwise the tile is not in colour,
-        // and its text is that of a node without the value.
-        let showsArrivalTime = appearance.colorIndex != nil
-        if appearance.isPresumed && !showsArrivalTime { return appearance.textStyle }
-        return appearance.fillStyle
-    }
-
-    /// Returns the cell that covers a tile behind its text. The first rule that applies decides.
+    /// Returns the cell that covers a tile behind its text.
     private func background(_ appearance: NodeAppearance) -> Cell {
-        // 1. A presumed node is stippled, in the colour of its arrival time if it has one.
         if appearance.isPresumed {
-            let showsArrivalTime = appearance.colorIndex != nil
+            let hasArrivalColor = appearance.colorIndex != nil
             return Cell(
-                glyph: "░", style: showsArrivalTime ? appearance.fillStyle : appearance.glyphStyle)
+                glyph: "░", style: hasArrivalColor ? appearance.fillStyle : appearance.glyphStyle)
         }
-
-        // 2. A node that certainly has the value is solid colour.
         if appearance.isFilled { return Cell(glyph: " ", style: appearance.fillStyle) }
-
-        // 3. Any other node is grey. Where a solid grey cannot be used, as on a terminal with few
-        // colours, a dim stipple stands in for it, or else the tile stays blank.
         if appearance.hasGreyBackground { return Cell(glyph: " ", style: .tile) }
+
+        // A dim stipple stands in for grey, as on a terminal with few colours.
         let isWiderThanName = layout.nodeSize.columns > 3  // such as `n12`
         let hasStipple = pane.glyphs != .ascii && isWiderThanName
         return hasStipple ? Cell(glyph: "░", style: .frame) : .blank
+    }
+
+    /// Returns the style of the text in a tile, which matches the tile's `background`.
+    private func styleOfText(_ appearance: NodeAppearance) -> Style {
+        let isUncoloredStipple = appearance.isPresumed && appearance.colorIndex == nil
+        let isInColor = appearance.isFilled && !isUncoloredStipple
+        return isInColor ? appearance.fillStyle : appearance.textStyle
     }
 
     /// Returns the cell for the sign of a node whose name fills its tile.
@@ -140,24 +121,19 @@ extension ClusterPicture {
     /// Returns the text of a node: its label in a graph that has labels, or else its name.
     private func tileName(of node: NodeID, within columns: Int) -> String {
         guard layout.labels.isEmpty else { return layout.labels[node.index] }
-        // Two columns hold only the number, such as `12` for n12. It is the node's "edit number":
-        // the index that the node would have if no nodes had been removed from the cluster.
+        // The edit number, 12 for n12, is the index that the node would have if none were removed.
         let hasRoomOnlyForNumber = columns == 2
         if hasRoomOnlyForNumber { return "\(snapshot.overlay.editNumber(of: node))" }
         return snapshot.names[node].shortened(to: columns)
     }
 
-    /// Returns the hop at which the node got the followed value, as a superscript digit. Plain
-    /// digits would look like part of the name. The result is nil in three cases:
-    ///
-    /// - The terminal has no superscripts. Only the glyph set `.braille` has them.
-    /// - The picture is so crowded that `n12` is shortened to `12` (`shortensNamesToNumbers`).
-    /// - No value is followed, or the node has no hop on its path.
+    /// Returns the hop at which the node got the value that the user follows; nil to show none. It
+    /// is a superscript, because plain digits would look like part of the name.
     private func hop(of index: Int) -> Unicode.Scalar? {
-        guard pane.glyphs == .braille, !layout.shortensNamesToNumbers else { return nil }
+        let hasSuperscripts = pane.glyphs == .braille
+        guard hasSuperscripts, !layout.shortensNamesToNumbers else { return nil }
         guard let hop = pane.followedValue?.hops[index] else { return nil }
         // After the ten digits comes `⁺`, for any higher hop.
         return GlyphSet.raisedDigits[min(hop, 10)]
     }
-
 }

@@ -3,8 +3,8 @@ import Text
 
 /// The links for which the `LinkPlan` has no line, as in a dense graph, where lines for all links
 /// would merge. The picture still draws those that matter now: the links of the selected node, and
-/// those over which the followed value (`ClusterPane.followedValue`) has spread. A note in a corner says
-/// that links are hidden. An arc is one direction of a link.
+/// those over which the value that the user follows has spread. A note in a corner says that links
+/// are hidden. An arc is one direction of a link.
 extension ClusterPicture {
     /// The largest number of links outside the plan for which curves around the nodes are sought.
     /// The search is too slow for hundreds of links in every frame, so more get straight lines.
@@ -20,8 +20,7 @@ extension ClusterPicture {
         for (source, destination) in arcs where source != destination {
             let hasLine = plan.link(from: source, to: destination) != nil
             if hasLine { continue }
-            // Some arcs are deliberately kept from crossing the picture. In place of a line, they
-            // can have a label such as `→n6` at the sender, and an arrowhead at the receiver.
+            // An arc that is shown at its ends, by a label such as `→n6`, needs no line.
             if plan.showsMessagesOnlyAtEnds(from: source, to: destination) { continue }
 
             let route =
@@ -38,14 +37,11 @@ extension ClusterPicture {
     private var arcsOfInterest: [(source: NodeID, destination: NodeID)] {
         var arcs: [(source: NodeID, destination: NodeID)] = []
         if let node = pane.selectedNode, node.index < snapshot.neighbors.count {
-            // In some protocols, a node chooses its own peers. `peersOfSelectedNode` has those of the
-            // selected node, and is nil in other protocols.
+            // `peersOfSelectedNode` is nil unless the protocol lets nodes choose their peers.
             let peers = pane.peersOfSelectedNode ?? linkTargets(of: node)
             arcs = peers.map { (node, $0) }
         }
 
-        // The followed value needs extra lines only if the plan lacks some. Either the plan gave up
-        // on them, or it was given only the links of the selected node (`showsLinksOfOneNodeOnly`).
         let lacksLines = plan.omitsLinks || snapshot.showsLinksOfOneNodeOnly
         guard lacksLines, let followed = pane.followedValue else { return arcs }
 
@@ -58,8 +54,7 @@ extension ClusterPicture {
         return arcs
     }
 
-    /// Returns the nodes to which `node` has a link. Despite its name, `drawnLinks` has all links
-    /// that the map would draw if it had the room.
+    /// Returns the nodes to which `node` has a link, with or without a line.
     private func linkTargets(of node: NodeID) -> [NodeID] { snapshot.drawnLinks[node.index] }
 
     /// Draws a one-way link that has no line in the plan. It passes behind the plan's lines, and

@@ -2,24 +2,18 @@ import Engine
 
 /// The tails of messages in flight, and the numbers of their values: the `·7` of `──·7▶───`.
 ///
-/// `drawMessages` draws them after all heads, into the cells that are still vacant. A message's
-/// `MessagePlace` has the cell of its head and the two cells behind it, if the way has them: first
-/// the `nearTail`, and then the `farTail`. In `·7▶`, the 7 is in the near cell.
-///
-/// An `index` is that of a message in `messages`, and a `Rank` is its importance. The value in
-/// focus is the value whose spread the picture shows in colour. A picture with many messages
-/// `isBusy`.
+/// Tails are drawn after all heads, into the cells that are still vacant. In `·7▶`, the 7 is in the
+/// `nearTail` cell and the dot in the `farTail` cell. An `index` is a position in `messages`, and a
+/// `Rank` is a message's importance.
 extension ClusterPicture {
-    /// True if the nodes are dots, and each forwards to a chosen subset of its peers (a mesh), as
-    /// in GossipSub. Such a cluster often has too many links to draw. Its messages then fly freely
-    /// among the dots, where the dot of a tail would look like one more node.
+    /// True if the nodes are dots that forward to a mesh of peers, as in GossipSub. Among such
+    /// dots, a tail without a line would look like one more node.
     private var omitsTails: Bool { layout.nodeSize == .dot && snapshot.hasMesh }
 
     /// Draws the tail of a message and, unless it is redundant or one of many, its value's number.
     mutating func drawTail(
         of index: Int, _ rank: Rank, at place: MessagePlace, style: Style
     ) {
-        // The two highest ranks get a number and a tail of two cells, where there is room.
         let hasFullTail = rank == .selected || rank == .featured
         let deservesNumber = hasFullTail || (rank == .useful && !isBusy)
         // Where nodes show only their numbers (`12` for n12), a value would look like a node.
@@ -91,7 +85,7 @@ extension ClusterPicture {
         if layout.nodeSize.rows > 1 { return true }
 
         // A box of one row needs colour to set it apart, and the nodes that have the value in focus
-        // are filled with colour.
+        // (the one whose spread the picture shows) are filled with colour.
         return isAlongLine && value == focusValue
     }
 

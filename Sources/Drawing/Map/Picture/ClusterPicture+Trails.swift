@@ -5,26 +5,31 @@ import Text
 /// stands still, so it cannot be taken for a message in flight, which is a head that moves.
 ///
 /// ```
-/// ┅┅┅┅▸   useful      ┄┄┄┄▸   redundant      ┅┅╳      stopped by a cut
-/// ⠒⠒⠒⠒▸   outside the links, as gossip is    ━━━━▶    a repair after a fault
+/// ┅┅┅┅▸   useful, on a link       ┅┅╳     stopped by a cut (a set of blocked links)
+/// ┄┄┄┄▸   redundant, on a link    ⠒⠒⠒⠒▸   an extra line, outside the links
 /// ```
 ///
-/// *Gossip* is any message of anti-entropy, whether or not it brings something new. Its trail has a
-/// style of its own, `gossipTrailStyle`.
-///
-/// A *repair* is a message that brought values which its receiver had missed. `pane.largestRepairTrails` lists
-/// the largest few. `drawRepairs` gives those heavy lines, so they are left out here.
-///
-/// A *cut* is a set of blocked links, and the *wall* is the line that is drawn between its sides.
+/// *Gossip* is any message of anti-entropy. Its trails keep apart from the links.
 extension ClusterPicture {
     /// The amounts, in columns and best first, by which a curve of gossip between neighbours may
     /// bulge to keep apart from their link.
     private static let bulgesBesideLink: [Double] = [4.5, -4.5, 6, -6, 3, -3]
 
-    /// The largest number of lines outside the links. Further trails mark only their receivers.
+    /// The state that one trail passes on to the next while they are drawn.
+    private struct TrailPass {
+        /// The indices of the links whose line already shows a message in flight or a trail.
+        var takenLinks: Set<Int>
+        /// The number of trails that may still try for an extra line.
+        var extraLineAttemptsLeft: Int
+        /// The last cells of the stopped trails.
+        var stops: [Point] = []
+        /// True if "gossip stopped" has been written beside a trail. Only one gets this caption.
+        var hasCaption = false
+    }
+
+    /// The largest number of extra lines.
     private var maxExtraLines: Int {
-        // Extra lines would distract from a heavy line. The largest repairs get one, and so does
-        // the `arrivalAcrossCut`: the message that brought a value across a cut after it had healed.
+        // Extra lines would distract from the heavy lines of `drawRepairs`.
         let showsHeavyLine = pane.arrivalAcrossCut != nil || !pane.largestRepairTrails.isEmpty
         if showsHeavyLine { return 0 }
 
@@ -35,17 +40,7 @@ extension ClusterPicture {
     }
 
     /// Draws the trails. Returns the cells at which a cut has stopped one, which must be marked
-    /// after the wall is drawn.
-    ///
-    /// The form of a trail depends on how its link is drawn. Gossip must not be taken for a message
-    /// on a link. So gossip skips forms 1 and 2, and curves away from its link if there is room.
-    ///
-    /// 1. The link is a label at the sender, such as `→6`: the label lights up. If a cut has
-    ///    stopped the trail, nothing is drawn.
-    /// 2. The link is a line: it becomes dashed. If a message or an earlier trail is already on
-    ///    that line, the trail is not drawn at all.
-    /// 3. There is neither: the trail gets an extra line, up to `maxExtraLines`.
-    /// 4. It gets no extra line either: at most its receiver is marked.
+    /// after the wall between the sides of the cut is drawn.
     mutating func drawTrails() -> [Point] {
         // There are no trails while the nodes glide to a new layout.
         guard !pane.trails.isEmpty, !plan.input.isMoving else { return [] }
@@ -54,75 +49,31 @@ extension ClusterPicture {
             return []
         }
 
-        // A link with a message in flight already shows that it is in use.
-        var takenLinks = Set(messages.compactMap { plan.link(from: $0.source, to: $0.destination) })
-        var extraLinesLeft = maxExtraLines
-        var stops: [Point] = []
-        var hasNamedStop = false
-
-        for trail in shownTrails {
-            let isGossip = isAntiEntropy(trail.kind)
-            let isStopped = trail.result == .blockedByCut
-            let link = plan.link(from: trail.source, to: trail.destination)
-
-            // 1. The label.
-            if !isGossip, let label = plan.label(from: trail.source, to: trail.destination) {
-                if !isStopped { write(label, style: style(of: trail)) }
-                continue
-            }
-
-            // 2. The line of the link.
-            if !isGossip, let link {
-                guard takenLinks.insert(link).inserted else { continue }
-                let drawn = drawDashed(trail, along: plan.links[link].route(from: trail.source))
-                if isStopped { stops.append(drawn.lastStep.cell) }
-                continue
-            }
-
-            // 3. An extra line. The limit counts attempts, including those that find no route.
-            if extraLinesLeft > 0, mayCrossPicture(trail) {
-                extraLinesLeft -= 1
-                if let route = extraRoute(of: trail, isBesideLink: link != nil) {
-                    let drawn = drawExtraLine(trail, along: route)
-                    if isStopped { stops.append(drawn.lastStep.cell) }
-                    // `drawFirstFittingText` writes the first of these texts that fits beside the line. Once
-                    // one trail has such a text, the others get none.
-                    if isStopped, isGossip, !hasNamedStop {
-                        hasNamedStop = drawFirstFittingText(
-                            ["gossip stopped", "stopped"], along: drawn, style: .repair)
-                    }
-                    continue
-                }
-            }
-
-            // 4. The receiver.
-            markReceiver(of: trail)
-        }
-        return stops
+        let linksInUse = messages.compactMap { plan.link(from: $0.source, to: $0.destination) }
+        var pass = TrailPass(takenLinks: Set(linksInUse), extraLineAttemptsLeft: maxExtraLines)
+        for trail in shownTrails { drawTrail(trail, in: &pass) }
+        return pass.stops
     }
 
-    /// Returns true if a trail may get an extra line (form 3). Only the heap topology restricts
-    /// that. The heap is drawn as a tree, and an extra line would cross the whole picture. There:
-    ///
-    /// - A stopped trail may still get its line.
-    /// - Any other trail goes on to form 4, `markReceiver`.
-    private func mayCrossPicture(_ trail: MessageTrail) -> Bool {
-        trail.result == .blockedByCut || !plan.input.isHeap
-    }
-
-    /// The trails that get a thin line, most important first.
+    /// The trails to draw, most important first. The largest repairs are left to `drawRepairs`.
     private var shownTrails: [MessageTrail] {
-        // If the nodes choose their peers and the links are too dense, the map draws only those of
-        // the selected node (its "mesh"). It then shows only the trails from and to that node.
         let onlyNode = snapshot.showsLinksOfOneNodeOnly ? pane.selectedNode : nil
-        let heavyTrails = pane.largestRepairTrails
+        let largestRepairs = pane.largestRepairTrails
         return pane.trails.filter { trail in
             if let onlyNode, trail.source != onlyNode, trail.destination != onlyNode {
                 return false
             }
             let hasLine = trail.result != .lost && trail.source != trail.destination
-            return hasLine && !heavyTrails.contains(trail)
+            return hasLine && !largestRepairs.contains(trail)
         }
+    }
+
+    /// Draws a trail on its link, or else as an extra line, or else as a mark at its receiver.
+    private mutating func drawTrail(_ trail: MessageTrail, in pass: inout TrailPass) {
+        let isGossip = isAntiEntropy(trail.kind)
+        if !isGossip, drawOnLink(trail, in: &pass) { return }
+        if drawAsExtraLine(trail, in: &pass) { return }
+        markReceiver(of: trail)
     }
 
     private func style(of trail: MessageTrail) -> Style {
@@ -131,8 +82,78 @@ extension ClusterPicture {
         return trail.carriesFocusedValue ? .focus : .useful
     }
 
+    /// Returns all of `route` or, for a stopped trail, the part up to the wall of the cut. A
+    /// stopped trail that meets no wall ends halfway.
+    private func travelledPart(of route: LinkRoute, by trail: MessageTrail) -> LinkRoute {
+        guard trail.isStopped else { return route }
+        let indexAtWall = route.steps.firstIndex { isOnWall($0.cell) }
+        return route.prefix(through: indexAtWall ?? route.steps.count / 2)
+    }
+
+    private mutating func drawArrowhead(at end: LinkRoute.Step, style: Style) {
+        guard !isCovered(end.cell) else { return }
+        canvas[end.cell] = Cell(glyph: glyphs.arrows[end.forward.rawValue], style: style)
+    }
+
+    // MARK: On a link
+
+    /// Shows a trail on the label or the line of its link. Returns false if there is neither.
+    private mutating func drawOnLink(_ trail: MessageTrail, in pass: inout TrailPass) -> Bool {
+        // A label, such as `→6`, lights up only for a message that got through.
+        if let label = plan.label(from: trail.source, to: trail.destination) {
+            if !trail.isStopped { write(label, style: style(of: trail)) }
+            return true
+        }
+
+        guard let link = plan.link(from: trail.source, to: trail.destination) else { return false }
+        let isLineFree = pass.takenLinks.insert(link).inserted
+        if isLineFree {
+            let drawn = drawDashed(trail, along: plan.links[link].route(from: trail.source))
+            if trail.isStopped { pass.stops.append(drawn.lastStep.cell) }
+        }
+        return true
+    }
+
+    /// Makes the line of a trail's link dashed. Returns the part of `route` that it has drawn.
+    private mutating func drawDashed(_ trail: MessageTrail, along route: LinkRoute) -> LinkRoute {
+        // Dim the link's own arrowhead, so that a stopped message does not seem to have arrived.
+        if trail.isStopped { canvas[route.lastStep.cell].style = .link }
+
+        let travelled = travelledPart(of: route, by: trail)
+        let style = style(of: trail)
+        let isStrong = trail.result != .redundant
+        for step in travelled.steps where !isCovered(step.cell) {
+            // Take the cell's stroke from all lines together, so that a fork keeps its branches.
+            let stroke = plan.router.strokes[step.cell] ?? step.stroke
+            let dash = glyphs.dash(for: stroke, isStrong: isStrong)
+            canvas[step.cell] = Cell(glyph: dash ?? stroke.glyph, style: style)
+        }
+        if !trail.isStopped { drawArrowhead(at: travelled.lastStep, style: style) }
+        return travelled
+    }
+
+    // MARK: Outside the links
+
+    /// Draws a trail as an extra line. Returns false if it gets none.
+    private mutating func drawAsExtraLine(_ trail: MessageTrail, in pass: inout TrailPass) -> Bool {
+        // The heap topology is drawn as a tree, which only stopped trails may cross.
+        if plan.input.isHeap && !trail.isStopped { return false }
+        guard pass.extraLineAttemptsLeft > 0 else { return false }
+        pass.extraLineAttemptsLeft -= 1
+        guard let route = extraRoute(of: trail) else { return false }
+
+        let drawn = drawDotted(trail, along: route)
+        guard trail.isStopped else { return true }
+        pass.stops.append(drawn.lastStep.cell)
+        if isAntiEntropy(trail.kind), !pass.hasCaption {
+            pass.hasCaption = drawFirstFittingText(
+                ["gossip stopped", "stopped"], along: drawn, style: .repair)
+        }
+        return true
+    }
+
     /// Returns a line for a trail that does not follow a link; nil if no line passes the nodes.
-    private func extraRoute(of trail: MessageTrail, isBesideLink: Bool) -> LinkRoute? {
+    private func extraRoute(of trail: MessageTrail) -> LinkRoute? {
         guard let source = boxIndex(of: trail.source),
             let destination = boxIndex(of: trail.destination)
         else { return nil }
@@ -142,6 +163,7 @@ extension ClusterPicture {
         if involvesService { return plan.directRoute(from: source, to: destination) }
 
         // Beside a link, the straight line (a bulge of 0) is the last resort.
+        let isBesideLink = plan.link(from: trail.source, to: trail.destination) != nil
         let bulges = isBesideLink ? Self.bulgesBesideLink + [0] : LinkPlan.bulges
         return plan.router.curve(from: source, to: destination, bulges: bulges)
     }
@@ -155,61 +177,25 @@ extension ClusterPicture {
         return service.map { layout.positions.count + $0 }
     }
 
-    /// Makes the line of a trail's link dashed. Returns the part of `route` that it has drawn.
-    private mutating func drawDashed(_ trail: MessageTrail, along route: LinkRoute) -> LinkRoute {
-        // The link may have an arrowhead of its own at the receiver. Behind a stopped trail, a
-        // bright arrowhead would suggest that the message had arrived. So dim that cell.
-        if trail.result == .blockedByCut { canvas[route.lastStep.cell].style = .link }
-
-        let travelled = travelledPart(of: route, by: trail)
-        let style = style(of: trail)
-        let isStrong = trail.result != .redundant
-        for step in travelled.steps where !isCovered(step.cell) {
-            // Take the cell's stroke from all lines together, so that a fork keeps its branches.
-            let stroke = plan.router.strokes[step.cell] ?? step.stroke
-            let dash = glyphs.dash(for: stroke, isStrong: isStrong)
-            canvas[step.cell] = Cell(glyph: dash ?? stroke.glyph, style: style)
-        }
-        if trail.result != .blockedByCut { drawArrowhead(at: travelled.lastStep, style: style) }
-        return travelled
-    }
-
     /// Draws a line that passes behind links and text. Returns the part of `route` that it spans.
-    private mutating func drawExtraLine(_ trail: MessageTrail, along route: LinkRoute) -> LinkRoute
-    {
+    private mutating func drawDotted(_ trail: MessageTrail, along route: LinkRoute) -> LinkRoute {
         let travelled = travelledPart(of: route, by: trail)
         let style = style(of: trail)
         for step in travelled.steps where !isCovered(step.cell) {
             guard plan.router.strokes[step.cell] == nil, !canvas[step.cell].isText else { continue }
-            // Without braille, `/` and `\` would look like one more link, so the trail is dotted.
+            // Without braille, `/` and `\` would look like one more link.
             let glyph = plan.router.usesBraille ? step.stroke.glyph : glyphs.tail
             canvas[step.cell] = Cell(glyph: glyph, style: style)
         }
-        if trail.result != .blockedByCut { drawArrowhead(at: travelled.lastStep, style: style) }
+        if !trail.isStopped { drawArrowhead(at: travelled.lastStep, style: style) }
         return travelled
     }
 
-    /// Returns all of `route` or, for a stopped trail, the part up to the wall. A stopped trail
-    /// that meets no wall ends halfway.
-    private func travelledPart(of route: LinkRoute, by trail: MessageTrail) -> LinkRoute {
-        guard trail.result == .blockedByCut else { return route }
-        let indexAtWall = route.steps.firstIndex { isOnWall($0.cell) }
-        return route.prefix(through: indexAtWall ?? route.steps.count / 2)
-    }
-
-    private mutating func drawArrowhead(at end: LinkRoute.Step, style: Style) {
-        guard !isCovered(end.cell) else { return }
-        canvas[end.cell] = Cell(glyph: glyphs.arrows[end.forward.rawValue], style: style)
-    }
-
-    /// Draws an arrowhead for a trail that has arrived, but has no line. It goes into the
-    /// receiver's `entryPort`, a cell next to the node.
-    ///
-    /// A trail gets the arrowhead if it was useful. In the heap topology, gossip gets it even if it
-    /// was not useful. Gossip that arrives has no line there, and would otherwise be invisible.
+    /// Draws an arrowhead beside the receiver of a trail without a line, if the trail was useful.
+    /// In the heap topology, where gossip that arrives never has a line, any gossip gets one too.
     private mutating func markReceiver(of trail: MessageTrail) {
         let isNotable = trail.result == .useful || (plan.input.isHeap && isAntiEntropy(trail.kind))
-        guard isNotable, trail.result != .blockedByCut,
+        guard isNotable, !trail.isStopped,
             trail.destination.index < layout.positions.count,
             let port = entryPort(of: trail.destination)
         else { return }
@@ -217,11 +203,13 @@ extension ClusterPicture {
         canvas[port.cell] = Cell(glyph: glyph, style: style(of: trail))
     }
 
+    // MARK: Between groups
+
     /// Lights up the lines between groups of nodes, such as data centres.
     private mutating func drawTrailsBetweenGroups() {
         guard let groups = layout.groups else { return }
         // The most important trail is drawn last, so that its style stays.
-        for trail in shownTrails.reversed() where trail.result != .blockedByCut {
+        for trail in shownTrails.reversed() where !trail.isStopped {
             let cells = groups.link(from: trail.source, to: trail.destination)?.cells ?? []
             let style = style(of: trail)
             for cell in cells where canvas[cell].style != .cut { canvas[cell].style = style }
@@ -230,11 +218,9 @@ extension ClusterPicture {
 }
 
 extension ClusterPane {
-    /// The style of a trail of gossip. It borrows the colour of repairs, `.repair`. A terminal
-    /// without colours shows that style as an underline, which would run below each dot of the
-    /// trail, so there the trail is plain.
+    /// The style of a trail of gossip: the colour of repairs or, in a terminal without colours,
+    /// plain text. There, the style of repairs would underline each dot.
     var gossipTrailStyle: Style {
-        // `arrivalDisplay` is the way to show arrival times. Only a terminal without colours uses `.digits`.
         let isColorless = arrivalDisplay == .digits
         return isColorless ? .label : .repair
     }
@@ -263,6 +249,11 @@ extension ClusterGlyphs {
         let dots = pick("⠒", "·", ".")
         return "\(dots)\(dots)\(arrows[0])"
     }
+}
+
+extension MessageTrail {
+    /// True if a cut has stopped the message.
+    fileprivate var isStopped: Bool { result == .blockedByCut }
 }
 
 extension Cell {

@@ -9,9 +9,8 @@ import Text
 /// `drawLayers()`. Each kind of layer has an extension of its own.
 ///
 /// A cut is a set of blocked links, such as a partition. The value in focus is the value whose
-/// spread the picture shows in colour. A node's mesh is the set of peers to which it sends whole
-/// values, in a protocol such as GossipSub. A repair is a message, for example of anti-entropy,
-/// that brings a node values which it has missed.
+/// spread the picture shows in colour. A repair is a message, for example of anti-entropy, that
+/// brings a node values which it has missed.
 struct ClusterPicture {
     /// The entry in `messageIndexAt` for a cell without a message.
     static var noMessage: Int32 { -1 }
@@ -40,16 +39,12 @@ struct ClusterPicture {
     /// The number of `messages` that are not empty batches.
     let nonemptyMessageCount: Int
     /// Entry i is the number of messages on `plan.links[i]`, without those that a cut will stop.
-    /// A link with more traffic is drawn brighter or heavier. That applies only to protocols
-    /// without batches; for the others, nothing is counted.
+    /// All entries are 0 if the protocol `sendsBatches`.
     private(set) var messageCountsByLink: [Int]
     /// The index in `messages` of the message that is drawn in a cell, or else `noMessage`.
     var messageIndexAt: CellMap<Int32>
-    /// The sender and the receiver of a repair that has no room for its line; usually empty.
-    ///
-    /// A notable repair, such as the first to cross a healed cut (`pane.arrivalAcrossCut`), is drawn as a
-    /// heavy line. Without room for that, `drawRepairs` writes "from" and "to" beside its nodes,
-    /// and stores them here, so that `drawNodes` gives them a colour of their own.
+    /// The sender and the receiver of a repair that has no room for its heavy line; usually empty.
+    /// `drawRepairs` sets them, and `drawNodes` gives them a colour of their own.
     var endsOfUnroutedRepair = NodeSet()
 
     /// The largest number of messages for which a picture is not `isBusy`.
@@ -71,8 +66,7 @@ struct ClusterPicture {
         filledNodes = pane.filledNodes
 
         canvas = plan.canvas
-        // The pane may later draw a `HopBar` (a chart of hops) below the nodes. The plan ends above
-        // that bar, but the canvas must have room for it.
+        // The plan ends above the chart of hops, which the pane later draws into this canvas.
         if layout.hopBarArea != nil {
             canvas = Canvas(columns: columns, rows: rows)
             canvas.draw(plan.canvas, column: 0, row: 0)
@@ -84,12 +78,12 @@ struct ClusterPicture {
             sendsBatches ? messages.count { !$0.content.isEmptyBatch } : messages.count
         messageIndexAt = CellMap(Self.noMessage, columns: columns, rows: rows)
         messageCountsByLink = Array(repeating: 0, count: plan.links.count)
-        if !sendsBatches { countTraffic() }
+        if !sendsBatches { countMessagesByLink() }
 
         drawLayers()
     }
 
-    private mutating func countTraffic() {
+    private mutating func countMessagesByLink() {
         for message in messages where message.fate != .cut {
             if let link = plan.link(from: message.source, to: message.destination) {
                 messageCountsByLink[link] += 1
@@ -103,18 +97,14 @@ struct ClusterPicture {
         drawLinksToServices()
         if let groups = layout.groups { drawGroups(of: groups) }
         drawLinks()
-        drawStubsOfNonMeshLinks()  // short lines from the peers outside the mesh of the selected node
-        // Anti-entropy that brings the value in focus to a node gets a dotted path. But if the
-        // picture is about how that value crossed a healed cut, the dots would only distract.
-        let showsCrossingOfCut = pane.arrivalAcrossCut != nil
-        if !layout.isGrouped, !showsCrossingOfCut { drawDottedRepairPaths() }
+        drawStubsOfNonMeshLinks()
+        if !layout.isGrouped, pane.arrivalAcrossCut == nil { drawDottedRepairPaths() }
         drawLabels()
 
         // 2. Messages: those that have just arrived, those in flight, and those that were lost.
-        // A trail is the path of a message that was too quick to be seen in flight. If a cut has
-        // stopped the message, its trail ends early, in a cell that gets a cross in step 3.
+        // A trail is the path of a message that was too quick to be seen in flight.
         let stoppedTrailEnds = drawTrails()
-        drawRepairs()  // heavy lines for the message that crossed a cut, and the largest repairs
+        drawRepairs()
         drawMessages()
         drawLosses()
 
