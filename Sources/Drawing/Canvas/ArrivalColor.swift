@@ -11,8 +11,8 @@ package struct ArrivalColor: Hashable, Sendable {
     /// The ANSI number of the colour for terminals without that palette: 3 is yellow, 6 is cyan,
     /// and 7 is white.
     package let ansiNumber: Int16
-    /// The density, 0...2, of the dots that such a terminal draws over the `ansiNumber` colour to make
-    /// it look darker. Denser dots would hide the colour.
+    /// The density, 0...2, of the dots with which such a terminal darkens that colour. Denser dots
+    /// would hide it.
     package let dotDensity: Int
     /// True if dark text can be read on this colour.
     package let isBright: Bool
@@ -54,17 +54,17 @@ package struct ArrivalColor: Hashable, Sendable {
     package var hexadecimal: String { Self.hexadecimal(paletteIndex) }
 
     /// Returns the RGB notation of a colour in the palette's cube or grey ramp, 16...255.
-    package static func hexadecimal(_ number: Int16) -> String {
+    package static func hexadecimal(_ paletteIndex: Int16) -> String {
         // The grey ramp, 232...255, starts at 8 and rises in steps of 10.
-        if number >= 232 {
-            let level = 8 + 10 * (Int(number) - 232)
+        if paletteIndex >= 232 {
+            let level = 8 + 10 * (Int(paletteIndex) - 232)
             let twoDigits = (level < 0x10 ? "0" : "") + String(level, radix: 16)
             return "#" + String(repeating: twoDigits, count: 3)
         }
 
         // The cube, 16...231, combines six levels each of red, green and blue. These are the three
         // digits of `index` in base 6.
-        let index = Int(number) - 16
+        let index = Int(paletteIndex) - 16
         let levels = ["00", "5f", "87", "af", "d7", "ff"]
         let red = levels[index / 36]
         let green = levels[index / 6 % 6]

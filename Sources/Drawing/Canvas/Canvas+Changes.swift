@@ -1,6 +1,5 @@
-/// The difference between two frames, so that only the cells that have changed are redrawn. The
-/// dashboard draws on its terminal with `changes(since:)`. A screen recording in the asciicast
-/// format stores the result of `output(since:in:)`.
+/// The difference between two frames, so that only the cells that have changed are redrawn: as a
+/// list of changes, or as terminal output for a screen recording.
 extension Canvas {
     /// A run of adjacent changed cells in one row.
     package struct Change: Hashable {
@@ -20,17 +19,15 @@ extension Canvas {
             let end = (row + 1) * columns
             var index = row * columns
             while index < end {
-                // Find the run of changed cells that starts here; it may be empty.
-                var start = index
-                while index < end && cells[index] != previous.cells[index] { index += 1 }
-                if index > start {
-                    // If the run begins in the right half of a wide glyph, include the left half.
-                    if cells[start].glyph == Cell.covered { start -= 1 }
-                    changes.append(
-                        Change(row: row, column: start % columns, cells: cells[start..<index]))
+                guard cells[index] != previous.cells[index] else {
+                    index += 1
+                    continue
                 }
-                // Skip the unchanged cell that has ended the run.
-                index += 1
+                // If the run begins in the right half of a wide glyph, include the left half.
+                let start = cells[index].glyph == Cell.covered ? index - 1 : index
+                repeat { index += 1 } while index < end && cells[index] != previous.cells[index]
+                changes.append(
+                    Change(row: row, column: start % columns, cells: cells[start..<index]))
             }
         }
         return changes
@@ -42,16 +39,15 @@ extension Canvas {
         var output = ""
         // The style that the terminal is set to; nil before the first cell.
         var currentStyle: Style?
-        // The escape sequence of each style that has occurred.
-        var sequences: [Style: String] = [:]
+        var cachedSequences: [Style: String] = [:]
         for change in changes(since: previous) {
             // Move the cursor. The terminal counts rows and columns from 1.
             output += "\u{1b}[\(change.row + 1);\(change.column + 1)H"
             for cell in change.cells where cell.glyph != Cell.covered {
                 if cell.style != currentStyle {
                     let sequence =
-                        sequences[cell.style] ?? theme.appearance(of: cell.style).sequence
-                    sequences[cell.style] = sequence
+                        cachedSequences[cell.style] ?? theme.appearance(of: cell.style).sequence
+                    cachedSequences[cell.style] = sequence
                     output += sequence
                     currentStyle = cell.style
                 }

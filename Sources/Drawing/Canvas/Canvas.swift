@@ -18,7 +18,7 @@ package struct Cell: Hashable, Sendable {
 }
 
 /// A grid of cells that views draw on: the whole screen, or a picture to be drawn into it. Drawing
-/// outside the grid is clipped. `changes(since:)` compares a finished frame with the previous one.
+/// outside the grid is clipped.
 ///
 /// A double-width glyph, such as `字`, takes two cells: the glyph itself, and `Cell.covered` to its
 /// right. Overwriting either half replaces the other half with a blank.
@@ -61,7 +61,7 @@ package struct Canvas: Hashable, Sendable {
     package func row(_ row: Int) -> ArraySlice<Cell> { cells[row * columns..<(row + 1) * columns] }
 
     /// Writes `text` from a position, clipped to `width` cells if given. Combining marks are
-    /// omitted, and characters that would control the terminal are made `visible` as escapes.
+    /// omitted, and characters that would control the terminal are shown as escapes.
     package mutating func write(
         _ text: String, column: Int, row: Int, style: Style = .plain, width: Int? = nil
     ) {
@@ -114,7 +114,7 @@ package struct Canvas: Hashable, Sendable {
         let end = row * columns + shown.upperBound
         guard first < end else { return first..<end }
 
-        // At each edge, a right half just after the edge shows that a wide glyph straddles it.
+        // A wide glyph straddles an edge if the cell to the right of that edge is `covered`.
         if cells[first].glyph == Cell.covered { cells[first - 1].glyph = " " }
         if shown.upperBound < columns, cells[end].glyph == Cell.covered { cells[end].glyph = " " }
         return first..<end

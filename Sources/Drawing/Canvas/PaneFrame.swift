@@ -35,14 +35,13 @@ extension Canvas {
             self[area.endColumn - 1, area.row].glyph = "┤"
         }
 
-        // `write` cuts a heading that is too wide after a whole word, and adds an ellipsis.
         let room = area.columns - PaneFrame.cornerColumns
         let heading = Self.heading(for: title, toBeCutTo: room)
         write(heading, column: area.column + 1, row: area.row, width: max(0, room))
     }
 
-    /// Returns `title` in its styles, with a blank at each end, for the caller to cut to `room`.
-    /// The note is left out if not even its first word would survive the cut.
+    /// Returns `title` in its styles, with a blank at each end. Writing it will cut it to `room`
+    /// after a whole word, so the note is left out if not even its first word would remain.
     private static func heading(for title: String, toBeCutTo room: Int) -> StyledText {
         let words = title.split(separator: " ", omittingEmptySubsequences: false)
         let nameWords = words.prefix { $0 != "──" }

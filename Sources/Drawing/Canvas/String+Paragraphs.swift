@@ -3,7 +3,7 @@ import Text
 /// Wrapping and abridging of prose, for panes that have too little room for all of it.
 extension String {
     /// Returns the text as a paragraph, in lines of at most `width` cells. All lines but the last
-    /// are marked `isContinued`, by which `abridged(toRows:)` finds the paragraph again.
+    /// are marked `isContinued`.
     package func wrapped(to width: Int, style: Style) -> [StyledText] {
         var lines = wrapped(to: width).map { StyledText($0, style) }
         for index in lines.indices.dropLast() { lines[index].isContinued = true }
@@ -86,12 +86,12 @@ extension [StyledText] {
         }
     }
 
-    /// Returns true if the first `words` of a sentence are complete without `next` and the rest:
-    /// they end in a semicolon or a colon, or in a comma before `so`, `because`, `which` or `and`.
+    /// Returns true if `words`, the start of a sentence, can stand alone: they end in a semicolon
+    /// or a colon, or in a comma whose `next` word is `so`, `because`, `which` or `and`.
     private static func isClause(_ words: [Substring], before next: Substring) -> Bool {
         let hasOpenBracket = words.count { $0.contains("(") } > words.count { $0.contains(")") }
         guard words.count >= minClauseWords, !hasOpenBracket else { return false }
-        // A punctuation mark on its own ends nothing, as in `endsSentence`.
+        // A punctuation mark on its own ends nothing.
         guard let last = words.last, last.count > 1 else { return false }
 
         guard last.hasSuffix(",") else { return last.hasSuffix(";") || last.hasSuffix(":") }

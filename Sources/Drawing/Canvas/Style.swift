@@ -2,7 +2,7 @@
 /// represents the style in the screens that tests compare.
 ///
 /// The *value in focus* is the broadcast value whose spread the dashboard follows. A *filled* node
-/// is drawn in reverse video. `Theme` has the colours.
+/// is drawn in reverse video.
 package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     // MARK: Text and lines
 
@@ -70,8 +70,7 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
 
     /// A bar of a chart.
     case bar = "b"
-    /// Something that the present run is compared with: the heading of the results without a
-    /// change, or the run as it was before the user rewound and changed it.
+    /// A run that the present run is compared with, such as the run before the user rewound it.
     case comparison = "g"
     /// A limit that is met.
     case pass = "p"

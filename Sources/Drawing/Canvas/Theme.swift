@@ -29,14 +29,14 @@ extension Theme {
             return Appearance(background: background)
         }
         return switch self {
-        case .terminal: Self.terminalLook(of: style)
-        case .highContrast: Self.highContrastLook(of: style)
-        case .colorBlind: Self.colorBlindLook(of: style)
+        case .terminal: Self.terminalAppearance(of: style)
+        case .highContrast: Self.highContrastAppearance(of: style)
+        case .colorBlind: Self.colorBlindAppearance(of: style)
         case .monochrome: Appearance(nil, Self.monochromeAttributes(of: style))
         }
     }
 
-    /// Returns the background of the few styles that have one: nodes on the map, and batches.
+    /// Returns the background of a node on the map or of a batch; nil for the other styles.
     private static func background(of style: Style) -> ArrivalColor? {
         switch style {
         case .tile: .absent
@@ -46,22 +46,22 @@ extension Theme {
     }
 
     /// Returns the appearance in `highContrast`: nothing is dim, and colours are bold.
-    private static func highContrastLook(of style: Style) -> Appearance {
+    private static func highContrastAppearance(of style: Style) -> Appearance {
         switch style {
         case .frame, .faint, .link, .redundant: return Appearance(nil)
         case .crashed: return Appearance(.red, [.bold, .underline])
         // These styles have no colour to make bold.
         case .plain, .label, .title, .metric, .key, .useful, .selected, .comparison:
-            return terminalLook(of: style)
+            return terminalAppearance(of: style)
         default:
-            let look = terminalLook(of: style)
-            return Appearance(look.color, look.attributes.union(.bold))
+            let usual = terminalAppearance(of: style)
+            return Appearance(usual.color, usual.attributes.union(.bold))
         }
     }
 
     /// Returns the appearance in `colorBlind`, which has no red or green. Magenta replaces red, so
     /// anti-entropy, which is magenta otherwise, becomes yellow.
-    private static func colorBlindLook(of style: Style) -> Appearance {
+    private static func colorBlindAppearance(of style: Style) -> Appearance {
         switch style {
         case .holder: Appearance(.cyan, .reverse)
         case .outdated: Appearance(.magenta, .reverse)
@@ -71,12 +71,12 @@ extension Theme {
         case .repair: Appearance(.yellow, .underline)
         case .crossing: Appearance(.yellow, .bold)
         case .crossingEnd: Appearance(.yellow, [.reverse, .underline])
-        default: terminalLook(of: style)
+        default: terminalAppearance(of: style)
         }
     }
 
     /// Returns the appearance in `terminal`, from which the other coloured themes are derived.
-    private static func terminalLook(of style: Style) -> Appearance {
+    private static func terminalAppearance(of style: Style) -> Appearance {
         switch style {
         case .plain, .label, .comparison: Appearance(nil)
         case .title, .metric, .key: Appearance(nil, .bold)
@@ -100,7 +100,7 @@ extension Theme {
         case .warning: Appearance(.yellow, .underline)
         case .notice: Appearance(nil, .underline)
         case .selected: Appearance(nil, .reverse)
-        // `tile`, `batch` and the `heard` styles, which `appearance(of:)` gives a background instead.
+        // `tile`, `batch` and the `heard` styles have only a background.
         default: Appearance(nil)
         }
     }
@@ -118,7 +118,7 @@ extension Theme {
         case .holder: .reverse
         case .batch: [.reverse, .bold]
         case .outdated, .crossingEnd: [.reverse, .underline]
-        // `suspect` and the `heard` styles. Without colours, the map shows arrival times as digits.
+        // `suspect` and the `heard` styles.
         default: .reverse
         }
     }

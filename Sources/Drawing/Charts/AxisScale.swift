@@ -27,20 +27,30 @@ package struct AxisScale {
         let finite = values.filter(\.isFinite)
         let positive = finite.filter { $0 > 0 }
         if kind == .logarithmic, let least = positive.min(), let greatest = positive.max() {
-            // The margin is 6 %, and another 10 % for each decade that the values span.
-            let factor = 1.06 + 0.1 * (log10(greatest) - log10(least))
-            self.init(kind, range: (least / factor)...(greatest * factor))
+            self.init(.logarithmic, range: Self.logarithmicRange(around: least, greatest))
         } else {
             let least = finite.min() ?? 0
             let greatest = finite.max() ?? 0
-            let span = greatest - least
-            // The margin is 5 % of the span. If all values are equal, it is a tenth of the value,
-            // and at least 1.
-            let margin = span > 0 ? 0.05 * span : max(0.1 * greatest.magnitude, 1)
-            // Values that are never negative need no axis below 0.
-            let lower = least >= 0 ? max(0, least - margin) : least - margin
-            self.init(.linear, range: lower...(greatest + margin))
+            self.init(.linear, range: Self.linearRange(around: least, greatest))
         }
+    }
+
+    /// Adds a margin of 6 %, and another 10 % for each decade that the values span.
+    private static func logarithmicRange(
+        around least: Double, _ greatest: Double
+    ) -> ClosedRange<Double> {
+        let factor = 1.06 + 0.1 * (log10(greatest) - log10(least))
+        return (least / factor)...(greatest * factor)
+    }
+
+    /// Adds a margin of 5 % of the span or, around a single value, a tenth of it and at least 1.
+    private static func linearRange(around least: Double, _ greatest: Double) -> ClosedRange<Double>
+    {
+        let span = greatest - least
+        let margin = span > 0 ? 0.05 * span : max(0.1 * greatest.magnitude, 1)
+        // Values that are never negative need no axis below 0.
+        let lower = least >= 0 ? max(0, least - margin) : least - margin
+        return lower...(greatest + margin)
     }
 
     /// Returns the position of `value`, from 0 at the lower end to 1 at the upper end, clamped to
@@ -118,8 +128,7 @@ package struct AxisScale {
         let span = range.upperBound - range.lowerBound
         guard span > 0, count > 0 else { return [] }
 
-        // Try ever larger steps, from the power of ten at or below `span / count`. The last steps
-        // are longer than that quotient many times over, so the search need go no further.
+        // Try ever larger steps, from the power of ten at or below `span / count`.
         let leastPower = Int(log10(span / Double(count)).rounded(.down))
         for power in leastPower...(leastPower + 2) {
             for factor in [1.0, 2, 5] {
@@ -127,8 +136,8 @@ package struct AxisScale {
                 // The multiples in `range` run from `first * step` to `last * step`.
                 let first = (range.lowerBound / step).rounded(.up)
                 let last = (range.upperBound / step).rounded(.down)
-                // That makes `last - first + 1` ticks.
-                guard last - first < Double(count) else { continue }
+                let gapCount = last - first
+                guard gapCount < Double(count) else { continue }
                 return stride(from: first, through: last, by: 1).map {
                     Self.scaled($0 * factor, byPowerOfTen: power)
                 }

@@ -5,9 +5,8 @@ package import Engine
 /// `ChartLayout` decides where everything goes. The initializer then draws the whole chart into
 /// `rows`. Each cell records the `Part` that it belongs to, so that the caller can colour it.
 ///
-/// In this example, `a` and `●` are points of two series, and the dots are the reference curve. The
-/// dashed corner encloses the results that a challenge, an exercise with limits, allows. The axes
-/// show messages against latency, unless other quantities have been chosen (`hasChosenAxes`).
+/// Here, `a` and `●` are points of two series, and the dots are the reference curve. The dashed
+/// border encloses the results that a *challenge*, an exercise with limits, allows.
 ///
 /// ```
 ///   50┤         a
@@ -53,6 +52,7 @@ package struct CellChart {
     private let layout: ChartLayout
     private let isASCII: Bool
 
+    private var chart: TradeOffChart { layout.chart }
     /// The row of the horizontal axis.
     private var axisRow: Int { rows.count - Self.rowsBelowPlot }
     /// The column of the vertical axis.
@@ -80,10 +80,7 @@ package struct CellChart {
         for place in layout.referenceCurve { draw("·", at: place, .reference) }
         if chart.hasChosenAxes { connectPoints() }
         for mark in layout.marks { draw(mark) }
-
-        // If the points' labels are short, each follows its sign directly: `a16` is a point of
-        // series `a` with the label `16`. All other labels have their places in `layout.labels`.
-        if layout.appendsLabelsToSigns { writeLabelsAfterSigns() }
+        if layout.appendsLabelsToSigns { appendLabelsToSigns() }
         write(chart.caption, column: Self.columnsLeftOfPlot + 1, row: 0, .tickLabel)
         for label in layout.labels { write(label) }
     }
@@ -114,7 +111,7 @@ package struct CellChart {
 
     private mutating func drawVerticalTicks() {
         for (tick, y) in layout.yTicks {
-            let label = layout.chart.label(ofTick: tick)
+            let label = chart.label(ofTick: tick)
             draw("┤", column: axisColumn, row: Int(y), .frame)
             write(label, column: max(0, axisColumn - label.count), row: Int(y), .tickLabel)
         }
@@ -123,13 +120,13 @@ package struct CellChart {
     private mutating func drawHorizontalTicks() {
         // The unit goes below the right end of the axis. No unit is longer than `ms`.
         let unitColumn = endColumn - "ms".count
-        write(layout.chart.xUnit, column: unitColumn, row: axisRow + 1, .tickLabel)
+        write(chart.xUnit, column: unitColumn, row: axisRow + 1, .tickLabel)
 
         // A label is centred below its tick. It is left out if it would touch the previous label or
         // the unit.
         var firstFreeColumn = 0
         for (tick, x) in layout.xTicks {
-            let label = layout.chart.label(ofTick: tick)
+            let label = chart.label(ofTick: tick)
             let start = Int(x) - (label.count - 1) / 2
             draw("┬", column: Int(x), row: axisRow, .frame)
             guard start >= firstFreeColumn, start + label.count < unitColumn else { continue }
@@ -138,22 +135,21 @@ package struct CellChart {
         }
     }
 
-    /// Draws the borders of the challenges 3d and 3e, if the chart has them. They are listed in
-    /// that order, and drawn in reverse, so that 3d is on top where the two borders cross.
+    /// Draws the border of each challenge. Where borders cross, the first challenge is on top.
     private mutating func drawChallengeBorders() {
-        for limits in layout.chart.limits.reversed() { drawBorder(of: limits) }
+        for limits in chart.limits.reversed() { drawBorder(of: limits) }
     }
 
     /// Draws the upper and the right border of the area that a challenge allows.
     private mutating func drawBorder(of limits: ChallengeLimits) {
         let corner = layout.corner(of: limits)
-        let column = Int(corner.x)
-        let row = Int(corner.y)
-        for column in Self.columnsLeftOfPlot..<column {
-            draw("╌", column: column, row: row, .limit(limits))
+        let right = Int(corner.x)
+        let top = Int(corner.y)
+        for column in Self.columnsLeftOfPlot..<right {
+            draw("╌", column: column, row: top, .limit(limits))
         }
-        for row in row..<axisRow { draw("┊", column: column, row: row, .limit(limits)) }
-        draw("┐", column: column, row: row, .limit(limits))
+        for row in top..<axisRow { draw("┊", column: right, row: row, .limit(limits)) }
+        draw("┐", column: right, row: top, .limit(limits))
     }
 
     /// Connects the points of each series with dots, leaving out the points themselves.
@@ -174,7 +170,7 @@ package struct CellChart {
     /// point is better, the sign is a capital. A point is an `x` if some of its runs lost values or
     /// could not be measured.
     private mutating func draw(_ mark: ChartLayout.Mark) {
-        let sign = layout.chart.series[mark.series].sign
+        let sign = chart.series[mark.series].sign
         let character: Character =
             switch mark.point.rank {
             case .front: sign.uppercased().first ?? sign
@@ -184,15 +180,10 @@ package struct CellChart {
         draw(character, at: mark.place, .series(mark.series))
     }
 
-    /// Writes the label of each visible point after its sign, unless the label would leave
-    /// the grid, or cover anything but the `frame`.
-    private mutating func writeLabelsAfterSigns() {
-        // Of several marks in one place, the last is visible, so go through the marks backwards.
-        var seenPlaces: Set<ChartLayout.Point> = []
-        for mark in layout.marks.reversed() {
-            let isVisible = seenPlaces.insert(mark.place).inserted
-            guard isVisible else { continue }
-
+    /// Writes the label of each visible point right after its sign, as in `a16`, unless the label
+    /// would leave the grid or cover anything but the `frame`.
+    private mutating func appendLabelsToSigns() {
+        for mark in layout.visibleMarks.reversed() {
             let row = Int(mark.place.y)
             let start = Int(mark.place.x) + 1
             let label = mark.point.label
@@ -206,8 +197,7 @@ package struct CellChart {
 
     /// Writes a label that the layout has placed.
     private mutating func write(_ label: ChartLayout.Label) {
-        // Only the small chart, which is the one in the dashboard, has a background series.
-        if layout.chart.isSmall { clearBackground(beside: label) }
+        if chart.isSmall { eraseBackgroundPoints(beside: label) }
         let part: Part =
             switch label.owner {
             case .series(let index): .series(index)
@@ -216,18 +206,15 @@ package struct CellChart {
         write(label.text, column: Int(label.box.x), row: Int(label.box.y), part)
     }
 
-    /// Erases background points directly before and after `label`, where they would look like a
-    /// part of its text.
-    ///
-    /// The *background* series holds the results that other results beat. They matter little, so
-    /// the layout puts labels right among them.
-    private mutating func clearBackground(beside label: ChartLayout.Label) {
+    /// Erases the points of a background series directly before and after `label`, where they would
+    /// look like a part of its text. Such points matter little, so labels may lie among them.
+    private mutating func eraseBackgroundPoints(beside label: ChartLayout.Label) {
         let row = Int(label.box.y)
         let start = Int(label.box.x)
         let adjacentColumns = [start - 1, start + label.text.count]
         for column in adjacentColumns where rows[row].indices.contains(column) {
             guard case .series(let index)? = rows[row][column]?.part,
-                layout.chart.series[index].isBackground
+                chart.series[index].isBackground
             else { continue }
             rows[row][column] = nil
         }

@@ -12,7 +12,6 @@ struct ChartLabeler {
     typealias Box = ChartLayout.Box
     typealias Label = ChartLayout.Label
     typealias Mark = ChartLayout.Mark
-    typealias Point = ChartLayout.Point
 
     private(set) var labels: [Label] = []
     private var obstacles: ChartObstacles
@@ -29,17 +28,15 @@ struct ChartLabeler {
         obstacles.reserveMarks()
         obstacles.reserveCaption()
 
-        // The names of the challenges come before the lines are reserved, because in cells a name
-        // lies on the border of the area that its challenge allows.
+        // In cells, the name of a challenge lies on its border, so the lines are reserved later.
         for limits in chart.limits { addName(of: limits) }
         obstacles.reserveLines()
 
-        // If `CellChart` joins the labels to the points' signs, as in `a16`, they leave no room for
-        // the names of the series. The legend shows those names too.
+        // Labels that are appended to the signs, as in `a16`, leave no room for any others.
         if layout.appendsLabelsToSigns { return }
 
-        let visible = visibleMarks
-        addNamesOfLines(among: visible)
+        let visible = layout.visibleMarks
+        addSeriesNames(among: visible)
         addPriorityLabels()
         addUsualLabels(among: visible)
     }
@@ -53,8 +50,8 @@ struct ChartLabeler {
         addLabel(name, in: boxes, owner: .challenge(limits), isBold: true)
     }
 
-    /// Names each line of a series, at its last point or else at its first.
-    private mutating func addNamesOfLines(among visible: [Mark]) {
+    /// Names the line of each series, at its last point or else at its first.
+    private mutating func addSeriesNames(among visible: [Mark]) {
         for (index, line) in layout.lines.enumerated() {
             let name = chart.series[index].name
             let ends = [line.last, line.first].compactMap { end in
@@ -65,14 +62,14 @@ struct ChartLabeler {
         }
     }
 
-    /// Labels the points whose `labelPriority`, the priority of their label, is above the usual, even if
-    /// another mark covers them. An absolute claim may put its label on top of obstacles.
+    /// Labels the points that have a raised priority, even if another mark covers them. A label of
+    /// `absolute` priority may lie on top of obstacles.
     private mutating func addPriorityLabels() {
-        for claim in [TradeOffChart.Point.LabelPriority.absolute, .high] {
-            for mark in layout.marks where mark.point.labelPriority == claim {
+        for priority in [TradeOffChart.Point.LabelPriority.absolute, .high] {
+            for mark in layout.marks where mark.point.labelPriority == priority {
                 addLabel(
                     mark.point.label, in: layout.boxes(for: mark.point.label, beside: mark),
-                    owner: .series(mark.series), isBold: true, force: claim == .absolute)
+                    owner: .series(mark.series), isBold: true, mayOverlap: priority == .absolute)
             }
         }
     }
@@ -97,29 +94,21 @@ struct ChartLabeler {
         }
     }
 
-    /// The marks that no later mark covers.
-    private var visibleMarks: [Mark] {
-        let marks = layout.marks
-        var topmostIndices: [Point: Int] = [:]
-        for (index, mark) in marks.enumerated() { topmostIndices[mark.place] = index }
-        return marks.indices.filter { topmostIndices[marks[$0].place] == $0 }.map { marks[$0] }
-    }
-
     // MARK: Placing one label
 
     /// Adds a label in the first free box inside the plot. If no box is free, omits the label or,
-    /// with `force`, uses the box with the fewest overlaps.
+    /// with `mayOverlap`, uses the first box with the fewest overlaps.
     private mutating func addLabel(
-        _ text: String, in boxes: [Box], owner: Label.Owner, isBold: Bool, force: Bool = false
+        _ text: String, in boxes: [Box], owner: Label.Owner, isBold: Bool, mayOverlap: Bool = false
     ) {
-        let choices = boxes.filter(plot.contains).map { box in
-            (box: box, coveredCount: obstacles.count(under: box))
+        guard !text.isEmpty else { return }
+        let candidates = boxes.filter(plot.contains).map { box in
+            (box: box, overlaps: obstacles.count(under: box))
         }
-        // Among equally good choices, `min` returns the first.
-        guard let (box, coveredCount) = choices.min(by: { $0.coveredCount < $1.coveredCount }),
-            coveredCount == 0 || force, !text.isEmpty
-        else { return }
-        labels.append(Label(text: text, box: box, owner: owner, isBold: isBold))
-        obstacles.reserveLabel(box)
+        guard let best = candidates.min(by: { $0.overlaps < $1.overlaps }) else { return }
+        guard best.overlaps == 0 || mayOverlap else { return }
+
+        labels.append(Label(text: text, box: best.box, owner: owner, isBold: isBold))
+        obstacles.reserveLabel(best.box)
     }
 }

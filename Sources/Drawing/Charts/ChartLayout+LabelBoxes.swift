@@ -5,18 +5,20 @@ import Engine
 /// There are three kinds of chart: a large one in pixels, a large one in cells, and the *small* one
 /// in the dashboard (`isSmall`), which is also in cells. In all of them, y grows downwards.
 extension ChartLayout {
+    /// The distance from the edge of a cell to its middle, where points and corners lie.
+    private static let halfCell = 0.5
+
     /// Returns boxes for the `name` of a challenge, along the upper border of the area that its
     /// `limits` allow, the best first.
     func boxes(for name: String, atBorderOf limits: ChallengeLimits) -> [Box] {
         let corner = corner(of: limits)
         let width = Double(name.count) * unit.characterSize.width
 
-        // In cells, the name goes on the border, whose row begins half a cell above the corner. In
-        // pixels, it goes a little below the border or, failing that, above it.
-        let halfCell = 0.5
+        // In cells, the name goes on the border. In pixels, it goes a little below the border or,
+        // failing that, above it.
         let padding = 4.0
         let yOffsets =
-            unit == .cell ? [-halfCell] : [padding, -padding - unit.characterSize.height]
+            unit == .cell ? [-Self.halfCell] : [padding, -padding - unit.characterSize.height]
 
         // At each height, there are five candidates, from right to left:
         //
@@ -60,11 +62,9 @@ extension ChartLayout {
         let diagonals = [box(right, upper), box(right, lower), box(left, upper), box(left, lower)]
         guard chart.isSmall else { return sides + diagonals }
 
-        // In a small chart, a label above or below may also start or end in the column of its
-        // point. `place` is the middle of that column.
-        let halfCell = 0.5
-        let starting = place.x - halfCell
-        let ending = place.x + halfCell - width
+        // In a small chart, a label above or below may also start or end in its point's column.
+        let starting = place.x - Self.halfCell
+        let ending = place.x + Self.halfCell - width
         let aligned = [
             box(ending, below), box(starting, above), box(starting, below), box(ending, above),
         ]
@@ -90,9 +90,8 @@ extension ChartLayout {
 
         let nearDistance = 8 * unit.characterSize.width
         return marks.contains { other in
-            guard other.place != mark.place, !chart.series[other.series].isBackground,
-                isInRowOfBox(other.place)
-            else { return false }
+            if other.place == mark.place || chart.series[other.series].isBackground { return false }
+            guard isInRowOfBox(other.place) else { return false }
             let x = other.place.x
             return box.x - nearDistance <= x && x <= box.x + box.width + nearDistance
         }

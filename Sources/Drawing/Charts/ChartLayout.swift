@@ -6,9 +6,8 @@ import Engine
 /// The initializer places the points (`marks`) and the reference curve by their values, and then
 /// lets `ChartLabeler` find room for the labels.
 ///
-/// The *reference curve* shows the messages that a well-tuned design needs. A chart
-/// may also have the `limits` of challenges, which are exercises with limits on messages
-/// and latency. The area that a challenge allows is the lower left part of the plot.
+/// The *reference curve* shows the messages that a well-tuned design needs for each latency. A
+/// *challenge* is an exercise with limits on both, which allow the lower left part of the plot.
 struct ChartLayout {
     enum Unit {
         case pixel
@@ -52,7 +51,7 @@ struct ChartLayout {
         let place: Point
         /// The index of the point's series in the chart.
         let series: Int
-        /// The data of the point. Its own `place` has the measured values, not a position.
+        /// The measured values of the point, and its label.
         let point: TradeOffChart.Point
     }
 
@@ -74,8 +73,8 @@ struct ChartLayout {
     /// The area inside the axes.
     let plot: Box
     let unit: Unit
-    /// True if `CellChart` writes the label of each point right after its sign, as in `a16`. These
-    /// labels are then not among the `labels`.
+    /// True if the label of each point follows its sign directly, as in `a16`, and is not among the
+    /// `labels`.
     let appendsLabelsToSigns: Bool
     /// The marks in the order to draw them: those on the Pareto front, which no other point beats,
     /// are last, and so on top.
@@ -92,10 +91,7 @@ struct ChartLayout {
         appendsLabelsToSigns = unit == .cell && chart.appendsLabelsToSigns
 
         let all = chart.series.enumerated().flatMap { index, series in
-            series.points.map { point in
-                let values = point.tradeOff
-                return Mark(place: place(of: values), series: index, point: point)
-            }
+            series.points.map { Mark(place: place(of: $0.tradeOff), series: index, point: $0) }
         }
         marks = all.filter { $0.point.rank != .front } + all.filter { $0.point.rank == .front }
 
@@ -108,9 +104,16 @@ struct ChartLayout {
         labels = ChartLabeler(self).labels
     }
 
+    /// The marks that no later mark covers, in the order of `marks`.
+    var visibleMarks: [Mark] {
+        var topmostIndices: [Point: Int] = [:]
+        for (index, mark) in marks.enumerated() { topmostIndices[mark.place] = index }
+        return marks.indices.filter { topmostIndices[marks[$0].place] == $0 }.map { marks[$0] }
+    }
+
     /// Returns the position in the picture of a pair of measured values, clamped to the plot.
-    func place(of values: TradeOff) -> Point {
-        Point(x: x(of: values.x), y: y(of: values.y))
+    func place(of tradeOff: TradeOff) -> Point {
+        Point(x: x(of: tradeOff.x), y: y(of: tradeOff.y))
     }
 
     private func x(of value: Double) -> Double {
@@ -130,16 +133,14 @@ struct ChartLayout {
         return (square + 0.5) * unit.step
     }
 
-    /// The values and positions of the horizontal ticks: at most one for every 8 characters of
-    /// width, with that limit kept between 2 and 10.
+    /// The values and positions of the horizontal ticks. The plot has room for one in 8 characters.
     var xTicks: [(tick: Double, x: Double)] {
         let fittingCount = Int(plot.width / unit.characterSize.width / 8)
         return chart.xScale.ticks(atMost: min(10, max(2, fittingCount)))
             .map { ($0, x(of: $0)) }
     }
 
-    /// The values and positions of the vertical ticks: at most one for every 2 lines of height,
-    /// with that limit kept between 2 and 8.
+    /// The values and positions of the vertical ticks. The plot has room for one in 2 lines.
     var yTicks: [(tick: Double, y: Double)] {
         let fittingCount = Int(plot.height / unit.characterSize.height / 2)
         return chart.yScale.ticks(atMost: min(8, max(2, fittingCount)))

@@ -36,10 +36,8 @@ struct ChartObstacles {
         for mark in layout.marks where !chart.series[mark.series].isBackground {
             // Stop just short of where the mark's own label begins, so that the label is free.
             let distance = layout.labelDistance(from: mark)
-            let x = distance.x - 0.1
-            let y = distance.y - 0.1
-            reservedBoxes.append(
-                Box(x: mark.place.x - x, y: mark.place.y - y, width: 2 * x, height: 2 * y))
+            reserveBox(
+                around: mark.place, halfWidth: distance.x - 0.1, halfHeight: distance.y - 0.1)
         }
     }
 
@@ -54,10 +52,8 @@ struct ChartObstacles {
             Box(x: plot.x, y: plot.y, width: width, height: unit.characterSize.height))
     }
 
-    /// Keeps labels off the chart's lines.
-    ///
-    /// In the terminal, only the borders of challenges count. Its other lines are mere rows of
-    /// dots, which labels may overwrite, and it has no error bars.
+    /// Keeps labels off the chart's lines. In cells, only the borders count: the other lines are
+    /// rows of dots, which labels may overwrite.
     mutating func reserveLines() {
         reserveChallengeBorders()
         if unit == .pixel { reserveCurvesAndErrorBars() }
@@ -79,16 +75,12 @@ struct ChartObstacles {
         }
     }
 
+    /// Reserves the reference curve, the line of each series, and the horizontal error bars.
     private mutating func reserveCurvesAndErrorBars() {
-        // The reference curve shows, for comparison, the messages that an efficient hub needs. It
-        // is given as closely spaced points, and a line from a point to itself reserves just that.
         for place in layout.referenceCurve { reserveLine(from: place, to: place) }
-
-        // These lines connect the points of each series.
         for line in layout.lines { reserveLine(through: line) }
 
-        // If the user chose the quantities on the axes, error bars can be long and are drawn
-        // faintly, so labels may cover them.
+        // On axes that the user chose, error bars are drawn faintly, so labels may cover them.
         if chart.hasChosenAxes { return }
         for point in chart.points { reserveLine(through: layout.horizontalErrorBar(of: point)) }
     }
@@ -101,12 +93,19 @@ struct ChartObstacles {
     private mutating func reserveLine(from start: Point, to end: Point) {
         let width = end.x - start.x
         let height = end.y - start.y
-        let count = max(
+        let stepCount = max(
             1, (max(width.magnitude, height.magnitude) / unit.characterSize.width).rounded(.up))
-        for part in stride(from: 0, through: count, by: 1) {
-            let x = start.x + part / count * width
-            let y = start.y + part / count * height
-            reservedBoxes.append(Box(x: x - 0.1, y: y - 0.1, width: 0.2, height: 0.2))
+        for step in stride(from: 0, through: stepCount, by: 1) {
+            let x = start.x + step / stepCount * width
+            let y = start.y + step / stepCount * height
+            reserveBox(around: Point(x: x, y: y), halfWidth: 0.1, halfHeight: 0.1)
         }
+    }
+
+    private mutating func reserveBox(around center: Point, halfWidth: Double, halfHeight: Double) {
+        reservedBoxes.append(
+            Box(
+                x: center.x - halfWidth, y: center.y - halfHeight, width: 2 * halfWidth,
+                height: 2 * halfHeight))
     }
 }

@@ -4,7 +4,7 @@
 /// Its SVG picture has two plots, one above the other: the time, and the messages. Both have the
 /// number of nodes on the horizontal axis, logarithmic scales, and a line for each series.
 ///
-/// There are two pairs of measures, for which `Point` uses the same two fields:
+/// The meaning of the two values of a `Point` depends on `countsRounds`:
 ///
 ///     countsRounds   latency                     messagesPerBroadcast
 ///     false          maximum latency, in ms      messages per broadcast value
@@ -78,17 +78,17 @@ package struct GrowthChart {
         drawPlot(costTitle, top: lowerPlotTop, in: &svg) { $0.messagesPerBroadcast }
 
         // Below the plots: the title of the horizontal axis, aligned to the right, and the legend.
-        let floor = lowerPlotTop + Self.plotHeight
-        let axisTitleEnd = ChartLayout.Point(x: SVGDocument.right, y: floor + Self.axisTitleOffset)
+        let bottom = lowerPlotTop + Self.plotHeight
+        let axisTitleEnd = ChartLayout.Point(x: SVGDocument.right, y: bottom + Self.axisTitleOffset)
         svg.write("nodes", at: axisTitleEnd, as: "end")
         for (index, series) in series.enumerated() where !series.name.isEmpty {
-            let y = floor + Self.legendOffset + Self.legendLineHeight * Double(index)
+            let y = bottom + Self.legendOffset + Self.legendLineHeight * Double(index)
             let start = ChartLayout.Point(x: SVGDocument.left, y: y)
-            svg.drawKey(series.name, ofSeries: index, at: start)
+            svg.drawLegendEntry(series.name, ofSeries: index, at: start)
         }
 
         let legendHeight = Self.legendLineHeight * Double(series.count)
-        return svg.text(height: floor + Self.bottomMargin + legendHeight)
+        return svg.text(height: bottom + Self.bottomMargin + legendHeight)
     }
 
     /// Draws a plot of one metric, with its axes.
@@ -96,13 +96,13 @@ package struct GrowthChart {
         _ title: String, top: Double, in svg: inout SVGDocument, _ metric: (Point) -> Double
     ) {
         let scale = AxisScale(.logarithmic, covering: series.flatMap(\.points).map(metric))
-        let floor = top + Self.plotHeight
-        func y(of value: Double) -> Double { floor - scale.position(of: value) * Self.plotHeight }
+        let bottom = top + Self.plotHeight
+        func y(of value: Double) -> Double { bottom - scale.position(of: value) * Self.plotHeight }
 
         svg.writeVerticalAxisTitle(title, plotTop: top)
-        let verticalTicks = scale.ticks(atMost: 6).map { ($0, y(of: $0)) }
-        let horizontalTicks = sizeTicks.map { ($0, x(of: $0)) }
-        svg.drawAxes(top: top, floor: floor, rows: verticalTicks, columns: horizontalTicks)
+        let yTicks = scale.ticks(atMost: 6).map { ($0, y(of: $0)) }
+        let xTicks = sizeTicks.map { ($0, x(of: $0)) }
+        svg.drawAxes(top: top, bottom: bottom, yTicks: yTicks, xTicks: xTicks)
 
         for (index, series) in series.enumerated() {
             let positions = series.points.map {

@@ -4,11 +4,7 @@ import Text
 /// A message as an arrow in a `SequenceDiagram`: the lifelines at its two ends, and its label.
 ///
 /// A label consists of the message's *type*, such as `graft`, and its *payload*, the values that it
-/// carries or names, such as `{17}`. Either may be missing. `columns` is the width that a text
-/// should keep to, in terminal columns.
-///
-/// A message of a real node, which is a program under test, has a JSON `body`. A simulated node
-/// sends either plain gossip, which is only values, or a `controlMessage`, which has a verb.
+/// carries or names, such as `{17}`. Either may be missing. Widths are in terminal `columns`.
 extension MessageRecord {
     /// True for a client's request and for the reply to it; false for a message between nodes,
     /// which is the only kind that has a `number`.
@@ -47,6 +43,7 @@ extension MessageRecord {
     /// itself is never shortened.
     package func label(within columns: Int) -> String {
         guard let type else { return payload(within: columns) }
+        // Only the message of a real node, a program under test, has a JSON `body`.
         if let summary = body?.shortDescription {
             return Self.label(type: type, summary: summary, within: columns)
         }
@@ -59,7 +56,7 @@ extension MessageRecord {
     /// True if the label lists values after the type.
     private var showsValues: Bool {
         if case .reply = kind { return false }
-        // In a message that carries the state of a computation, values are only a side matter.
+        // In a message that carries the state of a computation, values are incidental.
         if content.purpose() == .computation { return false }
         return content.valueCount > 0 || !namedValues.isEmpty
     }
@@ -88,13 +85,13 @@ extension MessageRecord {
         return start.columns <= room ? start + ellipsis : type
     }
 
-    /// The type of the message; nil for the plain gossip of simulated nodes.
+    /// The type of the message; nil for a simulated message that has nothing but values.
     private var type: String? {
         if let type = body?.type { return type }
         switch kind {
         case .message:
             guard let control = content.controlMessage else { return nil }
-            // The message's protocol may have a better label for it than the bare verb.
+            // The protocol's own label, if it has one, is preferred to the bare verb.
             if let label = control.words?.label, !label.isEmpty { return label }
             return control.verb
         case .request(let operation): return operation.action.type

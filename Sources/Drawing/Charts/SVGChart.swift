@@ -13,20 +13,26 @@ extension TradeOffChart {
         """
 }
 
-/// A trade-off chart drawn as an SVG document. `ChartLayout` places the points and their labels.
+/// A trade-off chart drawn as an SVG document. From top to bottom, it has:
 ///
-/// The initializer draws everything, from top to bottom: the title, a line that names the best
-/// points, a plot for each of the chart's `panels` (groups of points with a vertical scale of their
-/// own), the legend of the series, and the notes. In calls to `svg`, `as:` gives the CSS classes.
+///     the title and the subtitle
+///     a line that names the best points
+///     a plot for each panel, a group of points with a vertical scale of its own
+///     the legend of the series
+///     the notes, which explain the limits and the symbols
 ///
-/// The axes show messages per operation against latency, unless the user has chosen other
-/// quantities (`hasChosenAxes`).
+/// A *challenge* is an exercise with limits on messages and latency. Its *best* point has the
+/// fewest messages among the points within those limits.
 ///
-/// A *challenge* is an exercise with limits on messages and latency; see `ChallengeLimits`. The
-/// *best* point for a challenge has the fewest messages among the points within its limits. All
-/// lengths are in pixels, and y grows downwards.
+/// All lengths are in pixels, and y grows downwards. In calls to `svg`, `as:` gives CSS classes.
 private struct SVGChart {
     typealias Point = ChartLayout.Point
+
+    private struct Plot {
+        /// The heading above the plot; empty for none.
+        let name: String
+        let layout: ChartLayout
+    }
 
     private static let left = SVGDocument.left
     private static let right = SVGDocument.right
@@ -57,49 +63,53 @@ private struct SVGChart {
         svg = SVGDocument(
             title: title.prefix(1).uppercased() + title.dropFirst(), subtitle: chart.subtitle,
             textColor: SVGDocument.ink)
-        drawBest()
+        writeBestPoints()
 
-        let panels = chart.panels
-        let height = panels.count > 1 ? Self.stackedPlotHeight : Self.singlePlotHeight
-        var lastPlotHasCurve = false
-        for (index, panel) in panels.enumerated() {
-            let plot = ChartLayout.Box(
-                x: Self.left,
-                y: Self.firstPlotTop + Double(index) * (height + Self.gapBetweenPlots),
-                width: Self.right - Self.left, height: height)
-            let layout = ChartLayout(panel.chart, in: plot, unit: .pixel)
-            draw(layout, called: panel.name, isLast: index == panels.count - 1)
-            lastPlotHasCurve = !layout.referenceCurve.isEmpty
-            nextLineY = plot.y + height + Self.legendOffset
-        }
+        let plots = Self.plots(of: chart)
+        for (index, plot) in plots.enumerated() { draw(plot, isLast: index == plots.count - 1) }
+        guard let last = plots.last?.layout else { return }
 
+        nextLineY = last.plot.y + last.plot.height + Self.legendOffset
         drawLegend()
-        // The notes explain the grey reference curve only if the last plot shows it.
-        drawNotes(explainsCurve: lastPlotHasCurve)
+        writeNotes(explainsCurve: !last.referenceCurve.isEmpty)
     }
 
     var text: String { svg.text(height: nextLineY) }
 
+    // MARK: The plots
+
+    /// Lays out the panels of `chart`, one below the other.
+    private static func plots(of chart: TradeOffChart) -> [Plot] {
+        let panels = chart.panels
+        let height = panels.count > 1 ? stackedPlotHeight : singlePlotHeight
+        return panels.enumerated().map { index, panel in
+            let top = firstPlotTop + Double(index) * (height + gapBetweenPlots)
+            let box = ChartLayout.Box(x: left, y: top, width: right - left, height: height)
+            return Plot(name: panel.name, layout: ChartLayout(panel.chart, in: box, unit: .pixel))
+        }
+    }
+
     /// Draws one plot, from the back to the front. Only the last plot has the title of the x axis.
-    private mutating func draw(_ layout: ChartLayout, called name: String, isLast: Bool) {
+    private mutating func draw(_ plot: Plot, isLast: Bool) {
+        let layout = plot.layout
         let top = layout.plot.y
-        let floor = layout.plot.y + layout.plot.height
+        let bottom = layout.plot.y + layout.plot.height
 
         // The area that each challenge allows is a shaded rectangle in the lower left of the plot.
         for corner in chart.limits.reversed().map(layout.corner) {
-            svg.draw("M\(Self.left) \(corner.y)H\(corner.x)V\(floor)H\(Self.left)", as: "limit")
+            svg.draw("M\(Self.left) \(corner.y)H\(corner.x)V\(bottom)H\(Self.left)", as: "limit")
         }
 
         svg.drawAxes(
-            top: top, floor: floor, rows: layout.yTicks, columns: layout.xTicks,
+            top: top, bottom: bottom, yTicks: layout.yTicks, xTicks: layout.xTicks,
             label: chart.label(ofTick:))
         svg.writeVerticalAxisTitle(chart.yHeading, plotTop: top)
-        if !name.isEmpty {
+        if !plot.name.isEmpty {
             let middle = Point(x: (Self.left + Self.right) / 2, y: top - 10)
-            svg.write(name, at: middle, as: "middle strong")
+            svg.write(plot.name, at: middle, as: "middle strong")
         }
         if isLast {
-            let end = Point(x: Self.right, y: floor + Self.axisTitleOffset)
+            let end = Point(x: Self.right, y: bottom + Self.axisTitleOffset)
             svg.write(chart.xHeading, at: end, as: "end")
         }
 
@@ -126,24 +136,20 @@ private struct SVGChart {
             as: label.isBold ? "note strong" : "note", color: color)
     }
 
-    /// Draws the grey curve that shows, for comparison, the messages that an efficient hub needs.
-    ///
-    /// The curve has gaps where a point of the Pareto front is at least as good. Such a gap must
-    /// not be bridged by a line.
+    /// Draws the grey curve of the messages that a well-tuned design needs. It has gaps where a
+    /// measured point is at least as good.
     private mutating func drawReferenceCurve(through points: [Point]) {
-        // Consecutive points are about 7 pixels apart, and at least twice as far across a gap.
+        // Consecutive points are about 7 pixels apart, and about twice that or more across a gap.
         let gapThreshold = 10.0
-        for (start, end) in zip(points, points.dropFirst()) {
-            let isUnbroken = end.x - start.x < gapThreshold
-            guard isUnbroken else { continue }
+        for (start, end) in zip(points, points.dropFirst()) where end.x - start.x < gapThreshold {
             svg.draw(SVGDocument.line([start, end]), as: "line")
         }
     }
 
-    // MARK: Around the plot
+    // MARK: Around the plots
 
     /// Names the points that meet a challenge with the fewest messages, below the subtitle.
-    private mutating func drawBest() {
+    private mutating func writeBestPoints() {
         let best = chart.points.filter(\.isBest).map { point in
             "\(point.name) for \(point.bestForChallenges.joined(separator: " and ")) "
                 + "(\(point.tradeOff.y.fixed(2)) msgs/op)"
@@ -166,14 +172,14 @@ private struct SVGChart {
                 x = Self.left
                 nextLineY += Self.lineHeight
             }
-            svg.drawKey(series.name, ofSeries: index, at: Point(x: x, y: nextLineY))
+            svg.drawLegendEntry(series.name, ofSeries: index, at: Point(x: x, y: nextLineY))
             x += width
             isLineEmpty = false
         }
         if !isLineEmpty { nextLineY += Self.legendToNotes }
     }
 
-    private mutating func drawNotes(explainsCurve: Bool) {
+    private mutating func writeNotes(explainsCurve: Bool) {
         for note in notes(explainsCurve: explainsCurve) {
             svg.write(note, at: Point(x: Self.left, y: nextLineY), as: "note")
             nextLineY += Self.lineHeight
@@ -206,16 +212,13 @@ private struct SVGChart {
         let hasErrorBars = points.contains { !$0.yBounds.isEmpty }
         if hasErrorBars { notes.append("Bars: 95 % confidence intervals.") }
         if points.contains(where: { $0.rank == .incomparable }) {
-            // A cross is a point whose runs lost values or could not be measured. The axes are not
-            // stretched for it, so a cross at the edge of the plot may really lie further out.
+            // The axes are not stretched for such points, so they may lie beyond an edge.
             notes.append("Crosses: values were lost or not measured; at an edge, beyond it.")
         }
 
         if explainsCurve {
-            // The curve and the points use different latencies. The curve has the *true* latency,
-            // the time until all nodes have a value. The points have an estimate of it from the
-            // clients' reads. The note warns that the true latency is never lower than that
-            // estimate, so that the comparison favours the points.
+            // The curve has the true time until all nodes have a value. The points have an estimate
+            // from the clients' reads, which favours them.
             notes.append("Grey curve: a well-run hub by true latencies, which are never lower.")
         }
         return notes

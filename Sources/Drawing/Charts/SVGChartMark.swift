@@ -27,11 +27,11 @@ struct SVGChartMark {
     /// The name of the point and its two measured values. Unless the user chose other quantities
     /// for the axes, these are the messages per operation and the latency.
     private var tooltip: String {
-        let mean = point.tradeOff
+        let tradeOff = point.tradeOff
         let values =
             chart.hasChosenAxes
-            ? "\(chart.yHeading): \(mean.y.fixed(2)); \(chart.xHeading): \(mean.x.fixed(2))"
-            : "\(mean.y.fixed(2)) msgs/op, \(mean.x.fixed(0)) ms"
+            ? "\(chart.yHeading): \(tradeOff.y.fixed(2)); \(chart.xHeading): \(tradeOff.x.fixed(2))"
+            : "\(tradeOff.y.fixed(2)) msgs/op, \(tradeOff.x.fixed(0)) ms"
         return "\(point.name): \(values)"
     }
 

@@ -69,24 +69,21 @@ struct SVGDocument {
     }
 
     /// Draws the axes of a plot, with a grid line and a label at each tick.
-    ///
-    /// `floor` is the plot's lower edge. `rows` are the ticks of the vertical axis, and `columns`
-    /// those of the horizontal axis. By default, a label is the number with its digits grouped.
     mutating func drawAxes(
-        top: Double, floor: Double, rows: [(tick: Double, y: Double)],
-        columns: [(tick: Double, x: Double)], label: (Double) -> String = \.grouped
+        top: Double, bottom: Double, yTicks: [(tick: Double, y: Double)],
+        xTicks: [(tick: Double, x: Double)], label: (Double) -> String = \.grouped
     ) {
-        for (tick, y) in rows {
+        for (tick, y) in yTicks {
             draw("M\(Self.left) \(y)H\(Self.right)", as: "grid")
             let labelEnd = Point(x: Self.left - 8, y: y + Self.halfTextHeight)
             write(label(tick), at: labelEnd, as: "end")
         }
-        for (tick, x) in columns {
-            draw("M\(x) \(top)V\(floor)", as: "grid")
-            let belowAxis = Point(x: x, y: floor + 20)
+        for (tick, x) in xTicks {
+            draw("M\(x) \(top)V\(bottom)", as: "grid")
+            let belowAxis = Point(x: x, y: bottom + 20)
             write(label(tick), at: belowAxis, as: "middle")
         }
-        draw("M\(Self.left) \(top)V\(floor)H\(Self.right)", as: "axis")
+        draw("M\(Self.left) \(top)V\(bottom)H\(Self.right)", as: "axis")
     }
 
     /// Writes the title of a plot's vertical axis above the labels of its ticks.
@@ -94,9 +91,8 @@ struct SVGDocument {
         write(title, at: Point(x: 30, y: plotTop - 10))
     }
 
-    /// Draws an entry of the legend: the marker of a series, followed by its name. `start` is the
-    /// left end of the entry's baseline.
-    mutating func drawKey(_ name: String, ofSeries index: Int, at start: Point) {
+    /// Draws the marker of a series, followed by its name on a baseline that begins at `start`.
+    mutating func drawLegendEntry(_ name: String, ofSeries index: Int, at start: Point) {
         let radius = 5.0
         let center = Point(x: start.x + radius, y: start.y - Self.halfTextHeight)
         drawMarkers(ofSeries: index, at: [center], radius: radius)
@@ -129,8 +125,7 @@ struct SVGDocument {
 
     /// Returns a shape that, with the colour, distinguishes a series from the others.
     static func marker(ofSeries index: Int, at center: Point, radius: Double) -> String {
-        // Series 0 and 8 have the same colour, and plain cycling would give them the same shape as
-        // well. So the shapes shift by one each time the colours start again.
+        // The shapes shift by one each time the colours start again, so that series 0 and 8 differ.
         let shift = index / colors.count
         let shape = shapes[(index + shift) % shapes.count]
         let place = "translate(\(center.x) \(center.y)) scale(\(radius))"

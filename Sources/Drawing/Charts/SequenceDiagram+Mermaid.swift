@@ -61,8 +61,8 @@ extension SequenceDiagram {
             let kept = keepsNewest ? records.suffix(count) : records.prefix(count)
             var diagram = SequenceDiagram(title: title, Array(kept), names: names)
             diagram.omissionNote =
-                "\(diagram.countAndTimesText). The others are left out, because Mermaid draws at most "
-                + "\(Self.maxMermaidLength.grouped) characters."
+                "\(diagram.countAndTimesText). The others are left out, because Mermaid draws "
+                + "at most \(Self.maxMermaidLength.grouped) characters."
             return diagram
         }
 

@@ -48,18 +48,18 @@ extension SequenceDiagram {
 
     package var svg: String {
         let spacing = lifelineSpacing
-        let lifelines = participants.indices.map { Self.firstLifelineX + spacing * Double($0) }
+        let lifelineXs = participants.indices.map { Self.firstLifelineX + spacing * Double($0) }
         let timeline = Timeline(records)
 
         var elements = [Self.text(title, x: Self.headingX, y: 30, style: "title")] + Self.legend
         if let omissionNote {
             elements.append(Self.text(omissionNote, x: Self.headingX, y: 52, style: "note"))
         }
-        elements += lifelineElements(at: lifelines, in: timeline)
+        elements += lifelineElements(at: lifelineXs, in: timeline)
         elements += Self.timeLabels(of: timeline)
-        elements += messageElements(between: lifelines, in: timeline)
+        elements += messageElements(between: lifelineXs, in: timeline)
 
-        let lastLifelineX = Self.firstLifelineX + spacing * Double(lifelines.count - 1)
+        let lastLifelineX = Self.firstLifelineX + spacing * Double(lifelineXs.count - 1)
         let width = max(Self.minWidth, headingWidth, lastLifelineX + Self.rightMargin)
         let height = timeline.bottom + Self.bottomMargin
         return """
@@ -100,12 +100,12 @@ extension SequenceDiagram {
 
     /// Returns the lifelines, with their names at both ends. In a long diagram, the names are
     /// repeated in grey every `Timeline.sectionRows` rows.
-    private func lifelineElements(at places: [Double], in timeline: Timeline) -> [String] {
+    private func lifelineElements(at lifelineXs: [Double], in timeline: Timeline) -> [String] {
         let top = Timeline.top
         let bottom = timeline.bottom
         let sectionStarts = stride(
             from: Timeline.sectionRows, to: timeline.rowYs.count, by: Timeline.sectionRows)
-        return zip(participants, places).flatMap { participant, x -> [String] in
+        return zip(participants, lifelineXs).flatMap { participant, x -> [String] in
             let name = name(of: participant).shortened(to: Self.maxNameLength)
             let repeatedNames = sectionStarts.map { row in
                 Self.text(name, x: x, y: timeline.rowYs[row] - 18, style: "name again")
@@ -145,7 +145,6 @@ extension SequenceDiagram {
             let to = (x: receiverX, y: timeline.endYs[index])
             arrows.append(arrow(record, from: from, to: to))
 
-            // A message is slow if it was delayed on purpose, or took much longer than the median.
             let slowLatency = latencies.isSlow[index] ? latencies.values[index] : nil
             labels.append(Self.label(of: record, slowLatency: slowLatency, from: from, toX: to.x))
         }
@@ -164,10 +163,10 @@ extension SequenceDiagram {
             record.body?.text.shortened(to: Self.maxTooltipLength)
             ?? record.label(within: Self.maxTooltipLength)
 
-        // Each look has a head of its own, whose ID is the look's name.
         let look = SVGArrowLook.of(record)
-        let head = isDelivered && record.duplicateCount > 0 ? SVGArrowLook.doubleHead : look.name
-        return look.arrow(along: path, head: head, tooltip: "\(number)\(route): \(content)")
+        let isDuplicated = isDelivered && record.duplicateCount > 0
+        let headID = isDuplicated ? SVGArrowLook.doubleHead : look.name
+        return look.arrow(along: path, head: headID, tooltip: "\(number)\(route): \(content)")
     }
 
     /// Returns the SVG path of an arrow: a straight line (`L`) or, if the arrow returns to its own
@@ -187,8 +186,8 @@ extension SequenceDiagram {
         return "\(start)L\(endX.fixed(1)) \(to.y)"
     }
 
-    /// Returns the label at the start of an arrow. If `slowLatency` is given, the label says how
-    /// long the message took.
+    /// Returns the label at the start of an arrow. `slowLatency`, which the label mentions, is
+    /// given if the message was delayed on purpose or took much longer than the median.
     ///
     ///     label │──────▶      an arrow to the right
     ///     ◀─────│ label       an arrow to the left

@@ -10,11 +10,11 @@ extension SequenceDiagram {
     /// ```
     /// row 0   0.100 s   the first message is sent
     /// row 1   0.100 s   the second message is sent
-    ///                   (extra space for the 100 ms in flight)
+    ///                   (a gap for the 100 ms in flight)
     /// row 2   0.200 s   both arrive
     /// ```
     ///
-    /// Time in which no message is in flight takes no extra space.
+    /// Time in which no message is in flight gets no gap.
     struct Timeline {
         /// The y coordinate of the first row.
         static let top = 132.0
@@ -23,11 +23,11 @@ extension SequenceDiagram {
         static let sectionRows = 50
         private static let nameRows = 2
         private static let rowHeight = 15.0
-        /// The upper limit of the *stretch*: the extra space that the whole picture has for time in
-        /// flight. It limits the height, because the renderer librsvg draws at most 32,767 pixels.
-        private static let maxStretch = 12_000.0
+        /// The most space that all gaps take together. The renderer librsvg draws at most 32,767
+        /// pixels.
+        private static let maxGapsHeight = 12_000.0
         /// The most space that the delay of a message in flight adds below the last row.
-        private static let maxDelayStretch = 300.0
+        private static let maxDelayHeight = 300.0
         /// The least distance by which the lifelines extend below the lowest arrow.
         private static let lifelineOverhang = 6.0
 
@@ -79,23 +79,9 @@ extension SequenceDiagram {
         /// Lays out `records`, which are in the order of sending.
         init(_ records: [MessageRecord]) {
             let (messages, times) = Self.assignRows(to: records)
-
-            // The stretch is as high as the rows themselves, plus 8 rows. The gaps between the rows
-            // share it in proportion to their durations. The divisor is kept above 0, in case no
-            // message takes any time.
             let gaps = Self.secondsInFlight(of: messages, rowTimes: times)
-            let stretch = min(Self.maxStretch, Self.rowHeight * Double(times.count + 8))
-            let pixelsPerSecond = stretch / max(1e-6, gaps.reduce(0, +))
-
-            var rowYs: [Double] = []
-            var elapsed = 0.0
-            for (row, gap) in gaps.enumerated() {
-                elapsed += gap
-                let section = row / Self.sectionRows
-                let rowsAbove = row + Self.nameRows * section
-                let stretchAbove = (pixelsPerSecond * elapsed).rounded()
-                rowYs.append(Self.top + Self.rowHeight * Double(rowsAbove) + stretchAbove)
-            }
+            let pixelsPerSecond = Self.pixelsPerSecond(sharedBy: gaps)
+            let rowYs = Self.rowYs(after: gaps, pixelsPerSecond: pixelsPerSecond)
             let belowLastRow = (rowYs.last ?? Self.top) + Self.rowHeight
 
             rowTimes = times
@@ -105,10 +91,32 @@ extension SequenceDiagram {
                 if let end = rows.end { return rowYs[end] }
                 // A message in flight ends below the last row, and further below if it is delayed.
                 let delay = min(
-                    Self.maxDelayStretch, pixelsPerSecond * record.commandedDelay.inSeconds)
+                    Self.maxDelayHeight, pixelsPerSecond * record.commandedDelay.inSeconds)
                 return belowLastRow + delay.rounded()
             }
             bottom = max(endYs.max() ?? 0, belowLastRow) + Self.lifelineOverhang
+        }
+
+        /// Returns the scale of the time in flight. `gaps` has the seconds before each row.
+        private static func pixelsPerSecond(sharedBy gaps: [Double]) -> Double {
+            // Together, the gaps are as high as the rows themselves, plus 8 rows.
+            let height = min(maxGapsHeight, rowHeight * Double(gaps.count + 8))
+            // The divisor is kept above 0, in case no message takes any time.
+            return height / max(1e-6, gaps.reduce(0, +))
+        }
+
+        /// Returns the y coordinate of each row, which lies below the earlier rows and the gaps.
+        private static func rowYs(after gaps: [Double], pixelsPerSecond: Double) -> [Double] {
+            var ys: [Double] = []
+            var elapsed = 0.0
+            for (row, gap) in gaps.enumerated() {
+                elapsed += gap
+                let section = row / sectionRows
+                let rowsAbove = row + nameRows * section
+                let gapsAbove = (pixelsPerSecond * elapsed).rounded()
+                ys.append(top + rowHeight * Double(rowsAbove) + gapsAbove)
+            }
+            return ys
         }
 
         /// Returns the rows of each message, and the time of each row.
