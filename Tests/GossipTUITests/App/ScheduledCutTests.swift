@@ -6,18 +6,46 @@ import Testing
 
 /// The key for partitions during a cut that `--fault` has scheduled.
 struct ScheduledCutTests {
-    @Test func `the key does not claim to have healed the cut`() {
-        let left = NodeSet((0..<10).map(NodeID.init))
-        let right = NodeSet((10..<25).map(NodeID.init))
-        let links = LinkGroup(from: .nodes(left), to: .nodes(right), isMutual: true)
+    private static let links = LinkGroup(
+        from: .nodes(NodeSet((0..<10).map(NodeID.init))),
+        to: .nodes(NodeSet((10..<25).map(NodeID.init))), isMutual: true)
+
+    private static func playerDuringCut() -> Player {
         var scenario = Scenario.playground
         scenario.faults = [ScheduledFault(.cut(links), from: .milliseconds(100), to: .seconds(30))]
         var player = Player(scenario)
         player.play(to: .zero + .milliseconds(200))
+        return player
+    }
+
+    @Test func `the key does not claim to have healed the cut`() {
+        var player = Self.playerDuringCut()
 
         player.press("p")
 
         #expect(player.state.notice.text?.contains("end by themselves") == true)
-        #expect(player.state.run.cluster.snapshot.faults == [.cut(links)])
+        #expect(player.state.run.cluster.snapshot.faults == [.cut(Self.links)])
+    }
+
+    @Test func `a loss of the user's own does not make the cut look healed`() {
+        var player = Self.playerDuringCut()
+        player.type("loss 0.3 n0>n1")
+        #expect(player.state.run.cluster.snapshot.faults.count == 2)
+
+        player.press("p")
+
+        #expect(player.state.notice.text == "the scheduled cut stays, and ends by itself")
+        #expect(player.state.run.cluster.snapshot.faults.count == 2)
+    }
+
+    @Test func `the key heals the user's cut, and says that the scheduled cut stays`() {
+        var player = Self.playerDuringCut()
+        player.type("cut n3|n4")
+        #expect(player.state.run.cluster.snapshot.faults.count == 2)
+
+        player.press("p")
+
+        #expect(player.state.notice.text?.contains("the scheduled cut stays") == true)
+        #expect(player.state.run.cluster.snapshot.faults == [.cut(Self.links)])
     }
 }

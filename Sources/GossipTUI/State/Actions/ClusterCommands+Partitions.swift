@@ -63,6 +63,7 @@ extension ClusterCommands {
 
     private var toggleKey: String { context.keys.label(for: .cluster(.togglePartition)) }
     private static let digitsHint = "1-5 pick another partition"
+    private static let scheduledCutNote = "the scheduled cut stays, and ends by itself"
 
     /// The meanings of the key, which depend on the links that are cut now.
     private enum ToggleMeaning {
@@ -70,6 +71,8 @@ extension ClusterCommands {
         case healPartitions
         /// The cut links form no partition, so heal all links.
         case healAllLinks
+        /// Some of the cuts are scheduled. Heal all links that can be healed, and say what stays.
+        case healBesideScheduledCut
         /// The scenario has scheduled the partition. No command can end it, and the key must not
         /// add a second partition, so it only explains that.
         case refuseToHeal
@@ -79,15 +82,23 @@ extension ClusterCommands {
         let hasCutLinks = !snapshot.blockedLinks.isEmpty
         guard hasCutLinks else { return .cutInHalves }
 
-        // The snapshot does not say who has started a cut. So if `.heal` would end some fault, the
-        // cuts are taken for the user's, and the key heals. Otherwise they cannot be healed.
-        //
-        // Known limitation: with a scheduled partition and the user's own message loss, `.heal`
-        // would end the loss. The key then reports the partition as healed, although it stays.
         let isPartitioned = !commandsToHealPartitions.isEmpty
-        let wouldHealEndAnyFault = snapshot.isHealable
-        if wouldHealEndAnyFault { return isPartitioned ? .healPartitions : .healAllLinks }
-        return isPartitioned ? .refuseToHeal : .cutInHalves
+        let canHealAnyCut =
+            snapshot.isHealable && snapshot.faults.count(where: \.isCut) > scheduledCutCount
+        guard canHealAnyCut else { return isPartitioned ? .refuseToHeal : .cutInHalves }
+
+        if scheduledCutCount > 0 { return .healBesideScheduledCut }
+        return isPartitioned ? .healPartitions : .healAllLinks
+    }
+
+    /// The number of active cuts and partitions that the scenario has scheduled.
+    private var scheduledCutCount: Int {
+        let elapsed = snapshot.now - Instant.zero
+        return snapshot.scenario.faults.count { scheduled in
+            let hasEnded = scheduled.end.map { $0 <= elapsed } ?? false
+            let isDue = scheduled.start <= elapsed && !hasEnded
+            return isDue && scheduled.fault.isCut && snapshot.faults.contains(scheduled.fault)
+        }
     }
 
     /// True if `togglePartition` would try to heal, and false if it would partition the cluster.
@@ -103,32 +114,23 @@ extension ClusterCommands {
             return offeringDigits(with: result, includingHeal: true)
         case .healPartitions: return requestHealing(by: commandsToHealPartitions)
         case .healAllLinks: return requestHealing(by: [.heal])
-        case .refuseToHeal:
-            // `request` refuses a `.heal` that would end nothing, as this one would. So this call
-            // only yields its notice: "there is nothing to heal; faults of the scenario end by
-            // themselves".
-            return requestHealing(by: [.heal])
+        case .healBesideScheduledCut:
+            return request([.heal], notice: "your faults are healed; \(Self.scheduledCutNote)")
+        case .refuseToHeal: return .notice(noOpReason(of: [.heal]) ?? Self.scheduledCutNote)
         }
     }
 
     /// Requests the healing `commands`, with a notice that says whether other faults remain.
     private func requestHealing(by commands: [LiveCommand]) -> ActionResult {
-        let leavesFaults = leavesLinkFaults(commands)
+        // Each `.healLinks` ends one fault, whereas `.heal` ends them all.
+        let linkFaultCount = snapshot.faults.count(where: \.isOfLinks)
+        let leavesFaults = commands != [.heal] && linkFaultCount > commands.count
 
         let words =
             leavesFaults
             ? "partition healed: 0 heals the other links" : "healed: \(toggleKey) partitions again"
         let result = request(commands, notice: "\(words), \(Self.digitsHint)")
         return offeringDigits(with: result, includingHeal: leavesFaults)
-    }
-
-    /// Returns true if `commands` heal only certain links, and other links keep their faults.
-    private func leavesLinkFaults(_ commands: [LiveCommand]) -> Bool {
-        if commands == [.heal] { return false }
-
-        // Each command is a `.healLinks` for one fault, so any further faults remain. The count
-        // assumes that each command succeeds, and so overlooks a scheduled partition that stays.
-        return snapshot.faults.count(where: \.isOfLinks) > commands.count
     }
 
     /// Returns `result` with the keys 1 to 5 of the partition menu, and with 0 if `includingHeal`
