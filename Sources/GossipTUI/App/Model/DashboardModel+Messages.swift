@@ -8,7 +8,7 @@ import Text
 /// a sequence diagram.
 ///
 /// A message has two identifiers. The user types and sees its `number`. The diagram orders and
-/// selects its rows by their `eventNumber`, the number of the event that sent the message. The requests
+/// selects its rows by their `eventNumber`, that of the event that sent the message. The requests
 /// and replies of clients have an `eventNumber`, but no `number`.
 extension DashboardModel {
     /// The simulation or recording that has the messages.
@@ -219,7 +219,7 @@ extension DashboardModel {
 
     /// Returns the words for the messages that an export from `top` to `bottom` leaves out:
     /// "earlier", "later", both or neither.
-    private func omittedParts(before top: MessageRecord, after bottom: MessageRecord) -> [String] {
+    func omittedParts(before top: MessageRecord, after bottom: MessageRecord) -> [String] {
         let filter = state.run.messageFilter
         let hasEarlier = !messageSource.messages(1, before: top.eventNumber, filter).isEmpty
         let hasLater = !messageSource.messages(1, from: bottom.eventNumber + 1, filter).isEmpty
@@ -232,17 +232,16 @@ extension DashboardModel {
 
     /// Returns true if an export that begins with `top` should say that earlier messages are
     /// missing, because the run has forgotten its oldest ones.
-    ///
-    /// Known limitation: the result is true only if `top` is a message between nodes. An export
-    /// that begins with a client's request or reply lacks the forgotten messages too, but does not
-    /// say so.
     private func mayLackForgottenMessages(before top: MessageRecord) -> Bool {
-        // A list of the messages in flight is about the present, and lacks no old messages.
-        guard messageSource.hasForgottenMessages, state.run.messageFilter != .inFlight else {
-            return false
-        }
+        guard messageSource.hasForgottenMessages else { return false }
 
-        let isBetweenNodes = top.number != nil
-        return isBetweenNodes
+        switch state.run.messageFilter {
+        case .all, .nodes: return true
+        case .inFlight: return false
+        case .value:
+            // The messages of a value begin with the client's, so only a later start lacks some.
+            let isBetweenNodes = top.number != nil
+            return isBetweenNodes
+        }
     }
 }

@@ -1,0 +1,26 @@
+import Engine
+import Formats
+import Testing
+
+@testable import GossipTUI
+
+/// Exports of a run that has forgotten its oldest messages.
+struct ForgottenMessagesTests {
+    @Test func `an export that begins with a client's message says that earlier ones are missing`()
+        throws
+    {
+        // A single node exchanges messages only with its clients.
+        var scenario = Scenario.playground
+        scenario.nodeCount = 1
+        scenario.workload = Workload()
+        scenario.workload.rate = 1_000
+        var player = Player(scenario)
+        player.play(to: .zero + .seconds(5))
+        player.type("messages all")
+        let run = player.clusters.first.history.run
+        try #require(run.hasForgottenMessages)
+        let oldest = try #require(run.messages(1, from: 0, .all).first)
+
+        #expect(player.model.omittedParts(before: oldest, after: oldest) == ["earlier", "later"])
+    }
+}
