@@ -20,8 +20,8 @@ import Testing
         // The default protocol, and its label in the menu of settings.
         "Scenario.swift": ["flood"], "Parameter.swift": ["flood"],
         // These choose a protocol for runs of their own.
-        "ExplainCommand.swift": ["gossipOnly"], "ParetoPlan.swift": ["direct"],
-        "TopologyReport.swift": ["flood"], "Disturbances+Reconstruction.swift": ["gossipOnly"],
+        "ExplainCommand.swift": ["antiEntropyOnly"], "ParetoPlan.swift": ["direct"],
+        "TopologyReport.swift": ["flood"], "Disturbances+Reconstruction.swift": ["antiEntropyOnly"],
     ]
 
     /// Returns the file or folder in `folder` that holds `file`; nil if it is outside.

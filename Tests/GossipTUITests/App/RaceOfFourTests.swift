@@ -77,7 +77,7 @@ struct RaceOfFourTests {
         let heat = try #require(state.race?.course.heats.first)
         let curves = RaceCurves(
             names: ["", ""], clusters: state.run.cluster.snapshots,
-            paths: state.run.shownValue.arrivalsByCluster)
+            arrivalsByCluster: state.run.shownValue.arrivalsByCluster)
         for (run, curve) in zip(heat.runs, curves.curves) {
             let last = try #require(curve.points.last)
             #expect(

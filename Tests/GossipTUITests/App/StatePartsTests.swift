@@ -22,7 +22,7 @@ import Testing
         var small = Scenario()
         small.nodeCount = 5
         let next = run.forNewRun(small)
-        #expect(next.selection == Selection(node: NodeID(4), isMarked: true))
+        #expect(next.selection == Selection(node: NodeID(4), isNodeHighlighted: true))
         #expect(next.views.log.filter.node == nil && next.clock.playback == .playing)
         #expect(next.cluster.comparison == nil && next.cluster.demonstration == nil)
         #expect(next.exploration != run.exploration)

@@ -26,7 +26,7 @@ import Testing
         glyphs: GlyphSet = .braille
     ) -> TradeOffPane {
         TradeOffPane(
-            snapshot: snapshot, search: front, glyphs: glyphs, keys: .standard, isMain: true)
+            snapshot: snapshot, search: front, glyphs: glyphs, keys: .standard, isMainPane: true)
     }
 
     // MARK: The picture

@@ -13,7 +13,7 @@ struct LinkPromptTests {
         var selection = state.run.selection
         selection.linkStart = NodeID(12)
         let prompt = LinkPrompt(
-            selection: selection, snapshot: state.run.cluster.snapshot, meaning: meaning,
+            selection: selection, snapshot: state.run.cluster.snapshot, dragEffect: meaning,
             keys: state.keys, acceptsKeys: acceptsKeys)
         #expect((prompt.text != nil) == acceptsKeys)
     }

@@ -86,7 +86,8 @@ struct ScreenPainterTests {
             { $0.input.popup = .help(HelpBrowser()) }, { $0.input.popup = .partitionMenu },
             { $0.display.columns = 100 }, { $0.display.rows = 30 },
             {
-                $0.run.mode = .lesson(LessonMode(shown: ChapterState(LessonStep(.first, index: 2))))
+                $0.run.mode = .lesson(
+                    LessonMode(chapterState: ChapterState(LessonStep(.first, index: 2))))
             }, { $0.run.mode = .intro(IntroMode()) },
             { ($0.display.columns, $0.display.rows) = (20, 6) },
         ] {
