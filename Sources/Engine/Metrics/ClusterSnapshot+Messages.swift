@@ -8,15 +8,17 @@ extension ClusterSnapshot {
     private static let mostSearchedValues = 1_000
 
     /// Sets `messages` to the `transfers`, soonest arrival first, each with its role and its fate.
-    /// The roles depend on `valueStates`, so call `use(_:)` first.
+    /// The roles depend on `valueStates`, so call `setValueStates(_:)` first.
     mutating func setMessagesInFlight(_ transfers: [Transfer], _ ledger: SpreadLedger) {
         let incomplete = valueStates.incomplete.suffix(Self.mostSearchedValues)
 
         // Sort small keys instead of whole messages, which is cheaper. Ties go by message number.
         var keys = transfers.enumerated().map { index, transfer in
-            (due: transfer.arrivesAt, number: transfer.message.number, index: index)
+            (arrivesAt: transfer.arrivesAt, number: transfer.message.number, index: index)
         }
-        keys.sort { $0.due == $1.due ? $0.number < $1.number : $0.due < $1.due }
+        keys.sort {
+            $0.arrivesAt == $1.arrivesAt ? $0.number < $1.number : $0.arrivesAt < $1.arrivesAt
+        }
 
         messages = keys.map { key in
             let transfer = transfers[key.index]

@@ -1,19 +1,17 @@
-/// The calls that feed the `DeliveryLog`, which decides whether a fault has made the arrival of a
-/// value at a node *late*. Only a watched run, such as the dashboard's, has that log.
+/// The calls that feed the `LateDeliveryLog`, which decides whether a fault has made the arrival of
+/// a value at a node *late*. Only a watched run, such as the dashboard's, has that log.
 ///
-/// Statistics start again when the settings change, and a *period* is the time from one such start
-/// to the next. The *ledger* records which nodes hold each value.
+/// A *period* is the part of a run between two changes of settings. The *ledger* records which
+/// nodes hold each value.
 extension Measurements {
-    /// Passes a fault, a dropped message or a change of settings to the delivery log. Call it after
-    /// the ledger and the periods have recorded the event.
+    /// Passes a fault, a dropped message or a change of settings to the log. Call it after the
+    /// ledger and the periods have recorded the event.
     @inline(never)
     mutating func passToLateDeliveryLog(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .changed(let change):
-            // The log knows how long values usually take, and must forget that under new settings.
-            // It keeps that knowledge in two cases:
-            // * The change has begun no period, as when it only switches random faults on.
-            // * It has begun a period, but only changes the load: when the clients send requests.
+            // The log must forget how long values usually take when a period begins, unless only
+            // the *load* has changed: the timing of the clients' requests.
             let hasPeriodJustBegun = periods.current.start == instant
             if hasPeriodJustBegun, !change.changesLoad { lateDeliveryLog?.resetUsualLatency() }
         case .dropped(let message, let reason):
@@ -27,8 +25,8 @@ extension Measurements {
         }
     }
 
-    /// Passes to the delivery log that `node` has learned `value`. Call it before the ledger
-    /// records the new holder.
+    /// Passes to the log that `node` has learned `value`. Call it before the ledger records the new
+    /// holder.
     ///
     /// The first node to learn a value *accepts* it, as its origin. Any later learning is a
     /// *delivery*, which may be late.
@@ -38,7 +36,7 @@ extension Measurements {
     ) {
         let isDelivery = value.index < ledger.valueCount && ledger.isAccepted(value)
         if isDelivery {
-            judgeDelivery(of: value, to: node, from: source, at: instant)
+            classifyDelivery(of: value, to: node, from: source, at: instant)
         } else {
             recordAcceptance(of: value, at: node, instant: instant)
         }
@@ -52,8 +50,8 @@ extension Measurements {
         timelyLatencyBuffer.begin(value, nodeCount: ledger.nodeCount)
     }
 
-    /// Asks the delivery log whether the delivery is late, and records its latency accordingly.
-    private mutating func judgeDelivery(
+    /// Asks the log whether the delivery is late, and records its latency accordingly.
+    private mutating func classifyDelivery(
         of value: ValueID, to node: NodeID, from source: NodeID?, at instant: Instant
     ) {
         let spread = ledger.spread(of: value)
@@ -63,8 +61,7 @@ extension Measurements {
             lateDeliveryLog?.classifyDelivery(spread, to: node, from: source, at: instant, faults)
             ?? false
 
-        // `timelyLatencyBuffer` collects the latencies of each value that has had no late delivery
-        // so far. A late delivery is passed too, because it makes it discard the value's list.
+        // A late delivery makes the buffer discard the latencies that it has of this value.
         timelyLatencyBuffer.record(latency, of: value, isLate: isLate)
         periods.recordLateness(of: value, after: latency, isLate: isLate)
     }

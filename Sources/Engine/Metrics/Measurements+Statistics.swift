@@ -2,7 +2,6 @@
 ///
 /// A *period* is the part of a run between two changes of settings; see `PeriodLog`. A value is
 /// *accepted* when its first node learns it, and is *complete* while every live node holds it.
-/// Values are numbered in order. A `firstPossiblyIncomplete…` number says where incomplete values may begin.
 ///
 /// The `ledger` records the *holders* of each value: the nodes that have it. For speed, a
 /// simulation that nobody observes has a ledger that records only how many they are.
@@ -31,14 +30,12 @@ extension Measurements {
         return statistics
     }
 
-    /// Returns `statistics(at:)` with a correction for the end of the run. Observed runs use this
-    /// form, because the correction needs a ledger that knows the holders.
+    /// Returns `statistics(at:)`, but for a finished run with a single period, takes the stable
+    /// latencies from Maelstrom's results. The ledger must know the holders.
     ///
     /// A value's *stable latency* lasts until the last client read that lacked it. A period records
-    /// it when the value becomes complete, and so has none for a value that some live node never
-    /// gets. The test harness Maelstrom can have one. It goes by the reads alone, and a read asks a
-    /// single node: if the very last read asks a holder, the value counts as stable. So if the run
-    /// is finished and had a single period, Maelstrom's latencies are used instead.
+    /// it only for complete values. Maelstrom reports it for any value that the last read showed,
+    /// even if another node never got that value.
     func statistics(at now: Instant, in phase: RunPhase) -> RunFigures {
         var statistics = statistics(at: now)
         let coversWholeRun = statistics.since == .zero
@@ -58,9 +55,8 @@ extension Measurements {
 
     /// Returns the statistics of the values of `period`, without its traffic.
     ///
-    /// `bound` only saves time: the period's values with lower numbers are known to be complete, so
-    /// the search for incomplete values skips them. `ledger.firstPossiblyIncomplete` is such a bound for any
-    /// period. `incompleteSearchStart` is a tighter one, which holds only for the current period.
+    /// The period's values with numbers below `bound` must be complete; the search for incomplete
+    /// values skips them.
     private func valueStatistics(of period: RunPeriod, completeBelow bound: Int, at now: Instant)
         -> RunFigures
     {
@@ -70,9 +66,6 @@ extension Measurements {
         statistics.lateDeliveryCount = period.lateDeliveryCount
         statistics.nodeCount = participantCount
         statistics.slowestValue = period.slowest?.value
-
-        // Count the period's values that a node which is down lacks. Such a node holds nothing, so
-        // these are all accepted values of the period. The count is nil if no node is down.
         statistics.missingAtDownNodesCount = ledger.countMissingAtDownNodes(among: period.values)
 
         // Add the incomplete values.
@@ -111,11 +104,9 @@ extension Measurements {
         }
 
         // A node that was down at the acceptance may *catch up* after its restart. Such a delivery
-        // was not due, so it is subtracted. Two properties of the same name give the numbers:
-        //
-        // * `periods.deliveries` is a histogram with one sample for each delivery of the run;
-        // * `self.deliveries` is the `DeliveryLatencies`, which notices and counts the catch-ups.
-        let deliveredCount = periods.deliveryLatencies.count - self.deliveryLatencies.catchUpCount
+        // was not due, so it is subtracted.
+        let allDeliveryCount = periods.deliveryLatencies.count
+        let deliveredCount = allDeliveryCount - deliveryLatencies.catchUpCount
         return dueCount > 0 ? min(1, Double(deliveredCount) / Double(dueCount)) : nil
     }
 }

@@ -1,28 +1,21 @@
-/// All measurements of a run, computed from its trace.
+/// All measurements of a run, computed from its events.
 ///
-/// `fold` takes the events in order, and passes each to the parts that it concerns:
+/// A *delivery* is the first arrival of a value at a node other than its origin. A value is
+/// *complete* if every live node holds it. A *period* is the part of a run between two changes of
+/// settings. `fold` takes the events in order, and passes each to the parts that it concerns:
 ///
-///     traffic       the counts of messages and operations
-///     ledger        which nodes hold each value, and when it reached them all
-///     checker       the verdict that the test harness Maelstrom would give on the clients' reads
-///     periods       the latencies and the traffic of each *period*, the part of a run between two
-///                   changes of settings; all periods but the current one are *ended*
-///     faults        the cuts, outages and dropped messages
-///     deliveries    when each value began and which values crashes erased; from these it computes
-///                   the latency of each *delivery*, the first arrival of a value at a node
-///     lateDeliveryLog   which deliveries a fault has made *late*
-///
-/// A value is *complete* if every live node holds it. Names with *server* are about messages
-/// between nodes, as opposed to those of clients. Two similar words name different things:
-///
-///     delivered   a message has arrived
-///     delivery    a value has arrived at a node for the first time
+///     traffic             the counts of messages and operations
+///     ledger              which nodes hold each value, and when it became complete
+///     checker             the verdict of the test harness Maelstrom on the clients' reads
+///     periods             the latencies and the traffic of the current and the ended periods
+///     faults              the cuts, outages and dropped messages
+///     lateDeliveryLog     which deliveries a fault has made late
 ///
 /// For speed, the simulation also calls methods such as `countSent` and `learn` directly, without
-/// an event. They run for every message. The queries are in `Measurements+Statistics.swift`.
+/// an event. The queries are in `Measurements+Statistics.swift`.
 public struct Measurements: Sendable {
     /// A message that has arrived.
-    private struct Arrival: Sendable {
+    private struct MessageArrival: Sendable {
         let number: Int
         /// The index of the message's period; nil for the current period.
         let endedPeriod: Int?
@@ -32,7 +25,8 @@ public struct Measurements: Sendable {
 
     /// The values that each node holds, and the time that each value took to spread.
     public private(set) var ledger: SpreadLedger
-    /// The counts of messages and operations since the start.
+    /// The counts of messages and operations since the start. Its *server* counts are those of
+    /// messages between nodes.
     public private(set) var traffic = TrafficCounts()
 
     /// The kinds of changes and faults that have occurred in the run as a whole.
@@ -45,18 +39,19 @@ public struct Measurements: Sendable {
     var periods: PeriodLog
     /// The record of late deliveries; nil unless the run is watched, as on the dashboard.
     var lateDeliveryLog: LateDeliveryLog?
-    /// The delivery latencies of each recent incomplete value that is *undisturbed*: none of its
-    /// deliveries has been late so far. There are none without a `lateDeliveryLog`.
+    /// The delivery latencies of each recent incomplete value that has had no late delivery so far;
+    /// empty without a `lateDeliveryLog`.
     var timelyLatencyBuffer = TimelyLatencyBuffer()
 
     /// The payload size of a value in bytes, in addition to its number.
     private let valueSize: Int
+    /// The start time of each value, from which the latency of a delivery is computed.
     private(set) var deliveryLatencies = DeliveryLatencies()
     private(set) var checker: SetFullChecker
     /// The numbers of messages sent in recent quarters of a second.
     private(set) var sendRate = SendRate()
     /// The message that arrived last. The events that follow it show whether it was useful.
-    private var latestArrival: Arrival?
+    private var latestArrival: MessageArrival?
     /// The value at which a search for incomplete values of the current period can begin. The
     /// period's values with lower numbers are complete.
     private(set) var incompleteSearchStart = 0
@@ -86,67 +81,13 @@ public struct Measurements: Sendable {
                 message.content, from: message.source, to: message.destination, at: instant)
         case .delivered(let message):
             countMessageArrival(message.content, number: message.number)
-            // The delivery log judges the values learned next by the message that carried them. A
-            // watched simulation that calls `countMessageArrival` directly sets `latestMessage` itself.
+            // The values learned next came in this message.
             lateDeliveryLog?.latestMessage = (message.sentAt, message.content.kind)
         case .learned(let node, let value, let source):
             learn(value, at: node, from: source, instant: instant)
         default:
             recordRare(event, at: instant)
         }
-    }
-
-    // MARK: The fast path for floods
-
-    // The simulator can record a flood in bulk. It calls `recordRelayLearning` for each node that learns a
-    // value, and then `record` once for all those messages. Neither tells the `lateDeliveryLog`,
-    // because nodes of a watched run do not learn by this path.
-    //
-    // Normally, `deliveryLatencies.learn` checks each learning for two effects of crashes: the node may
-    // have held the value before, or may have been down when the value began. Before the first
-    // crash, neither can be so. The flood's deliveries are thus added in one of two places:
-    //
-    //     before the first crash   in `record`, all at once and unchecked
-    //     from then on             in `recordRelayLearning`, one by one and checked
-
-    /// Records many messages at once, each of which carries only `value`.
-    @inline(__always)
-    mutating func record(_ relays: RelayCounts, of value: ValueID, at instant: Instant) {
-        count(in: periods.indexOfEndedPeriod(of: value)) { [valueSize] in
-            $0.countRelays(relays, of: value, valueSize: valueSize)
-        }
-        if relays.sentCount > 0 {
-            sendRate.record(relays.sentCount, at: instant)
-            ledger.countSent(relays.sentCount, towards: value, at: instant)
-        }
-
-        guard relays.usefulCount > 0 else { return }
-
-        let recordsDeliveriesInBulk = crashCount == 0
-        if recordsDeliveriesInBulk {
-            let latency = deliveryLatencies.latency(of: value, at: instant)
-            periods.recordDeliveries(relays.usefulCount, of: value, after: latency)
-        }
-        if let latency = ledger.learn(value, count: relays.usefulCount, instant: instant) {
-            complete(value, after: latency, at: instant)
-        }
-    }
-
-    /// Records that `node` has learned `value` from a message that `record(_:of:at:)` counts.
-    @inline(__always)
-    mutating func recordRelayLearning(of value: ValueID, at node: NodeID, instant: Instant) {
-        checker.learn(value, at: node)
-        let recordsDeliveriesInBulk = crashCount == 0
-        if !recordsDeliveriesInBulk { recordDelivery(of: value, to: node, at: instant) }
-    }
-
-    /// Records the latency of `value` at `node`, unless the node accepted it or has held it before.
-    private mutating func recordDelivery(of value: ValueID, to node: NodeID, at instant: Instant) {
-        guard let latency = deliveryLatencies.learn(value, at: node, instant: instant, faults)
-        else {
-            return
-        }
-        periods.recordDeliveries(1, of: value, after: latency)
     }
 
     // MARK: Messages
@@ -170,11 +111,11 @@ public struct Measurements: Sendable {
         at instant: Instant
     ) {
         sendRate.record(at: instant)
-        // A message that spreads a list of values is *charged* to the first, as part of its cost.
         ledger.countSent(1, towards: content.chargedValue, at: instant)
         let bytes = content.byteCount(from: source, to: destination, valueSize: valueSize)
-        // A message with a value belongs to the period in which that value began, which may have
-        // ended by now. A message's number is the number of messages that were sent before it.
+
+        // A message that spreads older values belongs to their period, which may have ended. The
+        // count of messages sent so far is the number of this message.
         let period = periods.indexOfEndedPeriod(ofMessage: traffic.serverSendCount, with: content)
         count(in: period) { $0.countSent(content, bytes: bytes) }
     }
@@ -190,16 +131,15 @@ public struct Measurements: Sendable {
             $0.deliveredCopies += copies
         }
 
-        // A duplicated message arrives more than once, but is counted under one outcome. If its
-        // first copy was useful, the second must not turn it into a redundant message. So
-        // `removeCopy` takes this copy out of flight, and returns the message's outcome so far.
+        // A duplicated message arrives more than once, but has one outcome, which its later copies
+        // take over.
         let earlierOutcome = duplicated.isEmpty ? .undelivered : duplicated.removeCopy(of: number)
-        latestArrival = Arrival(number: number, endedPeriod: period, outcome: earlierOutcome)
+        latestArrival = MessageArrival(number: number, endedPeriod: period, outcome: earlierOutcome)
         let isFirstArrival = earlierOutcome == .undelivered
         if isFirstArrival { setLatestOutcome(content.outcomeUnlessUseful) }
     }
 
-    /// Changes the outcome of the message that was delivered last.
+    /// Changes the outcome of the message that arrived last.
     @inline(__always)
     mutating func setLatestOutcome(_ outcome: MessageOutcome) {
         guard let arrival = latestArrival, arrival.outcome != outcome else { return }
@@ -216,8 +156,7 @@ public struct Measurements: Sendable {
         passToFaultLog(event, at: instant)
         apply(event, at: instant)
 
-        // The delivery log comes last, because it reads the ledger and the periods. This call skips
-        // a crash, which the method `crash` has passed on already.
+        // This comes last, because it reads the ledger and the periods.
         if lateDeliveryLog != nil { passToLateDeliveryLog(event, at: instant) }
     }
 
@@ -239,10 +178,7 @@ public struct Measurements: Sendable {
         }
     }
 
-    /// Updates the counts, the checker, the periods and the ledger for an event of `recordRare`.
-    ///
-    /// The checker orders the clients' events by their positions in the history of the run. A
-    /// time-out or an error says nothing about values, so it only takes up a position: `skipHistoryEvent`.
+    /// Updates the counts, the checker, the periods and the ledger for a rare event.
     @inline(__always)
     private mutating func apply(_ event: RunEvent, at instant: Instant) {
         switch event {
@@ -254,7 +190,7 @@ public struct Measurements: Sendable {
             count(message) { $0.duplicateCount += 1 }
             duplicated.addCopy(of: message.number)
         case .invoked(let operation):
-            invoke(operation, at: instant)
+            recordRequest(operation, at: instant)
         case .completed(let operation):
             traffic.replyCount += 1
             checker.recordReply(operation, at: instant)
@@ -268,8 +204,8 @@ public struct Measurements: Sendable {
             periods.record(change, at: instant, totals: (ledger.valueCount, traffic, sendRate))
             incompleteSearchStart = max(incompleteSearchStart, periods.firstValue)
         case .cut(let links):
-            let openValues = ledger.firstPossiblyIncomplete..<ledger.valueCount
-            periods.recordCut(of: links, at: instant, openValues: openValues)
+            let spreadingValues = ledger.firstPossiblyIncomplete..<ledger.valueCount
+            periods.recordCut(of: links, at: instant, spreadingValues: spreadingValues)
         case .nodes(let nodes, .killed):
             crash(nodes, at: instant)
         case .nodes(let nodes, .restarted):
@@ -282,7 +218,7 @@ public struct Measurements: Sendable {
         }
     }
 
-    private mutating func invoke(_ operation: ClientOperation, at instant: Instant) {
+    private mutating func recordRequest(_ operation: ClientOperation, at instant: Instant) {
         switch operation.action {
         case .broadcast: traffic.broadcastCount += 1
         case .read: traffic.readCount += 1
@@ -293,7 +229,7 @@ public struct Measurements: Sendable {
 
     // MARK: Values
 
-    /// Records that `node` has learned `value`: from the latest message delivered or, if `source`
+    /// Records that `node` has learned `value`: from the message that arrived last or, if `source`
     /// is nil, from a client.
     mutating func learn(
         _ value: ValueID, at node: NodeID, from source: NodeID?, instant: Instant
@@ -307,14 +243,22 @@ public struct Measurements: Sendable {
         checker.learn(value, at: node)
         recordDelivery(of: value, to: node, at: instant)
 
-        // The delivery log needs the holders as they were before this node learned the value, so
-        // the ledger is updated last.
+        // Lateness is judged by the holders before this learning, so the ledger is updated last.
         if lateDeliveryLog != nil {
             trackLateness(of: value, at: node, from: source, instant: instant)
         }
         if let latency = ledger.learn(value, at: node, instant: instant) {
             complete(value, after: latency, at: instant)
         }
+    }
+
+    /// Records the latency of `value` at `node`, unless the node accepted it or has held it before.
+    private mutating func recordDelivery(of value: ValueID, to node: NodeID, at instant: Instant) {
+        guard let latency = deliveryLatencies.learn(value, at: node, instant: instant, faults)
+        else {
+            return
+        }
+        periods.recordDeliveries(1, of: value, after: latency)
     }
 
     /// Records a crash. A value that only the crashed nodes lacked is now complete.
@@ -326,8 +270,7 @@ public struct Measurements: Sendable {
         faults.record(.nodes(nodes, .killed), at: instant)
         disturbances.hasFaults = true
 
-        // `deliveryLatencies` and `checker` need the values that the nodes held, so they come before
-        // `ledger.crash`, which removes those values.
+        // These steps need the values that the nodes held, which `ledger.crash` then removes.
         for node in nodes {
             deliveryLatencies.crash(
                 node, holding: holdings?.values(at: node) ?? ledger.values(at: node))
@@ -345,7 +288,6 @@ public struct Measurements: Sendable {
     private mutating func complete(
         _ value: ValueID, after latency: TimeSpan, at instant: Instant, isByCrash: Bool = false
     ) {
-        // Move `incompleteSearchStart` past all values that are complete by now.
         while incompleteSearchStart < ledger.valueCount,
             ledger.isComplete(ValueID(incompleteSearchStart))
         {
@@ -355,8 +297,8 @@ public struct Measurements: Sendable {
         // Maelstrom's measure, the *stable latency*, lasts until the last read without the value.
         let stable = checker.stableLatency(ofComplete: value)
 
-        // A value is *timely* if it has stayed undisturbed to the end, and no crash has completed
-        // it. Without a delivery log, lateness is unknown, so no value counts as timely.
+        // A value is *timely* if none of its deliveries was late, and no crash has completed it.
+        // Without a `lateDeliveryLog`, lateness is unknown, so no value is timely.
         let hasNoLateNodes = lateDeliveryLog?.lateNodes(of: value).isEmpty ?? false
         let isTimely = hasNoLateNodes && !isByCrash
 
@@ -366,12 +308,50 @@ public struct Measurements: Sendable {
             RunPeriod.Completion(value: value, latency: latency), stableLatency: stable,
             timelyLatencies: isTimely ? latencies : nil, at: instant)
 
-        // The delivery log learns from timely values how long a value usually takes. A value of an
-        // earlier period began under other settings, so it is left out.
+        // Timely values show how long a value usually takes. A value of an earlier period began
+        // under other settings, so it is left out.
         if isTimely, value.index >= periods.firstValue {
             lateDeliveryLog?.recordCompletion(
                 value, after: latency, over: periods.current.scenario.network)
         }
+    }
+
+    // MARK: The fast path for floods
+
+    // The simulation can record a flood in bulk: it calls `recordRelayLearning` for each node that
+    // learns a value, and then `record` once for all those messages. A watched run does not learn
+    // by this path, so `lateDeliveryLog` is not involved.
+
+    /// Records many messages at once, each of which carries only `value`.
+    @inline(__always)
+    mutating func record(_ relays: RelayCounts, of value: ValueID, at instant: Instant) {
+        count(in: periods.indexOfEndedPeriod(of: value)) { [valueSize] in
+            $0.countRelays(relays, of: value, valueSize: valueSize)
+        }
+        if relays.sentCount > 0 {
+            sendRate.record(relays.sentCount, at: instant)
+            ledger.countSent(relays.sentCount, towards: value, at: instant)
+        }
+
+        guard relays.usefulCount > 0 else { return }
+
+        // Until the first crash, each useful message is a delivery, so all are added at once.
+        if crashCount == 0 {
+            let latency = deliveryLatencies.latency(of: value, at: instant)
+            periods.recordDeliveries(relays.usefulCount, of: value, after: latency)
+        }
+        if let latency = ledger.learn(value, count: relays.usefulCount, instant: instant) {
+            complete(value, after: latency, at: instant)
+        }
+    }
+
+    /// Records that `node` has learned `value` from a message that `record(_:of:at:)` counts.
+    @inline(__always)
+    mutating func recordRelayLearning(of value: ValueID, at node: NodeID, instant: Instant) {
+        checker.learn(value, at: node)
+
+        // After a crash, a node may learn a value again, so deliveries are checked one by one.
+        if crashCount != 0 { recordDelivery(of: value, to: node, at: instant) }
     }
 
     // MARK: Memory
@@ -385,11 +365,9 @@ public struct Measurements: Sendable {
         let hasCrashedSince = crashCount != previous.crashCount
         if hasCrashedSince { return ledger.valueCount }
 
-        // Otherwise, only the newest records are copied. The tables of records keep up to 1,024 of
-        // them in one array, which any change copies whole. Older records stay shared. This is only
-        // an estimate, so a round 1,000 stands for that number.
-        let newestRecordCount = 1_000
-        return min(ledger.valueCount, newestRecordCount)
+        // Otherwise, a change copies only the array of the newest records, which has up to 1,024.
+        let estimatedNewestCount = 1_000
+        return min(ledger.valueCount, estimatedNewestCount)
     }
 
     /// The bytes of the checker that count for each copy of the measurements. They exclude the

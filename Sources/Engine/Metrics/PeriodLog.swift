@@ -11,14 +11,13 @@
 /// A change of the *load*, the rate or the schedule of the clients' requests, also begins a period.
 /// `joinedPeriod` joins such periods again.
 ///
-/// A partition begins no period in that row. To show what the latest partition has cost, `latestPartition`
-/// divides the same values a second time, in its own way:
+/// A partition does not end a period. To show what it has cost, `latestPartition` keeps two periods
+/// of its own, which count the same values a second time:
 ///
 ///                               partition begins                now
 ///                        ├─ baseline ──┼── since the partition ──▶
 ///
-/// The baseline ends when the partition begins. The period since the partition never ends, even at
-/// a change of settings. `updatePeriods` records a latency in both rows.
+/// The period since the partition never ends, even at a change of settings.
 struct PeriodLog: Sendable {
     /// A period that a change has ended.
     struct EndedPeriod: Sendable {
@@ -29,15 +28,14 @@ struct PeriodLog: Sendable {
         let nextMessageNumber: Int
         /// The change that ended it.
         let change: LiveChange
-        /// The messages that belong to the period by `indexOfEndedPeriod(ofMessage:with:)`. They
-        /// include later messages whose newest value is from this period.
+        /// The traffic of the period, including later messages whose newest value is from it.
         var traffic: TrafficCounts
         /// The number of messages sent in each quarter of a second, oldest first, for up to 30 s
         /// before `end`.
         let sentPerQuarterSecond: [Int]
     }
 
-    /// The earlier periods, oldest first.
+    /// The ended periods, oldest first.
     private(set) var ended: [EndedPeriod] = []
     private(set) var current: RunPeriod
     /// The latest partition; nil if there was none, or without `keepsDetail`.
@@ -49,7 +47,7 @@ struct PeriodLog: Sendable {
 
     /// True if partitions are recorded, and if the periods get exact histograms of latencies.
     private let keepsDetail: Bool
-    /// The traffic of all earlier periods together.
+    /// The traffic of all ended periods together.
     private(set) var endedTraffic = TrafficCounts()
 
     init(keepsDetail: Bool) {
@@ -110,16 +108,18 @@ struct PeriodLog: Sendable {
     }
 
     /// Records that exactly `links` are blocked now, which may begin or end a partition.
-    /// `openValues` may still be spreading; their upper bound is the run's value count.
-    mutating func recordCut(of links: BlockedLinks, at instant: Instant, openValues: Range<Int>) {
+    /// `spreadingValues` run from the first value that may be incomplete to the newest value.
+    mutating func recordCut(
+        of links: BlockedLinks, at instant: Instant, spreadingValues: Range<Int>
+    ) {
         guard keepsDetail else { return }
         let wasPartitioned = latestPartition?.isStillPartitioned ?? false
         let isPartitioned = !links.isEmpty
         if wasPartitioned && !isPartitioned {
-            latestPartition?.heal(valueCount: openValues.upperBound)
+            latestPartition?.heal(valueCount: spreadingValues.upperBound)
         } else if !wasPartitioned && isPartitioned {
             latestPartition = PartitionRecovery(
-                dividing: joinedPeriod(at: ended.count), at: instant, openValues: openValues)
+                dividing: joinedPeriod(at: ended.count), at: instant, openValues: spreadingValues)
         }
     }
 
@@ -131,10 +131,10 @@ struct PeriodLog: Sendable {
         updatePeriods(of: value) { $0.recordDeliveries(count, after: latency) }
     }
 
-    /// Records whether a fault has made a delivery of `value` late, as the `DeliveryLog` judges.
+    /// Records whether a fault has made a delivery of `value` late.
     mutating func recordLateness(of value: ValueID, after latency: TimeSpan, isLate: Bool) {
         updatePeriods(of: value) { $0.recordLateness(after: latency, isLate: isLate) }
-        if isLate { updateRecovery { $0?.recordLateDelivery(of: value, after: latency) } }
+        if isLate { updateLatestPartition { $0?.recordLateDelivery(of: value, after: latency) } }
     }
 
     /// Records that a value has reached every live node at `instant`.
@@ -152,24 +152,18 @@ struct PeriodLog: Sendable {
     ) {
         recordInPeriodsOfBroadcast(completion, stableLatency, timelyLatencies)
 
-        // Suppose that the value was still spreading when the partition began, and is not timely.
-        // The call above has counted it by the time of its broadcast, before the partition. But its
-        // delay is part of what the partition has cost, so `latestPartition` counts it in the period since
-        // the partition as well. `latestPartition` also notes how long the repair takes.
+        // A value that was spreading when the partition began, and is not timely, also counts in
+        // the period since the partition.
         let isTimely = timelyLatencies != nil
-        updateRecovery {
+        updateLatestPartition {
             $0?.record(completion, stableLatency: stableLatency, isTimely: isTimely, at: instant)
         }
     }
 
     /// Adds a complete value to its period in this log, and to its period in `latestPartition`.
     ///
-    /// Suppose that the value was broadcast on a grid, and completed after a change to a tree. Its
-    /// timely latencies then stem from both topologies:
-    ///
-    /// * A period that has ended describes the grid alone, so it must not get these latencies.
-    /// * The period since the partition runs on through the change. It mixes both topologies
-    ///   anyway, so it gets them.
+    /// A value that was broadcast on a grid and completed on a tree is no fair sample of the grid.
+    /// So after a change of settings, an ended period does not get its timely latencies.
     @inline(__always)
     private mutating func recordInPeriodsOfBroadcast(
         _ completion: RunPeriod.Completion, _ stableLatency: TimeSpan,
@@ -177,6 +171,7 @@ struct PeriodLog: Sendable {
     ) {
         let beganUnderOldSettings = completion.value.index < firstValueOfSettings
         updatePeriods(of: completion.value) { period in
+            // The period since the partition has not ended: it covers both settings.
             let isUnfairSample = beganUnderOldSettings && period.hasEnded
             period.record(
                 completion, stableLatency: stableLatency,
@@ -223,7 +218,7 @@ struct PeriodLog: Sendable {
         count(&endedTraffic)
     }
 
-    /// Applies `update` to the period of `value` in this log, and to its period in `latestPartition`.
+    /// Applies `update` to the period of `value`, both in this log and in `latestPartition`.
     @inline(__always)
     private mutating func updatePeriods(of value: ValueID, _ update: (inout RunPeriod) -> Void) {
         if value.index >= firstValue {
@@ -231,12 +226,12 @@ struct PeriodLog: Sendable {
         } else if let index = indexOfEndedPeriod(of: value) {
             update(&ended[index].period)
         }
-        updateRecovery { $0?.updatePeriod(of: value, update) }
+        updateLatestPartition { $0?.updatePeriod(of: value, update) }
     }
 
     /// Changes `latestPartition` in place, which is faster than going through its property wrapper.
     @inline(__always)
-    private mutating func updateRecovery(_ update: (inout PartitionRecovery?) -> Void) {
+    private mutating func updateLatestPartition(_ update: (inout PartitionRecovery?) -> Void) {
         if keepsDetail { _latestPartition.update(update) }
     }
 }
@@ -260,10 +255,9 @@ extension LiveChange {
             apply(to: &changed)
             let difference = ScenarioDifference(from: scenario, to: changed)
 
-            // `isEmpty` ignores added anti-entropy, which only `addsRepair` reports. So a change
-            // that adds anti-entropy and nothing else gives an empty difference.
-            let changesOtherSettings = !difference.isEmpty
-            let isOnlyRepair = difference.addsRepair && !changesOtherSettings
+            // `isEmpty` covers all settings except added anti-entropy, which `addsRepair` reports.
+            let keepsOtherSettings = difference.isEmpty
+            let isOnlyRepair = difference.addsRepair && keepsOtherSettings
             return !isOnlyRepair
         }
     }

@@ -11,8 +11,7 @@ public struct RunFigures: Hashable, Sendable {
     /// The counts of messages and operations since then. A message that only disseminates values
     /// from before the change counts as *earlier* traffic, even if it is sent after the change.
     public var traffic = TrafficCounts()
-    /// The number of earlier messages between nodes: those sent before the change, and those sent
-    /// after it that only disseminate values from before it.
+    /// The number of messages between nodes that `traffic` leaves out as earlier traffic.
     var earlierMessageCount = 0
     /// The number of client operations before the change.
     var earlierOperationCount = 0
@@ -40,11 +39,8 @@ public struct RunFigures: Hashable, Sendable {
     public var oldestIncompleteAge: TimeSpan?
     /// The number of values accepted since then that a live node lacks.
     public var incompleteCount = 0
-    /// Like `incompleteCount`, but a value also counts if a node that is down lacks it. Nil while
-    /// all nodes are live, because `incompleteCount` is then the answer.
-    ///
-    /// A crash erases a node's values. So if 10 values have reached all nodes and one node then
-    /// crashes, this is 10, while `incompleteCount` is 0.
+    /// The number of values accepted since then that a node which is down lacks; nil while no node
+    /// is down. A crash erases a node's values, so it lacks all of them.
     var missingAtDownNodesCount: Int?
     /// The messages per value since then; nil while there is no estimate yet, and in a run that is
     /// not watched.

@@ -16,13 +16,13 @@ package struct RunPeriod: Hashable, Sendable {
         package let latency: TimeSpan
     }
 
-    /// The latencies that faults have not affected. The `DeliveryLog` decides which deliveries a
-    /// fault has made *late*, so these latencies are empty in a run without that log.
+    /// The latencies that faults have not affected. They are empty in a run without a
+    /// `LateDeliveryLog`, which decides whether a fault has made a delivery *late*.
     package struct TimelyLatencies: Hashable, Sendable {
         /// All deliveries that were not late, even if other deliveries of the same value were.
         package fileprivate(set) var deliveries = LatencyHistogram()
-        /// The deliveries of the *whole* values: complete values that were timely at every node.
-        /// The three properties below also cover only those values.
+        /// The deliveries of the *timely* values: complete values without a late delivery. The
+        /// three properties below also cover only those values.
         fileprivate(set) var deliveriesOfTimelyValues = LatencyHistogram()
         /// The times until every live node had a value.
         package fileprivate(set) var propagation = LatencyHistogram(isExact: true)

@@ -1,16 +1,15 @@
 /// The data that the dashboard needs beyond the measurements: the latest events, the load of each
 /// node and the arrivals of values.
 ///
-/// Collecting these would slow a sweep down, so only an observed run has this log. It passes each
-/// event on to the smaller logs below. Events come in through `fold` or, for the three most
-/// frequent kinds, through `recordSending`, `recordDelivery` and `recordLearning`.
+/// Only an observed run has this log, because it would slow a sweep down. It passes each event on
+/// to the smaller logs below. Events come in through `fold` or, for the three most frequent kinds,
+/// through `recordSending`, `recordDelivery` and `recordLearning`.
 ///
-/// The order of events matters: a delivery is followed by one learning for each new value in the
-/// message. `carrier` and `creditedValue` connect those learnings to their message.
+/// The order of events matters: the delivery of a message is followed by one learning for each new
+/// value in it. A message that brings a new value is *useful*.
 ///
-/// A *period* begins with a change of topology, protocol, network or rate (see `beginsPeriod`). A
-/// *protocol file* is a protocol that is not built in. An *uplink* is a node's outgoing queue under
-/// a bandwidth limit.
+/// A *period* begins with a change of topology, protocol, network or rate. A *protocol file* is a
+/// protocol that is not built in.
 struct WatchLog: Sendable {
     /// The latest events, which are numbered from the start of the run.
     private(set) var journal = Journal()
@@ -19,15 +18,15 @@ struct WatchLog: Sendable {
     /// The messages of each node in the present period.
     private(set) var loads: [NodeLoad]
     private(set) var arrivals = ArrivalLog()
+    /// The outgoing queues of the nodes under a bandwidth limit.
     private(set) var uplinks = UplinkLog()
     /// The messages that it took to spread each value.
     private(set) var costs = CostLog()
     private(set) var redundancy: RedundancyLog
     /// The scenario in force, which tells whether a change begins a period.
     @Indirect var scenario = Scenario()
-    /// The links that the nodes have used. Only a simulation sets it: for a protocol file that
-    /// ignores the topology, in a small cluster. `recordSending` keeps it up to date. `fold` need
-    /// not, because its `.sent` events come from recordings of real nodes, where this is nil.
+    /// The links that the nodes have used; nil except in a small simulated cluster whose protocol
+    /// file ignores the topology.
     var usedLinks: UsedLinks?
     /// The latest suspicions.
     private(set) var suspicions: SuspicionLog
@@ -37,8 +36,7 @@ struct WatchLog: Sendable {
         number: -1, kind: Message.Kind.dissemination, sentAt: Instant.zero,
         transmission: Transmission()
     )
-    /// The value to whose cost `carrier` was last credited as a useful message; nil while the
-    /// message has brought nothing new. `countCost(ofNewValue:)` has the rule.
+    /// The value whose cost includes `carrier`; nil while that message has brought nothing new.
     private var creditedValue: ValueID?
     /// The number of batches sent, including empty ones.
     private(set) var batchCount = 0
@@ -153,14 +151,12 @@ struct WatchLog: Sendable {
             redundancy.countDelivery(of: content, to: destination)
         }
 
-        // In an uplink, `.redundant` means "arrived, and brought no new value". Each message
-        // arrives with that status, and keeps it unless `learn` changes it to `.useful`.
-        // Without a bandwidth limit, there are no uplinks, and the transmission is nil.
+        // A message counts as redundant until `learn` finds a new value in it. The transmission is
+        // nil without a bandwidth limit.
         let transmission = uplinks.finish(message: message.number, as: .redundant, at: instant)
         if transmission != nil {
-            // The message may be a *notice*, such as GossipSub's IDONTWANT: n1 tells n2 that it
-            // already has a value. If n2 has queued that value for n1 by then, the dashboard shows
-            // the notice in n2's uplink. `recordNotice` ignores other messages.
+            // A *notice*, such as GossipSub's IDONTWANT, says that its sender already has a value.
+            // Other messages are ignored here.
             uplinks.recordNotice(message, at: instant)
         }
 
@@ -196,35 +192,28 @@ struct WatchLog: Sendable {
         countCost(ofNewValue: value)
     }
 
-    /// Counts a new value that `carrier` has brought.
+    /// Adds a new value that `carrier` has brought to `costs`.
     ///
-    /// A message that brings new values is *useful*. `costs` counts such messages (`countUseful`)
-    /// and the new values in them (`countNewValue`). Both counts are *credited* to the message's
-    /// first new value.
-    ///
-    /// A period's cost is the sum over its values, so a batch that spans two periods needs care.
+    /// A useful message and all its new values are *credited* to the first of those values. If a
+    /// batch goes on from an earlier period into the present one, it is credited once in each.
     /// Suppose that the present period begins with value 9:
     ///
     ///     new values   credited to 7         credited to 9
     ///     7, 8         1 message, 2 values   nothing
     ///     7, 8, 9      1 message, 2 values   1 message, 1 value
     ///     9, 7         nothing               1 message, 2 values
-    ///
-    /// In the second row, the batch counts twice, or the present period would seem to have got
-    /// value 9 without a message. In the third row, the credit stays with 9: it never moves back to
-    /// an earlier period.
     @inline(__always)
     private mutating func countCost(ofNewValue value: ValueID) {
         if let credited = creditedValue {
             let boundary = costs.firstValueSinceChange
-            let crossesChange = credited < boundary && value >= boundary
-            if !crossesChange {
+            let entersPresentPeriod = credited < boundary && value >= boundary
+            if !entersPresentPeriod {
                 costs.countNewValue(inMessageOf: credited)
                 return
             }
         }
 
-        // `value` is the message's first new value, or its first since the change.
+        // `value` is the message's first new value, or its first of the present period.
         creditedValue = value
         costs.countUsefulMessage(value)
         costs.countNewValue(inMessageOf: value)

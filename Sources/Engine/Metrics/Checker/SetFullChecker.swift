@@ -22,10 +22,9 @@
 ///
 /// Only the last of each kind can affect the three facts:
 ///
-/// 1. The last read before the node learned the value. `learn` records it as absent.
-/// 2. The node's latest read of all. Each new read replaces it, so it is evaluated only at a crash
-///    or for the results. The checker does not store the values that this read showed. They are the
-///    values that the node holds now, minus those that it has learned since (`unread`).
+/// * The last absent read is recorded when the node learns the value.
+/// * The node's latest read is evaluated only at a crash or for the results. It showed the values
+///   that the node holds, except those that it has learned since (`unread`).
 ///
 /// Recording is thus linear in the number of operations and learned values, except that a crash
 /// visits every value.
@@ -53,20 +52,14 @@ struct SetFullChecker: Sendable {
 
     /// The number of invocations and completions so far.
     private var historyCount: Int32 = 0
-    /// The three facts of each value. A node's latest read is recorded here in two stages. `learn`
-    /// records it as absent for a value that the node learns afterwards. For the other values, it
-    /// is evaluated later, by `crash` or `reads`. Recording a read twice is harmless, because a
-    /// read only replaces an older one.
+    /// The three facts of each value. They are up to date only after `recordLatestReads` has added
+    /// the latest read of each node. Recording a read twice is harmless.
     private var values = ValueTable<ValueReads>()
     /// Entry i holds the reads at node i.
     private var nodeReads: [NodeReads]
     /// True if a client has ever got the reply to a read.
     private var hasReads = false
     /// The values that each node has learned since its latest read.
-    ///
-    /// All nodes share one list of learnings, from which a read removes nothing. The log instead
-    /// notes the place in the history of each learning and of each node's latest read, and ignores
-    /// the learnings before that read.
     private var unread: UnreadLog
 
     /// The holders of the values that are not known yet. A read at a holder makes its value known.
@@ -141,26 +134,24 @@ struct SetFullChecker: Sendable {
     /// Records that `node` got a value that it did not hold.
     @inline(__always)
     mutating func learn(_ value: ValueID, at node: NodeID) {
-        // This test is only a shortcut. Step 1 below needs a completed read, and step 2 needs a
-        // value that is not known yet.
+        // Without a completed read or an unknown value, there is nothing to record.
         if hasReads || unknownValueCount > 0 { recordLearning(of: value, at: node) }
     }
 
     private mutating func recordLearning(of value: ValueID, at node: NodeID) {
-        // 1. If the node has answered a read, its latest read lacked the value.
+        // If the node has answered a read, its latest read lacked the value.
         if let readCompletion = unread.latestReadIndex(at: node) {
             unread.recordLearning(of: value, at: node, historyCount: historyCount)
 
-            // The absence counts only if the broadcast began before the read completed. An earlier
-            // read could not have shown the value.
+            // The absence counts only if the broadcast began before the read completed.
             if values[value.index].wasBroadcast(before: readCompletion),
                 let latest = nodeReads[node.index].latest
             {
-                values.update(value.index) { $0.noteAbsence(latest) }
+                values.update(value.index) { $0.recordAbsence(latest) }
             }
         }
 
-        // 2. If no client knows of the value yet, the node's next read makes it known.
+        // If no client knows of the value yet, the node's next read makes it known.
         if unknownValueCount > 0, !values[value.index].isKnown {
             unknownHoldings.append(Holding(node: node, value: value))
         }
@@ -170,14 +161,12 @@ struct SetFullChecker: Sendable {
     /// were before the crash.
     mutating func crash(_ nodes: NodeSet, holders: Holders) {
         // Evaluate the latest reads of these nodes now, while `holders` still tells what they held.
-        // `recordLatestReads` records a read as present if its node holds the value and did not learn it after
-        // the read, and otherwise as absent.
-        let reads = ValueReads.LatestReads(
+        let latestReads = ValueReads.LatestReads(
             of: nodes.compactMap { nodeReads[$0.index].latest }, unread.valuesByNode)
         for index in values.indices {
             let value = ValueID(index)
             let holdersOfValue = holders(value)
-            values.update(index) { $0.recordLatestReads(reads, of: value, holdersOfValue) }
+            values.update(index) { $0.recordLatestReads(latestReads, of: value, holdersOfValue) }
         }
 
         for node in nodes {

@@ -86,7 +86,7 @@ public struct ValueReads: Sendable {
 
     /// Records a read without the value. A read that ended before the broadcast began does not
     /// count.
-    mutating func noteAbsence(_ read: Read) {
+    mutating func recordAbsence(_ read: Read) {
         if wasBroadcast(before: read.completion), read.invocation > lastAbsentIndex {
             lastAbsent = read
         }
@@ -103,20 +103,20 @@ public struct ValueReads: Sendable {
         let isInAllReads =
             holders.count == latest.nodeCount && !latest.allUnreadValues.contains(value)
         if isInAllReads {
-            if let newest = latest.newest { notePresence(newest) }
+            if let newest = latest.newest { recordPresence(newest) }
             return
         }
 
         for read in latest.reads {
             if holders.contains(read.node), !latest.wasLearned(value, after: read) {
-                notePresence(read)
+                recordPresence(read)
             } else {
-                noteAbsence(read)
+                recordAbsence(read)
             }
         }
     }
 
-    private mutating func notePresence(_ read: Read) {
+    private mutating func recordPresence(_ read: Read) {
         if read.invocation > lastPresentIndex { lastPresent = read }
     }
 }
