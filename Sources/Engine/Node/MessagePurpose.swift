@@ -2,8 +2,8 @@ import Text
 
 /// The purpose of a message, as its protocol declares it for each verb (name of a message).
 ///
-/// It is finer than `Message.Kind`, which is all that the wire format, traces and traffic counts
-/// know. There, every purpose but `dissemination` counts as a repair.
+/// The wire format, traces and traffic counts know only the coarser `Message.Kind`, in which every
+/// purpose but `dissemination` counts as a repair.
 package enum MessagePurpose: Hashable, Sendable {
     /// The message spreads new values.
     case dissemination
@@ -60,10 +60,11 @@ extension Message.Content {
         // Any other message is a repair, unless its verb says otherwise.
         guard let name = controlMessage?.verb else { return .repair }
 
-        // A protocol file (a user's Python code) may happen to use the name of a built-in verb, so
-        // its verbs are not looked up. Its message is a repair if it carries any values.
-        let isFromFile = controlMessage?.isFromProtocolFile ?? false
-        if isFromFile { return valueCount == 0 ? .control : .repair }
+        // The verbs of a protocol file (a user's Python code) are unrelated to the built-in verbs,
+        // even if they have the same names.
+        if controlMessage?.isFromProtocolFile == true {
+            return valueCount == 0 ? .control : .repair
+        }
 
         let verb =
             rule?.traits.messages.verbs.first { $0.name == name }

@@ -2,8 +2,8 @@
 /// to its content here by a slot, which is freed when the last message that uses it is removed.
 ///
 /// If a node sends the same control message to several peers in a row, the copies share one slot.
-/// Most messages of the protocol GossipSub are such copies. In a cluster of 10,000 nodes,
-/// simulating them is limited by misses of the processor's cache, which a smaller store reduces.
+/// Most of GossipSub's messages are such copies. With 10,000 nodes, most of their time goes into
+/// cache misses, which a smaller store reduces.
 struct MessageStore: Sendable {
     private var contents = Slots<Message.Content>()
     /// Entry i is the number of messages with the content in slot i.

@@ -2,28 +2,22 @@
 /// nothing, considers all nodes reachable, and runs no protocol file (a protocol written in
 /// Python). `NodeHost.swift` explains each requirement.
 ///
-/// Keep the defaults `mutating`, like the requirements, although they change nothing. Suppose that
-/// `valueSize` had a non-mutating default. After `let host = …`, the expression `host.valueSize`
-/// could not use the mutating requirement, so Swift would silently pick the default, and return 0
-/// for every host. With a mutating default, that mistake does not compile.
+/// Keep the defaults `mutating`, like the requirements. On a host that is a constant, Swift would
+/// silently call a non-mutating default in place of the host's own implementation.
 extension NodeHost {
     // MARK: Durable nodes
 
     package var storedValues: [ValueID] { mutating get { [] } }
 
-    /// Returns true, which lets the node accept the client's value: with nothing to write, nothing
-    /// can fail.
+    /// Writes nothing, and reports success.
     package mutating func store(_ value: ValueID, _ request: RequestID) -> Bool { true }
 
     package mutating func sequenceNumber(ofStored value: ValueID) -> Int? { nil }
 
     // MARK: Sizes and timing
 
-    /// The bytes of data that each value is taken to have, besides the number that identifies it.
     package var valueSize: Int { mutating get { 0 } }
 
-    /// The time by which a node sends an urgent message early, to make up for timers that fire
-    /// late.
     package var headStart: TimeSpan { mutating get { .zero } }
 
     /// Returns the bytes that `value` adds to a JSON list: its data, its number and a comma. With a

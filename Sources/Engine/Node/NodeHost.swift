@@ -2,16 +2,14 @@
 /// effects immediately. Because the node calls its host directly, no event needs an array of
 /// outputs.
 ///
-/// `Simulation` is the host in the simulator, and `ServiceHost` in a process. The basic system of
-/// flooding, batching and anti-entropy, from the article that this project implements, needs only
-/// the first group of requirements. The later groups serve particular options and protocols, and
-/// `NodeHost+Defaults.swift` has defaults for most of them.
+/// `Simulation` is the host in the simulator, and `ServiceHost` in a process. Flooding, batching
+/// and anti-entropy need only the first group of requirements. The later groups serve particular
+/// options and protocols, and most of their requirements have defaults.
 ///
-/// Even the queries are declared `mutating`. The compiler does not specialize a strategy's code for
-/// its host, and for some non-mutating queries it would copy the host, which is the whole
-/// simulation. A mutating query gets the host by reference.
+/// Even the queries are `mutating`, so that they get the host by reference. In unspecialized
+/// generic code, a non-mutating query may copy the host, which is the whole simulation.
 package protocol NodeHost {
-    // MARK: The article's system
+    // MARK: Flooding, batching and anti-entropy
 
     /// The current time.
     var now: Instant { mutating get }
@@ -98,8 +96,7 @@ package protocol NodeHost {
     /// True if the run keeps detailed logs, as it does for the dashboard.
     var isObserved: Bool { mutating get }
     /// True if the host is a copy of the run that only collects the coming events, so that Python
-    /// can compute many of them at once (see `ClusterLookahead`). The node then passes each event to
-    /// `expect`, and runs no handler.
+    /// can compute many at once. The node then passes each event to `expect`, and runs no handler.
     var isLookingAhead: Bool { mutating get }
     /// True once `stop(after:)` has been called.
     var hasFailed: Bool { mutating get }

@@ -1,7 +1,7 @@
 /// The values that a node knows, indexed by origin and sequence number, so that two nodes can find
 /// their difference by exchanging version vectors.
 ///
-/// A value's origin is the node that got it from a client, and that numbers its broadcasts in
+/// A value's origin is the node that got it from a client. Each origin numbers its broadcasts in
 /// sequence. An entry is a value with its origin and number.
 ///
 /// `vector` says which broadcasts are known, and `segments` holds the value of each of them.
@@ -38,24 +38,13 @@ struct OriginLog: Sendable {
     /// The first sequence number is the host's clock in microseconds. A restarted node therefore
     /// never reuses a number, unless it accepted over a million values per second.
     ///
-    /// A *durable* node stores its clients' values, but not their numbers. After a restart, its log
-    /// is empty, and it writes the stored values again. The peers may then have two entries for one
-    /// value: one with the forgotten number, and one with a new number. Further restarts should not
-    /// add further entries. So the store chooses the new number, and gives the same number after
-    /// each later restart. The node passes it as `storedNumber`.
+    /// A value that the node kept on disk through a restart has a fixed `storedNumber` instead.
+    /// With a new number after each restart, all nodes would keep one more entry for it each time.
     mutating func addOwnValue(
         _ value: ValueID, at id: NodeID, now: Instant, storedNumber: Int? = nil
     ) -> SequencedValue {
-        // A write uses up a number even if it has a `storedNumber`. This keeps later values clear
-        // of the simulated store's numbers, which also start at the clock. A restarted node writes
-        // all stored values first, at the instant of the restart:
-        //
-        //     restart at   stored values   a client's next value
-        //     5000 µs      5000, 5001      5002
-        //
-        // After a second restart, at 9000 µs, these two keep 5000 and 5001. The third value, now
-        // stored too, gets 9000, and the client's next value gets 9003. A real node's store uses
-        // numbers far above the clock, which cannot collide with the clock's.
+        // Stored values advance `nextNumber` too, because their numbers may also start at the
+        // clock. If they are 5000 and 5001 after a restart at 5000 µs, a new value must get 5002.
         let newNumber = nextNumber ?? Int(now.microseconds)
         nextNumber = newNumber + 1
 
@@ -107,8 +96,8 @@ struct OriginLog: Sendable {
             origin: origin, number: number, value: segment.values[number - segment.start])
     }
 
-    /// Returns the log's own vector if a peer with the vector `other` has values that this log
-    /// lacks, and nil otherwise. Sent to that peer, the vector is a request for those values.
+    /// Returns the log's own vector if a peer with the vector `other` has entries that this log
+    /// lacks, and nil otherwise. Sent to that peer, the vector is a request for those entries.
     func vectorIfLackingEntries(for other: VersionVector) -> VersionVector? {
         other.subtracting(vector).isEmpty ? nil : vector
     }

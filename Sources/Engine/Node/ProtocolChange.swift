@@ -21,7 +21,7 @@ struct ProtocolChange {
         return isNewRule || (dependsOnTiming && isNewTiming)
     }
 
-    /// True if the batch timer has a new period (`batchTimerInterval`) or pattern of ticks (`batchClock`).
+    /// True if the batch timer has a new interval or a new pattern of ticks.
     var affectsBatchTimer: Bool {
         old.batchTimerInterval != new.batchTimerInterval || old.batchClock != new.batchClock
     }
@@ -33,8 +33,7 @@ struct ProtocolChange {
 
     /// True if the dissemination rule or one of its settings has changed.
     private var isNewRule: Bool {
-        // The strategy of a rule with rounds draws its peers itself, either from the neighbours or
-        // from all nodes. So for such a rule, that choice counts as one of its settings.
+        // For a rule with rounds, the choice between neighbours and all nodes counts as a setting.
         let hasRounds = new.rule.roundInterval != nil
         let hasNewPeers = old.gossipsWithNeighbors != new.gossipsWithNeighbors
         return old.rule != new.rule || (hasRounds && hasNewPeers)

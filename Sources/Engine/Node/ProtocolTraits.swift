@@ -1,9 +1,9 @@
 /// The properties that a dissemination rule declares, so that other code never has to test for a
 /// particular rule.
 ///
-/// For example, the rule `hub` repairs losses itself. It declares `recovery.hasBuiltInFullRepair`, and other
-/// code asks for that trait instead of the rule's name. A trait that depends on settings is a
-/// closure, which is nil for the rules that lack the trait.
+/// For example, the rule `hub` repairs losses itself. It declares `recovery.hasBuiltInFullRepair`,
+/// and other code asks for that trait instead of the rule's name. A trait that depends on settings
+/// is a closure, which is nil for the rules that lack the trait.
 package struct ProtocolTraits: Hashable, Sendable {
     /// The links that values take.
     package enum Routing: Hashable, Sendable {
@@ -19,9 +19,8 @@ package struct ProtocolTraits: Hashable, Sendable {
     /// The name on a command line.
     package let name: String
     package let routing: Routing
-    /// Returns the type of the nodes' state machine under a protocol's settings. The closure is nil
-    /// if the rule never needs messages or state of its own, and returns nil if it needs none under
-    /// these settings.
+    /// Returns the type of the nodes' strategy, the state machine that runs the rule; nil if they
+    /// need no messages or state of their own under these settings.
     var strategyType: (@Sendable (BroadcastProtocol) -> (any DisseminationStrategy.Type)?)?
     /// The result that the nodes work towards, such as push-sum's average; nil if they only spread
     /// values. A rule with a goal needs a `reporting.monitor` that tests for it.
@@ -76,7 +75,7 @@ extension ProtocolTraits {
 
     /// The ways in which nodes get the values that they have missed.
     package struct Recovery: Sendable {
-        /// True if the rule does not rely on anti-entropy.
+        /// True if the rule recovers all missed values itself, without anti-entropy.
         package var hasBuiltInFullRepair = false
         /// Returns the rule's own way of recovering some, but not all, missed values, such as
         /// retries. Anti-entropy can be added to cover the rest.
@@ -97,7 +96,6 @@ extension ProtocolTraits {
     /// The rule's own messages.
     package struct Messages: Sendable {
         /// The verbs (names of messages) for which the rule declares a purpose.
-        /// `Message.Content.purpose` looks them up.
         package var verbs: [MessageVerb] = []
         /// The verb of messages that only name values that their sender can supply, such as
         /// GossipSub's IHAVE; nil if there is none. If the receiver already holds all those values,

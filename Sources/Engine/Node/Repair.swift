@@ -36,8 +36,7 @@ extension BroadcastProtocol {
         return hasTwoRepairs ? Repair(name: "repair", scope: .allValues) : .antiEntropy
     }
 
-    /// True if the protocol has a full repair, not just a partial one: it has anti-entropy, or its
-    /// rule declares that it needs none.
+    /// True if the protocol has anti-entropy, or its rule declares that it needs none.
     package var hasFullLossRepair: Bool {
         antiEntropy != nil || traits.recovery.hasBuiltInFullRepair
     }

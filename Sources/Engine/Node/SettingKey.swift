@@ -4,12 +4,11 @@
 /// and the setting's type, such as the `TimeSpan` of Plumtree's `--graft-after`.
 package struct SettingKey<Value: RuleValue>: Sendable {
     package let name: String
-    /// The default value.
     let defaultValue: Value
 
-    init(_ name: String, default standard: Value) {
+    init(_ name: String, default defaultValue: Value) {
         self.name = name
-        self.defaultValue = standard
+        self.defaultValue = defaultValue
     }
 
     /// Returns the stored form of the setting, for a rule's `settings`. It holds `value` or, if

@@ -110,5 +110,4 @@ struct VersionVector: Hashable, Sendable {
         }
         return difference
     }
-
 }

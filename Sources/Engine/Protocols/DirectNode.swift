@@ -18,16 +18,14 @@ struct DirectNode: DisseminationStrategy {
     /// The values of clients that the next `flush` sends.
     private var pending: [SequencedValue] = []
 
-    // A comparison uses old vectors. A new value may still be in flight to the other node, so its
-    // absence there proves no loss, and repairing it would send it twice. With an exchange every
-    // second, at a node that receives `compare` at 10.3 s:
+    // A comparison uses old vectors, because a newer value may still be in flight, and a repair
+    // would send it twice. The receiver's vector must not be newer than the sender's, or values
+    // would seem to be missing at the sender. With an exchange every second, for example:
     //
-    //     the sender's vector                      is from 9.3 s, its previous exchange
-    //     the receiver's `vectorAtLastExchange`    is from 10.0 s, say
-    //     the receiver's `vectorTwoExchangesAgo`   is then from 9.0 s
-    //
-    // The receiver must use the last of these. With the vector from 10.0 s, each value that both
-    // nodes got between 9.3 and 10.0 s would seem to be missing at the sender.
+    //      9.0 s   the receiver saves what will be its `vectorTwoExchangesAgo`
+    //      9.3 s   the sender saves its `vectorAtLastExchange`
+    //     10.0 s   the receiver saves its `vectorAtLastExchange`, too new for this comparison
+    //     10.3 s   the sender sends `compare` with the vector from 9.3 s
 
     /// The node's vector as it was at its last exchange. The next `compare` carries it.
     private var vectorAtLastExchange = VersionVector()

@@ -61,9 +61,8 @@ struct Batcher: Sendable {
 
     /// Moves the timer, so that it fires together with that of `other` as often as it can.
     ///
-    /// This serves the dashboard, which compares two copies of a run: with and without a change of
-    /// settings. `other` belongs to the same node in the other copy. With unrelated timers, one
-    /// copy could look faster merely because its next batch happens to be due sooner.
+    /// `other` belongs to the same node in a copy of the run with other settings. With unrelated
+    /// timers, one copy could look faster merely because its next batch happens to be due sooner.
     mutating func alignTimer(with other: Batcher, on host: inout some NodeHost) {
         guard let old = ticker, let otherTicker = other.ticker else { return }
         ticker?.align(with: otherTicker, after: host.now)

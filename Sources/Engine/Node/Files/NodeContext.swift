@@ -6,8 +6,8 @@ package struct NodeContext: Sendable {
     package let settings: [ProtocolFile.Setting]
     /// True if the file runs as in version 0.8.0; see `ProtocolFile.hasLegacyCopying`.
     package var hasLegacyCopying = false
-    /// True if the run keeps detailed logs (`NodeHost.isObserved`). Such a run may be rewound on
-    /// the dashboard, so the runner keeps recent results.
+    /// True if the run keeps detailed logs. Such a run may be rewound on the dashboard, so the
+    /// runner keeps recent results.
     package var isObserved = false
     package var state = StoredNode()
     /// The seed that all nodes of the run share.

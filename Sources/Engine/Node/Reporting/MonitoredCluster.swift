@@ -31,22 +31,14 @@ struct MonitoredCluster {
     let messagesInFlight: () -> [Message]
     /// True if results count the nodes that are down like live nodes (`--legacy-convergence`).
     let countsDownNodes: Bool
-    /// The nodes that have restarted, but whose code has not begun to run. Like the real node
-    /// program, a restarted node normally waits for its first input, so a monitor cannot count on
-    /// it to send.
-    ///
-    /// The set is empty if nodes are durable (they keep their clients' values on disk), because
-    /// such nodes start by themselves.
+    /// The nodes that have restarted, but send nothing until their first input. Empty if nodes keep
+    /// their clients' values on disk, because such nodes start by themselves.
     let dormantNodes: NodeSet
-    /// Returns the groups of live nodes that can still exchange messages, once the faults are
-    /// permanent. With these, a monitor can stop waiting for an agreement that cannot come: under a
-    /// lasting partition, each side of push-sum settles on an average of its own. O(links).
+    /// Returns the groups of live nodes that can still exchange messages under permanent faults,
+    /// such as the two sides of a lasting partition. O(links).
     ///
-    /// Returns nil unless all of these hold:
-    ///
-    /// - The run waits for its live nodes to converge.
-    /// - It has had a fault.
-    /// - No fault is due to end.
+    /// Returns nil unless the run waits for its live nodes to converge, it has had a fault, and no
+    /// fault is due to end.
     let permanentComponents: () -> [[NodeID]]?
     /// False if no value has been broadcast, and clients will broadcast none.
     let hasValues: Bool
@@ -72,8 +64,8 @@ struct MonitoredCluster {
     /// Returns true if a message is bringing one of the `recentValues` to a node that lacks it, or
     /// is offering or requesting that value. O(messages).
     var isOnItsWay: (ValueID) -> Bool = { _ in false }
-    /// A longer history for statistics, computed on demand: the values since the last change of
-    /// settings, newest first and at most a thousand. `latestValues(where:)` selects from it.
+    /// The values since the last change of settings, newest first and at most a thousand. They are
+    /// computed on demand.
     var spreadsSinceSettingsChange = AnySequence<ValueSpread>([])
     /// True if clients send new values while others are spreading.
     var isUnderLoad = false
@@ -92,14 +84,13 @@ struct MonitoredCluster {
     /// The word for a node in results: `live node` if any node is down. O(nodes).
     var nodeNoun: String { nodeStates.contains(.down) ? "live node" : "node" }
 
-    /// Returns the newest of `spreadsSinceSettingsChange` that have finished spreading, for the dashboard's main
-    /// result: only one or, under load, enough for a steady mean.
+    /// Returns the newest values that have finished spreading since the last change of settings:
+    /// only one or, under load, enough for a steady mean.
     func latestValues(where isFinished: @escaping (ValueSpread) -> Bool) -> [ValueSpread] {
         // A higher count makes the mean steadier, but slower to follow a change.
         let countUnderLoad = 50
-        return Array(
-            spreadsSinceSettingsChange.lazy.filter(isFinished).prefix(
-                isUnderLoad ? countUnderLoad : 1))
+        let count = isUnderLoad ? countUnderLoad : 1
+        return Array(spreadsSinceSettingsChange.lazy.filter(isFinished).prefix(count))
     }
 
     /// Returns the nodes that are not down and run a strategy of this type. O(nodes).

@@ -44,8 +44,8 @@ extension ProtocolMetric {
         self = metric
     }
 
-    /// Returns true if the metric called `name` is the number of nodes with a mark: if the name is
-    /// `mark.` and one more character.
+    /// Returns true if the metric called `name` is the number of nodes with a mark: `mark.` and
+    /// one more character.
     package static func countsMarks(_ name: String) -> Bool { name.dropLast() == markPrefix }
 }
 

@@ -4,9 +4,9 @@
 /// without anti-entropy, for twice the messages of a flood. A node that crashes does not get back
 /// the values that it had acknowledged.
 ///
-/// Each neighbour has an `Outbox`. A value there is fresh until it is first sent, and overdue once
-/// it has waited `retryInterval` for its acknowledgement. With batches, overdue values ride along
-/// in the next batch. Without batches (`.eager`), each value is a message of its own, and a timer
+/// Each neighbour has an `Outbox` with the values that it has not acknowledged. A value is overdue
+/// once it has waited `retryInterval` since it was sent. With batches, overdue values ride along in
+/// the next batch. Without batches (`.eager`), each value is a message of its own, and a timer
 /// sends the retries.
 struct AckedFloodNode: DisseminationStrategy {
     enum Verb {
@@ -27,7 +27,7 @@ struct AckedFloodNode: DisseminationStrategy {
     /// The index of each peer's outbox in `outboxes`.
     private var outboxIndices: [NodeID: Int] = [:]
     /// True if a value was taken since the outboxes were last sent.
-    private var hasFreshValues = false
+    private var hasNewValues = false
     /// True if the retry timer is pending, and was set under the present settings.
     private var isTimerSet = false
 
@@ -45,7 +45,7 @@ struct AckedFloodNode: DisseminationStrategy {
         for peer in host.neighbors where peer != source {
             outboxes[outboxIndex(of: peer)].neverSent.append(value)
         }
-        hasFreshValues = true
+        hasNewValues = true
     }
 
     /// Returns the index of the outbox of `peer`, which is created if necessary.
@@ -62,11 +62,11 @@ struct AckedFloodNode: DisseminationStrategy {
     ) {
         learnAndTake(values, from: source, on: &host)
 
-        let isAcknowledgement = controlMessage.verb == Verb.ack.name
-        if !isAcknowledgement {
-            host.send(Message.Content(Verb.ack, naming: values), to: source)
-        } else if let index = outboxIndices[source] {
+        if controlMessage.verb == Verb.ack.name {
+            guard let index = outboxIndices[source] else { return }
             outboxes[index].acknowledge(controlMessage.namedValues)
+        } else {
+            host.send(Message.Content(Verb.ack, naming: values), to: source)
         }
     }
 
@@ -77,59 +77,58 @@ struct AckedFloodNode: DisseminationStrategy {
     mutating func flush(on host: inout some NodeHost) {
         if let interval = batching.interval {
             sendBatches(every: interval, on: &host)
-        } else if hasFreshValues {
+        } else if hasNewValues {
             // Retries are left to the timer, which the host of a real node backs off under load.
             // Retrying after each input would let a long backlog starve the input.
             sendSingly(withRetries: false, on: &host)
         }
     }
 
-    /// Sends each peer one message, with its overdue values and then its fresh values.
+    /// Sends each peer one message, with its overdue values and then those never sent.
     private mutating func sendBatches(every interval: TimeSpan, on host: inout some NodeHost) {
         let now = host.now
         // With `sendsEmpty`, each present neighbour gets a batch even if its outbox has nothing.
         let indicesSentEvenIfEmpty =
             batching.sendsEmpty ? host.neighbors.map { outboxIndex(of: $0) } : []
 
-        // The batch timer of a real node fires a little late, by varying amounts. A value can thus
-        // be just short of overdue, and would wait a whole batch longer. `slack` counts it as
-        // overdue. In a simulation, the host's margin for late timers (`headStart`) is zero.
+        // The batch timer of a real node fires late by varying amounts. Without some slack, a value
+        // that is just short of overdue would wait a whole batch longer. A simulation has no slack.
         let slack = min(interval / 10, host.headStart)
         let retryLimit = now + slack - retryInterval
 
         for index in outboxes.indices {
-            let fresh = outboxes[index].neverSent
+            let neverSent = outboxes[index].neverSent
             let overdue = outboxes[index].takeValues(sentUpTo: retryLimit)
-            let values = overdue + fresh
+            let values = overdue + neverSent
             guard !values.isEmpty || indicesSentEvenIfEmpty.contains(index) else { continue }
 
             outboxes[index].recordSending(of: values, at: now)
-            let hasOnlyRetries = fresh.isEmpty && !overdue.isEmpty
+            let hasOnlyRetries = neverSent.isEmpty && !overdue.isEmpty
             let verb = hasOnlyRetries ? Verb.retry : Verb.forward
             host.send(Message.Content(verb, payload: .batch(values)), to: outboxes[index].peer)
         }
-        hasFreshValues = false
+        hasNewValues = false
     }
 
-    /// Sends each fresh value and, if `withRetries` is true, each overdue value in a message of its
-    /// own. Then sets the retry timer, unless that is already set.
+    /// Sends the values that were never sent and, if `withRetries` is true, the overdue values,
+    /// each in a message of its own. Then sets the retry timer, unless that is already set.
     private mutating func sendSingly(withRetries: Bool, on host: inout some NodeHost) {
         let now = host.now
         let retryLimit = now - retryInterval
 
         for index in outboxes.indices {
-            let fresh = outboxes[index].neverSent
+            let neverSent = outboxes[index].neverSent
             let overdue = withRetries ? outboxes[index].takeValues(sentUpTo: retryLimit) : []
-            let values = overdue + fresh
+            let values = overdue + neverSent
             if values.isEmpty { continue }
 
             outboxes[index].recordSending(of: values, at: now)
             for value in values {
-                let verb = fresh.contains(value) ? Verb.forward : Verb.retry
+                let verb = neverSent.contains(value) ? Verb.forward : Verb.retry
                 host.send(Message.Content(verb, payload: .batch([value])), to: outboxes[index].peer)
             }
         }
-        hasFreshValues = false
+        hasNewValues = false
 
         if !isTimerSet { setRetryTimer(on: &host) }
     }

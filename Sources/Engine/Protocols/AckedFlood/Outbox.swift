@@ -1,10 +1,9 @@
 /// The values that one neighbour of an `AckedFloodNode` has not acknowledged.
 ///
-/// A value is `neverSent` until it is sent, and then waits in `queue`. It leaves the queue when it is
-/// acknowledged, or when it is overdue; sending it again puts it at the back.
+/// A value begins in `neverSent`, and moves to `queue` when it is sent. It leaves the queue when it
+/// is acknowledged, or when it is overdue; sending it again puts it at the back.
 struct Outbox: Sendable {
     let peer: NodeID
-    /// The values that were never sent.
     var neverSent: [ValueID] = []
     /// The sent values with the times of their latest sending, oldest first. An acknowledged value
     /// stays until it reaches the front, so that an acknowledgement needs no search. There it is

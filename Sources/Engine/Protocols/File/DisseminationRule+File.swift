@@ -8,8 +8,7 @@ extension DisseminationRule {
         let validationSeconds = min(max(0, file.numericSetting("validation") ?? 0), maxSeconds)
         let validationTime = TimeSpan.microseconds(Int64((validationSeconds * 1e6).rounded()))
 
-        // A file can declare that some of its messages repair losses. `declarations` is nil if a
-        // stored run only names the file, so that its code was not loaded.
+        // A file can declare that some of its messages repair losses.
         let repairVerbs = file.declarations?.repairVerbs ?? []
         let repair = repairVerbs.isEmpty ? nil : Repair(name: "requests", scope: .recentValues)
 

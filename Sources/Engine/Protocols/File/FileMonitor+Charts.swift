@@ -4,8 +4,7 @@ import Text
 /// choose a mark: its character (symbol) on the map.
 ///
 /// A census (`NodeCensus`) has a `Summary` of each recorded number, and the count of each mark, at
-/// one instant. A chart has a bar for each census in `history`, and a horizontal line at its
-/// `target`, which charts of counts leave at 0. The notes below it are about the present census.
+/// one instant. A chart has a bar for each census in `history`, and notes about the present census.
 extension FileMonitor {
     /// The maximum number of recorded numbers that get a chart of their mean and range.
     private static let maxRangeCharts = 3
@@ -17,18 +16,18 @@ extension FileMonitor {
     func charts(of census: NodeCensus, _ symbols: [Unicode.Scalar], nodeCount: Int)
         -> [ProtocolChart]
     {
-        let numbers = census.summaries.prefix(Self.maxRangeCharts)
+        let summaries = census.summaries.prefix(Self.maxRangeCharts)
         let hasMarks = !symbols.isEmpty
 
         var charts: [ProtocolChart] = []
-        if let first = numbers.first { charts.append(rangeChart(of: first, in: census)) }
+        if let first = summaries.first { charts.append(rangeChart(of: first, in: census)) }
         if hasMarks { charts.append(marksChart(of: census, symbols, nodeCount: nodeCount)) }
-        for other in numbers.dropFirst() { charts.append(rangeChart(of: other, in: census)) }
-        if let first = numbers.first { charts.append(varianceChart(of: first)) }
+        for other in summaries.dropFirst() { charts.append(rangeChart(of: other, in: census)) }
+        if let first = summaries.first { charts.append(varianceChart(of: first)) }
         charts.append(trafficChart(of: census))
 
         // Empty charts come last, and tell the user how to fill them.
-        if numbers.isEmpty {
+        if summaries.isEmpty {
             charts.append(emptyChart("numbers", "over time", filledBy: "self.record(name, x)"))
         }
         if !hasMarks { charts.append(emptyChart("marks", "nodes per mark", filledBy: "self.mark")) }

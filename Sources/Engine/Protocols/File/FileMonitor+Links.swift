@@ -16,25 +16,21 @@ extension SimulatedCluster {
     /// The largest cluster in which chosen links are compared with the built-in topologies.
     private static let maxRecognizedNodes = 1_000
 
-    /// Returns the topology in which the map should draw the nodes of a protocol file, in place of
-    /// the topology that the scenario gives them; nil if there is no such topology.
+    /// Returns the topology in which the map should draw the nodes of a protocol file: the built-in
+    /// topology or the tree that their `chosen` links form. Nil keeps the scenario's topology.
     ///
-    /// - If the nodes have `chosen` no links, it is the built-in topology that their messages have
-    ///   formed, if any, unless that is the complete graph. `UsedLinks` records those messages,
-    ///   only for a file that ignores the topology, and for up to `UsedLinks.maxNodes` nodes.
-    /// - If the file uses the topology, and all chosen links are within it, as with a mesh, there
-    ///   is none. Nor is there one for more than `maxRecognizedNodes` nodes.
-    /// - Otherwise it is the built-in topology or the tree that the chosen links form, if any.
+    /// If the nodes have chosen no links, the links that their messages have used count instead.
     func overlayOfFile(chosen: [[NodeID]]?) -> Overlay? {
         guard let chosen else { return watchLog.usedLinks?.sparseOverlay(at: now) }
         guard chosen.count <= Self.maxRecognizedNodes else { return nil }
 
-        // The given links do not matter if the file never reads its neighbours.
+        // Links within the scenario's topology, such as a mesh, do not replace that topology,
+        // unless the file ignores it.
         if !current.broadcastProtocol.fileIgnoresTopology {
-            let usesOnlyGivenLinks = zip(chosen, neighbors).allSatisfy { links, given in
+            let staysWithinTopology = zip(chosen, neighbors).allSatisfy { links, given in
                 links.allSatisfy(given.contains)
             }
-            if usesOnlyGivenLinks { return nil }
+            if staysWithinTopology { return nil }
         }
 
         let linked = chosen.undirected

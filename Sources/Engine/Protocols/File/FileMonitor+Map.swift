@@ -19,8 +19,8 @@ extension FileMonitor {
     /// blue, orange and green; see `NodeMark.shade`.
     private static let palette = [-3, 3, 0, -1, 1, -4, 4, -2, 2]
 
-    /// Returns the mark, the links and the `featured` number of each live node. `symbols` is the
-    /// result of `symbolsSoFar`.
+    /// Returns the mark, the links and the `featured` number of each live node. `symbols` holds the
+    /// marks that have appeared so far.
     func readMap(
         of cluster: MonitoredCluster, _ census: NodeCensus, _ symbols: [Unicode.Scalar],
         featuring featured: NodeCensus.Summary?

@@ -6,8 +6,7 @@ import Text
 /// the map. If clients broadcast values, the dashboard is about those, and the file adds only its
 /// marks, its links and one chart. In a run without values, the numbers and marks take their place.
 ///
-/// A census (`NodeCensus`) sums up the numbers and marks at one instant, and `history` holds the
-/// earlier censuses. A symbol is the character of a mark, and a shade is its colour.
+/// A census (`NodeCensus`) sums up the numbers and marks at one instant.
 extension FileMonitor {
     func state(of cluster: MonitoredCluster) -> ProtocolState {
         let census = NodeCensus(cluster)

@@ -57,8 +57,7 @@ struct FileMonitor: ProtocolMonitor {
             "max \(summary.range.upperBound.significant(6))",
         ]
 
-        // `grouped` writes a count, optionally with its noun: `1,000 live nodes`. The second line
-        // continues the first, and so has no name.
+        // The second line continues the first, and so has no name.
         let liveNodes = cluster.liveCount.grouped(cluster.nodeNoun)
         return [
             ProtocolField(summary.name, .text(statistics.joined(separator: "  "))),
