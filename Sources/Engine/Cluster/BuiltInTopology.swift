@@ -10,8 +10,8 @@ struct BuiltInTopology: Hashable, Sendable {
     let isUndirected: Bool
     /// The possible sizes of a cluster.
     let nodeCounts: ClosedRange<Int>
-    /// Returns the indices of the nodes that a node sends to. A definition need not check the edges
-    /// of the cluster, because `neighbors(of:nodeCount:)` drops indices such as -1.
+    /// Returns the indices of the nodes that a node sends to. They may include indices outside the
+    /// cluster, such as -1, which `neighbors(of:nodeCount:)` drops.
     fileprivate let candidates: @Sendable (_ index: Int, _ nodeCount: Int) -> [Int]
 
     /// Compares topologies by name, since their closures cannot be compared.
@@ -58,20 +58,10 @@ extension Overlay {
     /// Each node is linked to the previous and the next one.
     package static let line = Overlay("line", drawnAs: .line) { index, _ in [index - 1, index + 1] }
 
-    /// Each node is linked to every other. Flooding a value over all links takes about n² messages,
-    /// so `nodeCounts` is limited. Protocols that pick only a few neighbours may exceed that limit.
+    /// Each node is linked to every other. The size is limited because flooding a value over all
+    /// links takes about n² messages.
     package static let total = Overlay("total", drawnAs: .circle, nodeCounts: 1...1_000) {
         index, nodeCount in (0..<nodeCount).filter { $0 != index }
-    }
-
-    /// The largest size of `total` for protocols that do not flood it, but pick a few neighbours.
-    package static let maxImplicitNodeCount = 20_000
-
-    /// Returns true if this is `total` with more nodes than `nodeCounts` allows. The links are then
-    /// implicit: a simulation does not store them one by one, and a protocol that would send over
-    /// all of them is refused.
-    package func isImplicitCompleteGraph(nodeCount: Int) -> Bool {
-        nodeCount > nodeCounts.upperBound && self == .total
     }
 
     package static let tree2 = tree(arity: 2)
@@ -122,6 +112,18 @@ extension Overlay {
         var k = 1
         while 2 * k * k + 2 * k + 1 < nodeCount { k += 1 }
         return neighborsOnCircle(of: index, distances: [k, k + 1], nodeCount: nodeCount)
+    }
+
+    // MARK: Large complete graphs
+
+    /// The largest size of `total` for protocols that do not flood it, but pick a few neighbours.
+    package static let maxImplicitNodeCount = 20_000
+
+    /// Returns true if this is `total` with more nodes than `nodeCounts` allows. The links are then
+    /// implicit: a simulation does not store them one by one, and a protocol that would send over
+    /// all of them is refused.
+    package func isImplicitCompleteGraph(nodeCount: Int) -> Bool {
+        nodeCount > nodeCounts.upperBound && self == .total
     }
 
     // MARK: Geometry

@@ -68,8 +68,7 @@ struct CompactGraph {
     /// graph, each link is stored twice and counts once.
     func linkCount(isDirected: Bool) -> Int { targets.count / (isDirected ? 1 : 2) }
 
-    /// Returns true if some link goes in one direction only. `reversed` must be this graph's
-    /// `reversed`, which the caller may need for other purposes too.
+    /// Returns true if some link goes in one direction only. Pass this graph's `reversed`.
     func isDirected(reversed: CompactGraph) -> Bool {
         // Adding the reverse of each link enlarges the graph only if some link lacks its reverse.
         merging(reversed).targets.count != targets.count

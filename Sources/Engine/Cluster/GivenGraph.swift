@@ -1,5 +1,4 @@
-/// A graph that the user has given as a topology, usually in a file. It is one of the sources of an
-/// `Overlay`, beside the built-in topologies and the generators.
+/// A graph that the user has given as a topology, usually in a file.
 struct GivenGraph: Hashable, Sendable {
     /// The graph in a normal form: an empty label is nil, and a list of only defaults is empty.
     let graph: TopologyGraph
@@ -45,8 +44,7 @@ struct GivenGraph: Hashable, Sendable {
             for node in list { sources[node.index].append(NodeID(index)) }
         }
 
-        // Each list of sources is ascending. If the list of neighbours is also ascending, the first
-        // comparison can succeed without sorting it.
+        // The sources are ascending. The first comparison saves sorting neighbours that are too.
         return neighbors.indices.allSatisfy {
             neighbors[$0] == sources[$0] || neighbors[$0].sorted() == sources[$0]
         }

@@ -31,10 +31,11 @@ package struct GraphStatistics: Hashable, Sendable {
     package private(set) var cutVertices: [NodeID] = []
     /// The bridges, ignoring directions; ascending.
     package private(set) var bridges: [Bridge] = []
-    /// The number of messages, without acknowledgements, when a value floods from the first node
-    /// over equal latencies; nil if the graph is not connected. In a flood, each node forwards the
-    /// value to all neighbours but the one from which it got it. In an undirected graph without
-    /// self-loops, that takes 2E - (n - 1) messages from any node, for E links and n nodes.
+    /// The number of messages when a value floods from the first node over equal latencies; nil if
+    /// the graph is not connected. Acknowledgements do not count.
+    ///
+    /// Each node forwards the value to all neighbours but the one from which it got it. In an
+    /// undirected graph without self-loops, that takes 2 × links - (nodes - 1) messages.
     package private(set) var floodMessageCount: Int?
 
     /// True if every node can reach every other: strongly connected, if the graph is directed.

@@ -6,8 +6,8 @@
 ///     │ n0  n1  n2  │ n0  n1  n2    │ …
 ///     │ values 0-63 │ values 64-127 │
 ///
-/// While a value spreads, only its block is read and written, and that compact piece of memory
-/// tends to stay in the CPU's cache. Blocks are added when a value first needs them.
+/// A spreading value thus touches only one block, which keeps it in the cache. Blocks are added
+/// when a value first needs them.
 ///
 /// In the code, `value.index >> 6` (the quotient by 64) is a value's block, and `value.index & 63`
 /// (the remainder) is its bit.
@@ -28,9 +28,8 @@ struct Holdings: Hashable, Sendable {
         return wordIndex < words.count && words[wordIndex] & Self.bit(of: value) != 0
     }
 
-    /// The place of one value in `words`: its block, and its bit in each word of the block. These
-    /// bits, one per node, are the value's row of the matrix. A loop that delivers one value to
-    /// many nodes computes the row only once.
+    /// The place of one value's bits in `words`. A loop that delivers one value to many nodes
+    /// computes it only once.
     struct Row {
         /// The index in `words` at which the value's block starts.
         fileprivate let start: Int

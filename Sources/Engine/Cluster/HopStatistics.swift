@@ -8,7 +8,7 @@ package struct HopStatistics: Hashable, Sendable {
     /// The smallest number of hops in which some node reaches all others; an upper bound unless
     /// `isExact`.
     package let radius: Int
-    /// The lowest of the origins that reaches all others in `radius` hops.
+    /// The first origin that reaches all other nodes in `radius` hops.
     package let center: NodeID
     /// The mean over all pairs of different nodes; an estimate unless `isExact`.
     package let meanHops: Double
@@ -16,8 +16,8 @@ package struct HopStatistics: Hashable, Sendable {
     package let searches: [BreadthFirstSearch.Reach]
     /// A search that needs `diameter` hops.
     package let longest: BreadthFirstSearch.Reach
-    /// The fewest and the most messages for a flood from one of the origins, counted as for
-    /// `GraphStatistics.floodMessageCount`.
+    /// The fewest and the most messages, without acknowledgements, when a value floods from one of
+    /// the origins over equal latencies.
     package let floodMessageCounts: ClosedRange<Int>
     /// True if paths were measured from every node.
     package let isExact: Bool
@@ -27,7 +27,7 @@ extension TopologyGraph {
     /// A few seconds of work: enough for all pairs of 15,000 nodes of degree four.
     package static let defaultStepLimit = 1_200_000_000
     /// The number of origins that are sampled even if their searches exceed the step limit.
-    private static let minSampleCount = 8
+    private static let minSampleSize = 8
 
     /// Returns the lengths of the shortest paths; nil if the graph is not connected.
     ///
@@ -53,8 +53,8 @@ extension TopologyGraph {
         var searches: [BreadthFirstSearch.Reach] = []
         var messageCounts: [Int] = []
         let isDirected = graph.isDirected(reversed: backward)
-        for sample in 0..<originCount {
-            let reach = search.run(from: origin(ofSample: sample, among: originCount))
+        for index in 0..<originCount {
+            let reach = search.run(from: origin(ofSearch: index, among: originCount))
             guard reach.isComplete else { return nil }
             searches.append(reach)
             // In an undirected graph, a flood costs the same from any origin, so count it once.
@@ -63,7 +63,6 @@ extension TopologyGraph {
             }
         }
 
-        // The lists are empty only if `sampleLimit` allows no search.
         guard let longest = searches.max(by: { $0.hopCount < $1.hopCount }),
             let shortest = searches.min(by: { $0.hopCount < $1.hopCount }),
             let fewestMessages = messageCounts.min(), let mostMessages = messageCounts.max()
@@ -90,22 +89,21 @@ extension TopologyGraph {
     /// each node if possible, and otherwise a sample that takes a quarter of the limit.
     private func originCount(affordableCount: Int, sampleLimit: Int) -> Int {
         if affordableCount >= nodeCount { return nodeCount }
-        let sampleCount = max(Self.minSampleCount, affordableCount / 4)
-        return min(sampleCount, sampleLimit, nodeCount)
+        let sampleSize = max(Self.minSampleSize, affordableCount / 4)
+        return min(sampleSize, sampleLimit, nodeCount)
     }
 
-    /// Divides the nodes into `sampleCount` ranges of about equal length, and returns one node of
-    /// range number `sample`.
-    private func origin(ofSample sample: Int, among sampleCount: Int) -> NodeID {
-        let start = sample * nodeCount / sampleCount
-        let end = (sample + 1) * nodeCount / sampleCount
+    /// Returns the origin of search number `index`: the nodes are divided into `originCount` ranges
+    /// of about equal length, and each search starts in its own range.
+    private func origin(ofSearch index: Int, among originCount: Int) -> NodeID {
+        let start = index * nodeCount / originCount
+        let end = (index + 1) * nodeCount / originCount
 
         // With the same offset into each range, all origins could lie in one column of a grid. So
-        // the offset advances by 0.618 of a range each time, and wraps around: 0.618, 0.236, 0.854,
-        // and so on. Multiples of this number, the inverse of the golden ratio, spread evenly.
-        // The offset is the fraction `numerator / denominator`, and 40,503 / 65,536 is 0.618.
+        // the offset advances by 40,503 / 65,536 = 0.618 of a range each time, and wraps around.
+        // Multiples of this number, the inverse of the golden ratio, spread evenly.
         let denominator = 65_536
-        let numerator = ((sample + 1) * 40_503) % denominator
+        let numerator = ((index + 1) * 40_503) % denominator
         return NodeID(start + (end - start) * numerator / denominator)
     }
 }

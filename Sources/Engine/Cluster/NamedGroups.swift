@@ -55,9 +55,9 @@ extension NamedGroups {
     /// Returns `text` with each node list, such as `n0-n8`, replaced by the name of the group that
     /// has exactly those nodes. Single nodes keep their names.
     ///
-    /// Two lists joined by `|` (both ways) or `>` (one way) stand for the links between them.
-    /// Beside the name of a group, `*` stands for all *other* nodes. Beside a list, it stands for
-    /// all nodes, including those of the list. So if `eu` is `n0-n8` of 25 nodes:
+    /// Two lists joined by `|` (both ways) or `>` (one way) stand for the links between them. `*`
+    /// means all nodes, but beside the name of a group only the *other* nodes. If `eu` is `n0-n8`
+    /// of 25 nodes:
     ///
     ///     text            result
     ///     n0-n8           eu

@@ -1,9 +1,10 @@
-/// The names of the nodes in a cluster. They are `n0`, `n1` …, unless the topology or the run of
-/// real nodes gives others.
+/// The names of the nodes in a cluster: `n0`, `n1` …, unless others are given.
 ///
 /// The engine knows nodes only by number, and writes its texts with the default names. `naming(_:)`
-/// translates such a text for the user. A service is a participant that is not one of the cluster's
-/// nodes, such as Maelstrom's key-value store `lin-kv`; its number follows those of the nodes.
+/// translates such a text for the user.
+///
+/// Services, such as Maelstrom's key-value store `lin-kv`, have names too. They are numbered after
+/// the nodes.
 public struct NodeNames: Hashable, Sendable {
     /// The names of all nodes, followed by the names of the services; empty if nodes are called
     /// `n0`, `n1` ….

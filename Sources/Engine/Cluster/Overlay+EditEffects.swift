@@ -1,17 +1,13 @@
-/// Finding out what the `edits` of a topology amount to.
+/// Finding out which `edits` of a topology have an effect.
 ///
-/// An edit adds or removes a link or a node of the `base`, the unedited topology, whose links come
-/// from the `source`: a built-in topology, a generator or a given graph.
-///
-/// An edit refers to nodes by *edit numbers*: their numbers in the base, with added nodes numbered
-/// after those. Removing a node changes no edit number.
+/// Edits refer to nodes by *edit numbers*: their numbers in `base`, the unedited topology, with
+/// added nodes numbered after those. Removing a node changes no edit number.
 extension Overlay {
     /// The edits that remain in effect, for a summary such as `grid + 2 links`. A node that was
     /// added and then removed does not appear.
     var netEdits: [TopologyEdit] {
         let removed = removedEditNumbers
-        // `baseNodeCount` is set as soon as an edit adds or removes a node. If it is nil, `removed`
-        // is therefore empty, and any number will do.
+        // `baseNodeCount` is nil only if no edit adds or removes a node.
         let firstAddedNumber = baseNodeCount ?? 0
         let removedFromBase = removed.filter { $0 < firstAddedNumber }
         let addedAndRemovedCount = removed.count - removedFromBase.count
@@ -44,16 +40,14 @@ extension Overlay {
         // In a directed graph, a removed link may have led only one way. Adding it again in both
         // directions then does not restore the graph.
         let addsBothDirections = edit.addsLink && !edit.isOneWay
-        let isBaseDirected = !source.isUndirected
-        if addsBothDirections && isBaseDirected { return nil }
+        if addsBothDirections && !source.isUndirected { return nil }
         return edit.inverse
     }
 
     /// Returns the edits that change nothing in a cluster of `nodeCount` nodes, because they add a
     /// link that exists, or remove a link that does not. O(links).
     ///
-    /// For an edit of the link from a to b, `neighbors` has the edit numbers of the nodes to which
-    /// a sends at that point.
+    /// Each edit comes with the `neighbors` that its first node has at that point, as edit numbers.
     package func ineffectiveEdits(nodeCount: Int) -> [(edit: TopologyEdit, neighbors: [Int])] {
         guard !edits.isEmpty else { return [] }
 
@@ -68,11 +62,10 @@ extension Overlay {
                 continue
             case .link(let one, let other, _), .unlink(let one, let other, _):
                 guard edit.namesOnlyNodes(below: graph.nodeCount) else { continue }
-                let oldOfOne = graph.neighbors[one]
-                let oldOfOther = graph.neighbors[other]
+                let before = (one: graph.neighbors[one], other: graph.neighbors[other])
                 graph.apply([edit])
-                if graph.neighbors[one] == oldOfOne && graph.neighbors[other] == oldOfOther {
-                    ineffective.append((edit, oldOfOne.map(\.index)))
+                if graph.neighbors[one] == before.one && graph.neighbors[other] == before.other {
+                    ineffective.append((edit, before.one.map(\.index)))
                 }
             }
         }

@@ -30,9 +30,8 @@ extension Overlay {
         let cancelled = Overlay(
             source: source, edits: remaining, baseNodeCount: baseNodeCount, seed: seed)
 
-        // The earlier edit may have had no effect: it may add a link that a random graph, with the
-        // present seed, has anyway. Cancelling it would then leave the link that `edit` is meant to
-        // remove. So cancel only if that gives the same links as appending.
+        // Cancelling is wrong if the earlier edit had no effect, as when it added a link that a
+        // random graph has anyway. So compare the results.
         let haveSameLinks = zip(
             cancelled.neighbors(nodeCount: nodeCount), appended.neighbors(nodeCount: nodeCount)
         ).allSatisfy { $0.sorted() == $1.sorted() }

@@ -3,7 +3,7 @@
 extension Overlay {
     /// Returns the graph for `nodeCount` nodes, with its names and positions. O(links).
     ///
-    /// `nodeCount` has no effect if the topology dictates its size, and so has a `baseNodeCount`.
+    /// `nodeCount` is ignored if the topology has a fixed size, its `baseNodeCount`.
     package func graph(nodeCount: Int) -> TopologyGraph {
         precondition(nodeCount > 0, "a cluster needs at least one node, not \(nodeCount)")
         let count = baseNodeCount ?? nodeCount
@@ -14,8 +14,7 @@ extension Overlay {
             graph = TopologyGraph(
                 neighbors: (0..<count).map { topology.neighbors(of: $0, nodeCount: count) })
         case .generator(let generator, let arguments):
-            // Node i draws its random numbers from the stream with index i. No node has the index
-            // -1, so the graph gets a stream of its own.
+            // The streams from index 0 on belong to the nodes, so the graph takes index -1.
             var random = RandomStream(seed: seed, purpose: .node, index: -1)
             graph = generator.generate(count, arguments, &random)
         case .graph(let given): graph = given.graph
@@ -36,8 +35,7 @@ extension Overlay {
         return neighbors(nodeCount: nodeCount)[index]
     }
 
-    /// The definition that gives each node's neighbours directly; nil unless this is a built-in
-    /// topology without edits.
+    /// The built-in topology; nil if there are edits, or if the source is of another kind.
     var uneditedBuiltIn: BuiltInTopology? {
         if case .builtIn(let topology) = source, edits.isEmpty { topology } else { nil }
     }

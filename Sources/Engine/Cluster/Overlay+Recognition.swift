@@ -1,8 +1,8 @@
 /// Recognizing a topology from its links.
 ///
-/// Nodes may choose their own links instead of those that they were given. These functions find an
-/// `Overlay` for such links, so that the map can draw them in a fitting layout. In both functions,
-/// `linked[i]` is the set of nodes that share a link with node i, in either direction.
+/// Nodes may choose their own links. These functions find an `Overlay` for such links, so that they
+/// can be drawn in a fitting layout. `linked[i]` is the set of the other nodes that share a link
+/// with node i, in either direction.
 extension Overlay {
     /// Returns the built-in topology that has these links, ignoring directions; nil if there is
     /// none.

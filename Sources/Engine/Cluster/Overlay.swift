@@ -8,17 +8,14 @@
 ///     grid+n0-n24           the grid with one more link
 ///     grid=25~n7            the grid of 25 nodes, without n7
 ///
-/// It is immutable and compared by value, and a class only so that a `Scenario`, the settings of a
-/// run, stays small.
+/// An overlay only describes its links: `graph(nodeCount:)` builds them on each call. A sweep over
+/// thousands of scenarios thus does not hold thousands of graphs.
 ///
-/// An overlay describes its links, and does not store those of a built-in or generated topology.
-/// `graph(nodeCount:)` builds them again on each call. A sweep, which runs many combinations of
-/// settings, can thus hold thousands of scenarios without holding thousands of graphs.
+/// An edited topology keeps its `base` and its `edits` apart, so that it is drawn in the base's
+/// layout and has a short name. Editing a link of a running cluster is an ordinary change of
+/// topology.
 ///
-/// An edited topology keeps its *base*, the topology without edits, and the list of edits, so that
-/// it can be drawn in the base's layout and has a short name. Editing a link of a running cluster
-/// is thus an ordinary change of topology, which rewinding, traces, statistics and real nodes
-/// handle like any other.
+/// It is immutable and compared by value, and a class only so that a `Scenario` stays small.
 package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     /// The layout in which the nodes are drawn.
     package enum Outline: Hashable, Sendable {
@@ -48,9 +45,8 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     let source: Source
     /// The changes to the links and nodes of `base`, in order.
     package let edits: [TopologyEdit]
-    /// The number of nodes before the edits, for a topology of a *fixed size*: a given graph, or
-    /// one whose edits add or remove nodes. Nil for the others, whose links are built for whatever
-    /// size the cluster has.
+    /// The number of nodes before the edits; nil if the links are built for a cluster of any size.
+    /// It is set for a given graph, and if edits add or remove nodes.
     package let baseNodeCount: Int?
     /// The seed of a random generator. A scenario sets it to its own seed.
     let seed: UInt64
@@ -74,8 +70,7 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
         self.baseNodeCount = given?.graph.nodeCount ?? baseNodeCount
 
         if let count = self.baseNodeCount {
-            // The size is fixed. To find the number and the names of the nodes, apply the edits
-            // that add or remove nodes. Links do not matter for this, so none are built.
+            // The size is fixed. It and the names depend only on the edits of nodes.
             var nodes = given?.graph ?? TopologyGraph(neighbors: Array(repeating: [], count: count))
             nodes.apply(edits.filter(\.changesNodes))
             nodeCounts = nodes.nodeCount...nodes.nodeCount
@@ -117,7 +112,7 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
         source.given.map { ($0.graph, $0.name) }
     }
 
-    /// The facts that came up when the graph's file was read; empty without a file.
+    /// Facts about the graph's file, such as its format; empty without a file.
     package var metadata: GraphMetadata { source.given?.metadata ?? GraphMetadata() }
 
     /// True if the topology dictates the size of the cluster.

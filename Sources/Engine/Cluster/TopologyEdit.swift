@@ -1,10 +1,9 @@
 /// A change to the links or nodes of a topology. An `Overlay` keeps a list of them, and
 /// `TopologyGraph.apply` carries them out.
 ///
-/// An edit names nodes by their *edit numbers*: the numbers that they have in the unedited
-/// topology, with added nodes numbered after them. Removing a node changes no edit number, but it
-/// does change the `NodeID`s, which have no gaps. For example, once `n1` is removed, `n2` still has
-/// edit number 2, but its `NodeID` is 1. `Overlay.editNumber(of:)` converts.
+/// An edit names nodes by their *edit numbers*: their numbers in the unedited topology, with added
+/// nodes numbered after them. Unlike `NodeID`s, edit numbers do not change when a node is removed:
+/// without `n1`, `n2` still has edit number 2, but its `NodeID` is 1.
 package enum TopologyEdit: Hashable, Sendable, CustomStringConvertible {
     /// Adds a link, in both directions unless `isOneWay`; no effect if it exists.
     case link(Int, Int, isOneWay: Bool = false)

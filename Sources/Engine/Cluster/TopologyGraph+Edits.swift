@@ -57,7 +57,7 @@ extension TopologyGraph {
         if !labels.isEmpty { labels = keptIndices.map { old.labels[$0] } }
         if !positions.isEmpty { positions = keptIndices.map { old.positions[$0] } }
 
-        // A list that now holds only default names, or only nils, must be empty.
+        // `names`, `labels` and `positions` must be empty if only defaults are left in them.
         removeDefaults()
     }
 }

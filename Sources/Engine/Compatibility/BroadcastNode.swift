@@ -66,13 +66,15 @@ public struct BroadcastNode: Sendable {
         host.outputs.removeAll(keepingCapacity: true)
     }
 
-    /// Fires `timer` or, if it is multiplexed, those of the timers behind it that are due at `now`.
     private mutating func fire(_ timer: NodeTimer, at now: Instant) {
-        guard timer == .batch && host.isMultiplexing else {
+        if timer == .batch && host.isMultiplexing {
+            fireMultiplexedTimers(dueAt: now)
+        } else {
             machine.fire(timer.rawValue, on: &host)
-            return
         }
+    }
 
+    private mutating func fireMultiplexedTimers(dueAt now: Instant) {
         host.noteBatchTimerFired()
         for number in host.timerNumbers {
             if host.clearTimer(number, ifDueAt: now) { machine.fire(number, on: &host) }

@@ -60,11 +60,8 @@ extension LiveChange {
 }
 
 extension ScenarioChange {
-    /// Creates the public form of a change.
-    ///
-    /// Two changes are approximated. A topology that `Topology` lacks appears as the grid. A pace
-    /// is a gap between values: a `pauseAfterSpread` after each has spread, or a fixed `interval`. It appears
-    /// as the rate of one value per gap.
+    /// Creates the public form of a change. A topology that `Topology` lacks appears as the grid.
+    /// A pace, which sets the gap between values, appears as the rate of one value per gap.
     init(_ change: LiveChange) {
         switch change {
         case .overlay(let overlay): self = .topology(Topology(overlay) ?? .grid)
@@ -86,12 +83,10 @@ extension WatchedRun {
 }
 
 extension RunHistory {
-    /// Carries out a command at the present moment. After a rewind, the history also holds later
-    /// moments, which the command makes obsolete. They are discarded; returns true if there were
-    /// any.
+    /// Carries out a command at the present moment, after all events that are due now. Its time
+    /// alone thus gives its place among the events.
     ///
-    /// All events that are due now happen before the command. Its time alone therefore says where
-    /// among the events it belongs.
+    /// If the run was rewound, this discards the recorded future. Returns true if there was any.
     @discardableResult
     public mutating func apply(_ command: ClusterCommand) -> Bool { apply(LiveCommand(command)) }
 }

@@ -20,8 +20,6 @@ extension Journal {
 
     /// Returns up to `count` of the newest events of these kinds, oldest first. They concern
     /// `node`, unless that is nil, and have numbers below `limit`.
-    ///
-    /// This is the public form of the package's `latest`.
     public func newest(
         _ count: Int, of kinds: some Sequence<Kind>, about node: NodeID? = nil,
         before limit: Int = .max

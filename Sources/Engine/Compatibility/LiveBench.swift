@@ -1,7 +1,7 @@
-/// The simulated network, clients and faults, driven by an external clock, for nodes that run on
-/// their own, such as processes.
+/// A simulated network, with clients and faults, for nodes that run outside the simulator, such as
+/// processes.
 ///
-/// It does no I/O. Its owner repeats three steps:
+/// It does no I/O and reads no clock. Its owner repeats three steps:
 ///
 /// 1. Call `advance(to:)` with the present time, and pass the returned deliveries to the nodes.
 /// 2. Report what the nodes have written: messages with `send`, and replies with `complete` or
@@ -53,8 +53,8 @@ public struct LiveBench: Sendable {
 
     /// Moves the clock to `now`, and returns everything that became due, in order.
     public mutating func advance(to now: Instant) -> [Delivery] {
-        simulation.advance(to: now).map { delivery in
-            switch delivery {
+        simulation.advance(to: now).map { input in
+            switch input {
             case .message(let number, let source, let destination):
                 .message(number: number, from: source, to: destination)
             case .request(let operation): .request(operation)

@@ -1,8 +1,7 @@
 /// A statistic of a run whose mean over many seeds is reported.
 ///
-/// This is the public name for some rows of the package's table of `Metric`s. The extensions below
-/// let programs read reports by a `RunFigure`, and forward to the methods that take a `Metric`.
-/// `RunFigures`, in the plural, is another type: the measurements of a run in progress.
+/// Each case is the public form of one of the package's `Metric`s. The extensions below let
+/// programs read reports by these cases.
 public enum RunFigure: Hashable, Sendable {
     /// Messages between nodes per client operation.
     case messagesPerOperation
@@ -33,8 +32,8 @@ public enum RunFigure: Hashable, Sendable {
     /// Returns the statistic in `report`; nil if there was nothing to measure.
     public func value(in report: RunReport) -> Double? { metric.value(in: report) }
 
-    /// Returns the statistic of a run in progress; nil if nothing was measured. Always nil for lost
-    /// values, which are only known at the end.
+    /// Returns the statistic in `figures`, the measurements of a run in progress; nil if nothing
+    /// was measured. Always nil for lost values, which are only known at the end.
     public func value(in figures: RunFigures) -> Double? {
         switch self {
         case .messagesPerSecond:
@@ -43,20 +42,19 @@ public enum RunFigure: Hashable, Sendable {
             let lastSecond = figures.sentPerQuarterSecond.suffix(quartersPerSecond)
             return Double(lastSecond.reduce(0, +))
         case .incompleteCount:
-            // A run in progress uses the related metric `missing`, which counts the values that a
-            // live node lacks, and ignores crashed nodes.
+            // A run in progress counts the values that a live node lacks, ignoring crashed nodes.
             return Metric.missing.value(in: figures)
         default:
             return metric.value(in: figures)
         }
     }
 
-    /// The name shown to users. `incompleteCount` is shown under the name of `Metric.missing`.
+    /// The name shown to users.
     public var title: String {
         self == .incompleteCount ? Metric.missing.shortHeading : metric.shortHeading
     }
 
-    /// The row in the table of metrics.
+    /// The package's form of the statistic.
     package var metric: Metric {
         switch self {
         case .messagesPerOperation: .messagesPerOperation

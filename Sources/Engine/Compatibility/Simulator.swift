@@ -14,8 +14,7 @@ public struct Simulator<Sink: TraceSink>: Sendable {
 
     /// Creates a cluster at time zero, with all nodes started and nothing sent yet.
     public init(_ scenario: Scenario, sink: Sink) {
-        // A measured cluster would turn its events into statistics. An unmeasured cluster buffers
-        // them instead, so that they can be passed to the sink.
+        // An unmeasured cluster buffers its events, so that they can be passed to the sink.
         cluster = SimulatedCluster(scenario, isMeasured: false)
         self.sink = sink
         passEventsToSink()

@@ -2,8 +2,7 @@
 ///
 /// `grid`, `line`, `total` and the trees give every node the same neighbours as in Maelstrom, the
 /// test harness that the simulator models; `ring`, `star` and `heap` are additions. All but `heap`
-/// are undirected. In a tree "in heap order", the nodes are numbered level by level, with `n0` as
-/// the root.
+/// are undirected. The nodes of a tree are numbered level by level, with `n0` as the root.
 ///
 /// Programs may switch over these cases, so none will be added. ``ClusterTopology`` has all
 /// topologies. Inside the package, each case stands for an `Overlay`, which does the work.
@@ -14,11 +13,11 @@ public enum Topology: String, CaseIterable, Hashable, Sendable {
     case line
     /// Each node is linked to every other.
     case total
-    /// A tree in heap order with two children per node; the same as Maelstrom's `tree`.
+    /// A tree with two children per node; the same as Maelstrom's `tree`.
     case tree2
-    /// A tree in heap order with three children per node.
+    /// A tree with three children per node.
     case tree3
-    /// A tree in heap order with four children per node.
+    /// A tree with four children per node.
     case tree4
     /// A line whose ends are linked.
     case ring
@@ -29,7 +28,6 @@ public enum Topology: String, CaseIterable, Hashable, Sendable {
 
     /// Creates the case that stands for `overlay`; nil if there is none, as for an edited topology.
     package init?(_ overlay: Overlay) {
-        // Only an unedited built-in topology has a `uneditedBuiltIn`.
         guard let builtInName = overlay.uneditedBuiltIn?.name else { return nil }
         self.init(rawValue: builtInName)
     }
@@ -89,9 +87,8 @@ extension Scenario {
 }
 
 extension ClusterSnapshot {
-    /// The topology that real nodes (programs under test) or a protocol file use instead of the
-    /// topology that they were given. Nil if they use the given topology, or if `Topology` has no
-    /// case for their links.
+    /// The topology that the nodes have chosen themselves; nil if they use the one that they were
+    /// given, or if `Topology` has no case for their links.
     public var ownTopology: Topology? {
         get { observedOverlay.flatMap(Topology.init) }
         set { observedOverlay = newValue?.overlay }

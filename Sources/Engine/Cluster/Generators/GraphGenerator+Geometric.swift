@@ -16,7 +16,7 @@ extension GraphGenerator {
         largestNodeCount: { arguments in
             guard let radius = arguments.first else { return .max }
             // Two points are linked with about the probability that one lies in the circle around
-            // the other. So n nodes have about n² × `linkProbability` arcs; solve that for n.
+            // the other. So the neighbour lists have about n² × `linkProbability` entries (arcs).
             let linkProbability = min(1, Double.pi * radius * radius)
             return Int((Double(maxArcCount) / linkProbability).squareRoot())
         },
@@ -52,8 +52,8 @@ extension GraphGenerator {
         -> TopologyGraph
     {
         // A tiny radius would allow far more cells than points, so use at most about one per point.
-        let sideForOneCellPerPoint = Overlay.gridSide(nodeCount: points.count)
-        let cellsPerSide = max(1, min(unitsPerSide / radius, sideForOneCellPerPoint))
+        let maxCellsPerSide = Overlay.gridSide(nodeCount: points.count)
+        let cellsPerSide = max(1, min(unitsPerSide / radius, maxCellsPerSide))
 
         // The nodes so far in each cell, row by row. A node meets only earlier nodes, so each pair
         // is compared once.

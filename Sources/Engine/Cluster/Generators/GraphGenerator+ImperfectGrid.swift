@@ -20,8 +20,7 @@ extension GraphGenerator {
     private static func imperfect(
         _ lattice: Overlay, name: String, synonyms: [String]
     ) -> GraphGenerator {
-        // A square lattice is still drawn in rows and columns. Any other lattice is drawn freely,
-        // which means that its layout follows from its links. Random links would hide a line.
+        // Only a square lattice keeps its layout: random links would hide a line.
         let outline: Overlay.Outline = lattice.outline == .square ? .square : .free
         return GraphGenerator(name: name, synonyms: synonyms, isRandom: true, outline: outline) {
             nodeCount, _, random in

@@ -25,13 +25,13 @@ extension GraphGenerator {
     }
 
     /// Layers of square grids in the smallest cube that holds the nodes; up to six neighbours each.
-    static let grid3D = GraphGenerator(name: "grid3d", synonyms: ["3d", "3dgrid"]) { count, _, _ in
-        cube(nodeCount: count, wraps: false)
+    static let grid3D = GraphGenerator(name: "grid3d", synonyms: ["3d", "3dgrid"]) {
+        nodeCount, _, _ in cube(nodeCount: nodeCount, wraps: false)
     }
 
     /// The three-dimensional grid, with the ends of each line linked in all three directions.
     static let torus3D = GraphGenerator(name: "torus3d", synonyms: ["3dtorus", "3dtorusgrid"]) {
-        count, _, _ in cube(nodeCount: count, wraps: true)
+        nodeCount, _, _ in cube(nodeCount: nodeCount, wraps: true)
     }
 
     /// Returns a three-dimensional grid. If it `wraps`, the last node of each line links to the

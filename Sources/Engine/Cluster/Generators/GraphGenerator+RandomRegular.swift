@@ -19,8 +19,8 @@ extension GraphGenerator {
             let isDense = 2 * degree >= nodeCount
             guard isDense else { return draw(withDegrees: degrees, &random).graph }
 
-            // In a dense graph, `addLinkBySwitching` finds few nodes that it can still link. So
-            // draw the complement, which is sparse, and link the nodes that have no link there.
+            // In a dense graph, few pairs of nodes remain free to be linked. So draw the
+            // complement, which is sparse, and link the nodes that have no link there.
             let complement = draw(withDegrees: degrees.map { nodeCount - 1 - $0 }, &random)
             return TopologyGraph(
                 neighbors: degrees.indices.map { node in
