@@ -11,7 +11,7 @@ struct BandwidthLimiter: Sendable {
     private let linkBandwidth: Int?
     /// The time at which each node finishes sending its queued messages, in nanoseconds.
     private var nodeEnds: [Int] = []
-    /// The same for each link that has carried a message.
+    /// The time at which each link that has been used finishes sending, in nanoseconds.
     private var linkEnds: [Link: Int] = [:]
 
     /// The limit of any delay, in nanoseconds: about three years. It keeps the sums of times from
@@ -41,7 +41,7 @@ struct BandwidthLimiter: Sendable {
         if let nodeBandwidth {
             while nodeEnds.count <= source.index { nodeEnds.append(0) }
             let nodeStart = max(now, nodeEnds[source.index])
-            end = nodeStart + Self.duration(of: byteCount, at: nodeBandwidth)
+            end = nodeStart + Self.nanoseconds(toSend: byteCount, at: nodeBandwidth)
             end = min(end, now + Self.longestDelay)
             nodeEnds[source.index] = end
         }
@@ -49,7 +49,7 @@ struct BandwidthLimiter: Sendable {
         if let linkBandwidth {
             let link = Link(source: source, destination: destination)
             let linkStart = max(now, linkEnds[link] ?? 0)
-            let linkEnd = linkStart + Self.duration(of: byteCount, at: linkBandwidth)
+            let linkEnd = linkStart + Self.nanoseconds(toSend: byteCount, at: linkBandwidth)
             // The link carries the first bytes while the node still sends the last ones. So the
             // two times do not add up: the message has left when the later of the two is done.
             end = max(end, linkEnd)
@@ -61,7 +61,8 @@ struct BandwidthLimiter: Sendable {
         // The rest of the total is queuing.
         let bottleneck = min(nodeBandwidth ?? .max, linkBandwidth ?? .max)
         let total = Self.microseconds(roundingUp: end - now)
-        let upload = Self.microseconds(roundingUp: Self.duration(of: byteCount, at: bottleneck))
+        let uploadNanoseconds = Self.nanoseconds(toSend: byteCount, at: bottleneck)
+        let upload = Self.microseconds(roundingUp: uploadNanoseconds)
         return Transmission(queue: .microseconds(total - upload), upload: .microseconds(upload))
     }
 
@@ -80,8 +81,7 @@ struct BandwidthLimiter: Sendable {
         Int64((nanoseconds + 999) / 1_000)
     }
 
-    /// Returns the transmission time in nanoseconds.
-    private static func duration(of byteCount: Int, at bitsPerSecond: Int) -> Int {
+    private static func nanoseconds(toSend byteCount: Int, at bitsPerSecond: Int) -> Int {
         // 8 bits per byte, times 10^9 nanoseconds per second.
         let factor = 8_000_000_000
         let (product, overflows) = byteCount.multipliedReportingOverflow(by: factor)

@@ -34,7 +34,7 @@ public struct BlockedLinks: Hashable, Sendable {
         // key-value store. Services are numbered after the nodes, and are never cut off.
         guard destination.index < sourceSetIndex.count else { return false }
         let index = sourceSetIndex[destination.index]
-        let hasBlockedSources = index >= 0  // The only negative entry is `noSourceSet`.
+        let hasBlockedSources = index > Self.noSourceSet
         return hasBlockedSources && sourceSets[Int(index)].contains(source) && source != destination
     }
 
@@ -89,14 +89,10 @@ extension BlockedLinks {
         let destinations = group.destinations.nodes(nodeCount: nodeCount)
 
         // A node is cut off from one of three sets, depending on its role in the group.
-        var sets: [NodeSet] = []
-        func share(_ nodes: NodeSet) -> SharedSet {
-            sets.append(nodes)
-            return SharedSet(nodes: nodes, count: nodes.count, index: Int32(sets.count - 1))
-        }
-        let sourceSet = share(sources)
-        let destinationSet = share(destinations)
-        let unitedSet = share(sources.union(destinations))
+        let sets = [sources, destinations, sources.union(destinations)]
+        let fromSources = SourceSet(at: 0, in: sets)
+        let fromDestinations = SourceSet(at: 1, in: sets)
+        let fromBoth = SourceSet(at: 2, in: sets)
 
         // A destination no longer receives from the sources. If the cut is mutual, a source no
         // longer receives from the destinations either, and a node that is both loses both sets.
@@ -104,9 +100,9 @@ extension BlockedLinks {
             let isDestination = destinations.contains(node)
             let isMutualSource = group.isMutual && sources.contains(node)
             return switch (isDestination, isMutualSource) {
-            case (true, false): sourceSet.entry(for: node)
-            case (false, true): destinationSet.entry(for: node)
-            case (true, true): unitedSet.entry(for: node)
+            case (true, false): fromSources.entry(for: node)
+            case (false, true): fromDestinations.entry(for: node)
+            case (true, true): fromBoth.entry(for: node)
             case (false, false): Self.noSourceSet
             }
         }
@@ -119,10 +115,16 @@ extension BlockedLinks {
     }
 
     /// One of the `sourceSets`, with its size and its index among them.
-    private struct SharedSet {
+    private struct SourceSet {
         let nodes: NodeSet
         let count: Int
         let index: Int32
+
+        init(at index: Int, in sets: [NodeSet]) {
+            nodes = sets[index]
+            count = sets[index].count
+            self.index = Int32(index)
+        }
 
         /// Returns the entry of `sourceSetIndex` that cuts `node` off from this set. A node's link
         /// to itself is never blocked, so a set without any other node blocks nothing.
@@ -153,8 +155,7 @@ extension BlockedLinks {
         }
 
         var merged = BlockedLinks()
-        // `indexOfPair` remembers the merged set for each pair of source sets, so that the pair is
-        // united only once. A destination without a set in either operand gets no set.
+        // Each pair of source sets is united once. `indexOfPair` holds the index of the result.
         let noSet = Self.noSourceSet
         var indexOfPair = [IndexPair(left: noSet, right: noSet): noSet]
         merged.sourceSetIndex = zip(sourceSetIndex, other.sourceSetIndex).map { left, right in

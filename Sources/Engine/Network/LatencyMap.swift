@@ -37,7 +37,6 @@ public struct LatencyMap: Hashable, Sendable {
             (0..<keptCount).map { column in givenTime(fromGroup: row, toGroup: column) }
         }
 
-        // The times are passed on as given, and so `isRoundTrip` must be passed on too.
         var map = LatencyMap(
             name: name, groups: Array(groups.prefix(keptCount)),
             groupOfNode: NamedGroups.evenly(keptCount, among: nodeCount), means: keptTimes)

@@ -1,9 +1,8 @@
 /// A latency for each link of a graph, as the graph's file gives them: either directly, or through
 /// the places of the nodes on the Earth. A `NetworkModel` uses them in place of its single mean.
 ///
-/// The latencies describe the network, not the topology (the neighbours that nodes send to). So
-/// they stay when the topology changes, and they also cover pairs of nodes that the file does not
-/// link.
+/// The latencies also cover pairs of nodes that the file does not link. They stay in force when the
+/// topology (the neighbours that nodes send to) changes.
 package struct LinkLatencies: Hashable, Sendable {
     /// One direction of a link.
     package struct Arc: Hashable, Sendable {

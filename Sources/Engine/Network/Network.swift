@@ -5,31 +5,8 @@
 /// duplicates it (`drawImpairment`), and whether its link is blocked (`isCut`).
 ///
 /// The `model` describes the network in normal operation. The faults come on top of it:
-/// `blockedLinks`, `impairments` and `hasPendingMessageCommands`. A change of any of these four updates the
-/// values that are cached from them.
+/// `blockedLinks`, `impairments` and `hasPendingMessageCommands`.
 struct Network: Sendable {
-    /// The links that are blocked now.
-    var blockedLinks = BlockedLinks.none {
-        didSet { updateCachedValues() }
-    }
-    /// The currently active impairments.
-    var impairments: [LinkImpairment] = [] {
-        didSet { updateCachedValues() }
-    }
-    /// True if a user's command waits to drop, delay or duplicate a message, so that each message
-    /// must be looked at.
-    var hasPendingMessageCommands = false {
-        didSet { updateCachedValues() }
-    }
-    /// True if any link is blocked or impaired, or messages are intercepted.
-    private(set) var hasFaults = false
-    /// The latency of all messages while they all fare alike: the `constantLatency`, provided that
-    /// there is no fault, no loss and no bandwidth limit. Otherwise nil.
-    private(set) var unimpairedConstantLatency: TimeSpan?
-    /// The random numbers for impairments. They have their own stream, so that impairing some links
-    /// does not shift the draws from `random` for messages on other links.
-    var impairmentRandom: RandomStream
-
     /// The latency and loss of messages sent from now on, without faults.
     var model: NetworkModel {
         didSet {
@@ -43,15 +20,41 @@ struct Network: Sendable {
     }
     /// The fastest paths found so far over the model's `linkLatencies`.
     private var routes = RouteCache()
-    /// The latency that the model gives every message, whatever the faults; nil if it is random or
-    /// differs from link to link.
-    private(set) var constantLatency: TimeSpan?
-    /// The model's loss, converted for fast draws.
-    private var loss = Probability(0)
     /// The random numbers for the model's loss and latency.
     private var random: RandomStream
     /// The bandwidth limiter; nil if bandwidth is unlimited.
     private var limiter: BandwidthLimiter?
+
+    // MARK: Faults
+
+    /// The links that are blocked now.
+    var blockedLinks = BlockedLinks.none {
+        didSet { updateCachedValues() }
+    }
+    /// The currently active impairments.
+    var impairments: [LinkImpairment] = [] {
+        didSet { updateCachedValues() }
+    }
+    /// True if a user's command waits to drop, delay or duplicate a message, so that each message
+    /// must be looked at.
+    var hasPendingMessageCommands = false {
+        didSet { updateCachedValues() }
+    }
+    /// The random numbers for impairments. They have their own stream, so that impairing some links
+    /// does not shift the draws from `random` for messages on other links.
+    var impairmentRandom: RandomStream
+
+    // MARK: Values cached from the model and the faults
+
+    /// True if any link is blocked or impaired, or a message command is pending.
+    private(set) var hasFaults = false
+    /// The latency that the model gives every message; nil if it is random or differs from link to
+    /// link.
+    private(set) var constantLatency: TimeSpan?
+    /// The `constantLatency`; nil if there is a fault, a loss or a bandwidth limit.
+    private(set) var unimpairedConstantLatency: TimeSpan?
+    /// The model's loss, converted for fast draws.
+    private var loss = Probability(0)
 
     init(model: NetworkModel, seed: UInt64) {
         self.model = model
@@ -93,8 +96,8 @@ struct Network: Sendable {
     /// Returns the time at which the latency of a message sent at `now` is over; nil if the model
     /// loses the message. Faults are not considered here.
     ///
-    /// The random draws do not depend on blocked or lost messages, so a cut does not change the
-    /// fate of other messages.
+    /// The draws are the same for a blocked or lost message as for any other, so a cut does not
+    /// change the fate of other messages.
     @inline(__always)
     mutating func dueTime(
         ofMessageSentAt now: Instant, from source: NodeID, to destination: NodeID

@@ -70,7 +70,7 @@ public struct NetworkModel: Hashable, Sendable {
     package func latency(
         from source: NodeID, to destination: NodeID, routes: inout RouteCache
     ) -> LatencyModel {
-        // This is a shortcut for the usual case, in which the steps below change nothing.
+        // A shortcut for the usual case.
         if hasSingleMeanLatency && !opensConnections { return latency }
 
         // The link keeps the form of the distribution, but may have its own mean.
@@ -82,7 +82,6 @@ public struct NetworkModel: Hashable, Sendable {
             ofLink.mean = mean
         }
 
-        // With a TCP handshake, a message takes several trips over the link.
         ofLink.mean = ofLink.mean * Int64(tripCount)
         return ofLink
     }

@@ -31,23 +31,22 @@ public enum PartitionKind: String, CaseIterable, Hashable, Sendable {
         var nodes = (0..<nodeCount).map(NodeID.init)
         random.shuffle(&nodes)
 
-        // The first `isolatedCount` nodes of the shuffled list are cut off from the rest.
-        let isolatedCount: Int
+        func cutOffFirst(_ count: Int) -> BlockedLinks {
+            .between(nodes.prefix(count), nodes.dropFirst(count), nodeCount: nodeCount)
+        }
+
         switch self {
-        case .one: isolatedCount = 1
-        case .minorityThird: isolatedCount = (nodeCount - 1) / 3
-        case .majority: isolatedCount = nodeCount / 2
+        case .one: return cutOffFirst(1)
+        case .minorityThird: return cutOffFirst((nodeCount - 1) / 3)
+        case .majority: return cutOffFirst(nodeCount / 2)
         case .majoritiesRing:
-            // A ring has no two sides. `audible[i]` holds the nodes that node i still receives
-            // from.
+            // Entry i holds the nodes that node i still receives from.
             let audible =
                 nodeCount <= Self.largestExactRing
                 ? Self.exactRing(shuffled: nodes)
                 : Self.stochasticRing(nodeCount: nodeCount, random: &random)
             return .allBut(audible)
         }
-        return .between(
-            nodes.prefix(isolatedCount), nodes.dropFirst(isolatedCount), nodeCount: nodeCount)
     }
 
     /// Returns the nodes that each node receives from, entry i for node i.
@@ -69,9 +68,9 @@ public enum PartitionKind: String, CaseIterable, Hashable, Sendable {
     /// Returns the nodes that each node receives from, entry i for node i. The relation is
     /// symmetric.
     ///
-    /// This is Jepsen's algorithm: while the least connected node lacks a majority, link it to the
-    /// least connected node that it is not yet linked to. Ties are broken at random. O(n²) on
-    /// average.
+    /// This is Jepsen's algorithm: while the least connected node lacks a majority, connect it to
+    /// the least connected node that it is not yet connected to. Ties are broken at random. O(n²)
+    /// on average.
     private static func stochasticRing(nodeCount: Int, random: inout RandomStream) -> [NodeSet] {
         let majority = nodeCount / 2 + 1
         var audible = (0..<nodeCount).map { NodeSet([NodeID($0)]) }
@@ -81,7 +80,7 @@ public enum PartitionKind: String, CaseIterable, Hashable, Sendable {
             let partner = connections.randomLowest(using: &random) { candidate in
                 !audible[node.index].contains(candidate)
             }
-            // `node` lacks a majority, so there is a node to which it is not linked yet.
+            // `node` lacks a majority, so there is a node to which it is not connected yet.
             guard let partner else { return audible }
 
             audible[node.index].insert(partner)

@@ -24,8 +24,8 @@ struct PartitionSideSearch {
         classOfNode = Array(repeating: 0, count: sourceSetIndex.count)
         classCount = 1
 
-        // All nodes start in one class. First separate those that differ as receivers: part 0 has
-        // no blocked sources (the index -1), and part i + 1 has those of `sourceSets[i]`.
+        // All nodes start in one class. First separate those that differ as receivers: they have
+        // different source sets. Adding 1 turns the index -1 into key 0.
         splitClasses(into: sourceSets.count + 1) { node in Int(sourceSetIndex[node]) + 1 }
 
         // Then separate those that differ as senders: one is in a set, and the other is not.
@@ -36,14 +36,14 @@ struct PartitionSideSearch {
         }
     }
 
-    /// Splits every class, so that two nodes stay together only if `part` returns the same number
-    /// for both. `part` takes the index of a node, and returns a number in 0..<`partCount`.
-    private mutating func splitClasses(into partCount: Int, by part: (Int) -> Int) {
-        // A table of the new classes, with a row for each old class and a column for each part.
-        var newClasses = [Int](repeating: Self.unnumbered, count: classCount * partCount)
+    /// Splits every class, so that two nodes stay together only if they have the same key. `key`
+    /// takes the index of a node, and returns a number in 0..<`keyCount`.
+    private mutating func splitClasses(into keyCount: Int, by key: (Int) -> Int) {
+        // A table of the new classes, with a row for each old class and a column for each key.
+        var newClasses = [Int](repeating: Self.unnumbered, count: classCount * keyCount)
         classCount = 0
         for node in classOfNode.indices {
-            let cell = classOfNode[node] * partCount + part(node)
+            let cell = classOfNode[node] * keyCount + key(node)
             if newClasses[cell] == Self.unnumbered {
                 newClasses[cell] = classCount
                 classCount += 1

@@ -12,7 +12,7 @@ import HeapModule
 /// A source starts with single searches. Once those have together reached as many nodes as the
 /// graph has, they have cost about as much as a full search, and the source gets its row.
 package struct RouteCache: Sendable {
-    /// The number of stored times, of 8 bytes each, from which no further row is added.
+    /// The limit of `storedCount`, at which no further row is added. A time takes 8 bytes.
     private static let capacity = 16_000_000
 
     /// Entry i holds the microseconds from node i to each node; empty if they are not known.

@@ -73,12 +73,12 @@ public struct AntiEntropy: Hashable, Sendable {
 /// An anti-entropy mode that users choose by name: one of the cases of `AntiEntropy.Mode`, or
 /// version vectors.
 package struct AntiEntropyMode: Hashable, Sendable {
-    /// The value for `AntiEntropy.mode`. In `all`, version vectors go with `pushPullDigest`.
+    /// The value for `AntiEntropy.mode`.
     fileprivate let mode: AntiEntropy.Mode
     /// True if nodes compare version vectors.
     package let usesVectors: Bool
 
-    /// All modes.
+    /// All modes. Version vectors go with `pushPullDigest`.
     package static let all =
         AntiEntropy.Mode.allCases.map { AntiEntropyMode(mode: $0, usesVectors: false) }
         + [AntiEntropyMode(mode: .pushPullDigest, usesVectors: true)]

@@ -11,19 +11,15 @@ extension BroadcastProtocol {
     /// nil if the rule needs no messages or state of its own.
     var strategyType: (any DisseminationStrategy.Type)? { traits.strategyType?(self) }
 
-    private var hasStrategy: Bool { strategyType != nil }
-
     // MARK: The links that values take
 
     /// True if the rule supports `gossipsWithNeighbors`, the setting with which a node draws its
     /// random peers from its neighbours, and not from all nodes.
     package var canGossipWithNeighbors: Bool { !traits.sending.knowsAllNodes }
 
-    /// The links that values take: those of the scenario's topology (`scenarioTopology`), those of a topology
-    /// that belongs to the rule (`own`), or any links (`random`). `traits.routing` is the rule's
-    /// default, and this property also takes the setting `gossipsWithNeighbors` into account.
+    /// The links that values take. They are the rule's choice, except that random peers which are
+    /// drawn from the neighbours follow the scenario's topology.
     package var routing: ProtocolTraits.Routing {
-        // If the random peers are drawn from the neighbours, values follow the scenario's topology.
         let drawsNeighbors = gossipsWithNeighbors && canGossipWithNeighbors
         return traits.routing == .random && drawsNeighbors ? .scenarioTopology : traits.routing
     }
@@ -38,8 +34,7 @@ extension BroadcastProtocol {
     /// True if choosing another topology can change how values spread.
     package var usesTopology: Bool {
         let disseminationUsesIt = routing == .scenarioTopology && !fileIgnoresTopology
-
-        // Anti-entropy draws its peers as `gossipsWithNeighbors` says, without asking the rule.
+        // The peers of anti-entropy are drawn without regard to `canGossipWithNeighbors`.
         let antiEntropyUsesIt = gossipsWithNeighbors && antiEntropy != nil
         return disseminationUsesIt || antiEntropyUsesIt
     }
@@ -51,12 +46,6 @@ extension BroadcastProtocol {
 
     // MARK: The time at which values are sent
 
-    // The next three properties all require that batching is off (`eager`). They differ in purpose:
-    //
-    //     isUnbatchedFlood     selects the simulation's fast path for the plain flood
-    //     flushesAfterEachInput    tells a node when to have its strategy send
-    //     forwardsAtOnce   describes the timing of a run, and steers no node
-
     /// True if the protocol is the plain flood: a node forwards each new value to all neighbours
     /// but the sender, without batching.
     var isUnbatchedFlood: Bool { rule.floods && batching == .eager }
@@ -65,10 +54,8 @@ extension BroadcastProtocol {
     /// values. Otherwise the values wait for a timer.
     var flushesAfterEachInput: Bool { batching == .eager && !traits.sending.alwaysBatches }
 
-    /// True if no batch interval, round or timer of a protocol file holds a value back, so that the
-    /// time of a hop can be taken to be the network's latency.
-    ///
-    /// It disregards the trait `alwaysBatches`, whose timer is very short (see `batchTimerInterval`).
+    /// True if no batch interval, round or timer of a protocol file holds a value back. The 1 ms
+    /// timer of a rule that `alwaysBatches` does not count.
     package var forwardsAtOnce: Bool {
         batching == .eager && roundInterval == nil && !fileMaySetTimers
     }
@@ -92,7 +79,7 @@ extension BroadcastProtocol {
     /// True if the strategy times its batches itself.
     var strategyTimesBatches: Bool { traits.sending.strategyTimesBatches?(rule) ?? false }
 
-    /// The period of the node's batch timer; nil if it does not batch, or if its strategy schedules
+    /// The period of the node's batch timer; nil if it does not batch, or if its strategy times the
     /// batches itself.
     package var batchTimerInterval: TimeSpan? {
         if strategyTimesBatches { return nil }
@@ -109,14 +96,9 @@ extension BroadcastProtocol {
     // MARK: Repair
 
     /// True if nodes keep version vectors, which summarize the values that a node has from each
-    /// origin.
-    ///
-    /// The vectors live in a node's strategy, so a node without a strategy has none. Two rules have
-    /// the trait `carriesOrigins`:
-    ///
-    /// * `hub` always has a strategy, and keeps vectors even without anti-entropy.
-    /// * `direct` has a strategy only if the setting `antiEntropy.usesVectors` is on.
-    package var usesVectors: Bool { traits.recovery.carriesOrigins && hasStrategy }
+    /// origin. That takes messages that carry each value's origin, and a strategy to hold the
+    /// vector. `hub` always has both; `direct` has a strategy only with `antiEntropy.usesVectors`.
+    package var usesVectors: Bool { traits.recovery.carriesOrigins && strategyType != nil }
 
     /// True if a restarted node tells the others, without waiting for a message.
     package var announcesRestarts: Bool { traits.recovery.announcesRestarts }
@@ -162,7 +144,7 @@ extension BroadcastProtocol {
         return replacesRounds || repairsLossesItself
     }
 
-    /// Turns off the settings that the adopted rule, `new`, cannot use.
+    /// Turns off the settings that `new` cannot use. Call this after the switch to it.
     private mutating func resetSettings(unsupportedBy new: DisseminationRule) {
         let ignoresBatching =
             new.sendsNothing || new.roundInterval != nil || traits.sending.decidesWhenToSend

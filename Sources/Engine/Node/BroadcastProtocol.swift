@@ -14,8 +14,7 @@ public struct BroadcastProtocol: Hashable, Sendable {
     /// nodes (`--gossip-peers neighbors`). The rules `hub` and `memberlist` do not support this,
     /// because their nodes know all others.
     public var gossipsWithNeighbors = false
-    /// The schedule of the batch timer (`--batch-clock`). It has the same choices as the timer of
-    /// anti-entropy, and so shares its type.
+    /// The schedule of the batch timer (`--batch-clock`), with the same choices as anti-entropy's.
     package var batchClock = AntiEntropy.Clock.periodic
 
     package init(

@@ -1,5 +1,5 @@
 /// The protocol-specific part of a message, in addition to the values that the message carries.
-/// For example, a Plumtree node requests value 7 with the verb `graft` and `named` set to `[7]`.
+/// For example, a Plumtree node requests a value by sending the verb `graft` and naming the value.
 ///
 /// All protocols put their messages into these few fields. So the code that encodes, traces and
 /// measures messages needs no change for a new protocol. That includes protocol files, the
@@ -56,10 +56,11 @@ package struct ControlMessage: Hashable, Sendable {
 
     /// Creates a control message.
     package init(
-        _ verb: String, naming named: [ValueID] = [], numbers: [Int] = [], data: [UInt8] = []
+        _ verb: String, naming namedValues: [ValueID] = [], numbers: [Int] = [],
+        data: [UInt8] = []
     ) {
         self.verb = verb
-        self.namedValues = named
+        self.namedValues = namedValues
         self.numbers = numbers
         self.data = data
     }
@@ -74,8 +75,7 @@ extension Message.Content {
         self.init(kind: kind, payload: .batch(values), controlMessages: [controlMessage])
     }
 
-    /// The protocol-specific part; nil if the message has none. `controlMessages` holds at most
-    /// one element, and is an array only because that is smaller than an optional.
+    /// The protocol-specific part; nil if the message has none.
     package var controlMessage: ControlMessage? { controlMessages.first }
 
     /// The JSON members that follow the list of values when the message is sent as a line of JSON,

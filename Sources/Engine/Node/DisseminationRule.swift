@@ -56,12 +56,8 @@ package struct DisseminationRule: Hashable, Sendable {
     /// True if the origin sends a value to all nodes, so that none forwards it.
     package var sendsToAll: Bool { receivers == .all }
 
-    /// True if the rule forwards values without acknowledgements or retries, and so leaves the
-    /// repair of losses to anti-entropy ("gossip").
-    ///
-    /// The `explain` command asks this to decide if a delivery by anti-entropy was a *repair*: a
-    /// sign that forwarding missed the node. It is false if a strategy does the sending, or if
-    /// values spread by anti-entropy alone.
+    /// True if nodes simply forward new values to the `receivers`, without acknowledgements or
+    /// retries.
     package var forwardsWithoutRetries: Bool { receivers != .nobody }
 
     /// True if the rule itself sends nothing, so that values spread by anti-entropy alone.

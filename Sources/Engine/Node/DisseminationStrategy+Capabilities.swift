@@ -1,6 +1,5 @@
 // The optional parts of a `DisseminationStrategy`, the state machine of one node. Every strategy
-// conforms to all four protocols, and gets defaults for the members that it does not implement. If
-// only some strategies conformed, each call would need a cast at run time, which costs more than
+// inherits all four protocols with their defaults, because a cast at run time would cost more than
 // most of the calls.
 
 /// A strategy's influence on anti-entropy, the periodic exchanges with random peers. By default, it
@@ -26,23 +25,17 @@ protocol FaultCapability {
     /// other nodes are sure to be listening, if the rule has the trait `announcesRestarts`.
     mutating func announceRestart(on host: inout some NodeHost)
 
-    /// Tells the strategy that its node is paused, but that `timerThatRunsWhilePaused` will go on firing.
-    /// Until `resume`, the strategy must hold back the messages that this timer would send.
-    ///
-    /// This is called only if the scenario has `timersRunWhilePaused`. In an ordinary pause, the
-    /// node gets no calls at all, and so needs no warning.
+    /// Tells the strategy that its node is paused while `timerThatRunsWhilePaused` goes on firing.
+    /// Until `resume`, the strategy must send nothing. Called only if the scenario lets timers run
+    /// during pauses.
     mutating func stall()
 
-    /// Resumes after either kind of pause.
+    /// Resumes after a pause, with or without a `stall`.
     mutating func resume(on host: inout some NodeHost)
 }
 
-/// The timer that also fires at a paused node, if the scenario lets timers run during pauses. The
-/// failure detector of memberlist uses it.
-///
-/// The simulation recognizes this timer by its number alone, so no other strategy may use that
-/// number. Strategies number their timers upwards from `firstStrategyTimer`. One that needs more
-/// than four must skip this number; the numbers above it are free.
+/// The number of the timer that also fires at a paused node, if the scenario lets timers run during
+/// pauses. It is reserved for memberlist's failure detector: other strategies must skip it.
 let timerThatRunsWhilePaused = firstStrategyTimer + 4
 
 extension FaultCapability {
@@ -61,20 +54,17 @@ protocol InspectionCapability {
 
     /// Returns the values that the node will send, offer or request when one of its timers fires.
     ///
-    /// Each `PlannedSend` pairs values with the `AwaitedEvent` that they wait for, which reports
-    /// name to the user. The caller passes the `event` that ordinary sends wait for under the
-    /// protocol's settings: a batch or a round. For other sends, a strategy creates its own event,
-    /// such as "a retry".
+    /// Each `PlannedSend` says what its values wait for. Ordinary sends wait for `event`, which is
+    /// the next batch or round. Other sends name an event of their own, such as "a retry".
     ///
-    /// The list must be complete: `ValueSurvey` may tell the user that a value has stopped
-    /// spreading if no node plans to send it.
+    /// The list must be complete: a value that no node plans to send may be reported as stopped.
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend]
 
     /// True if a pending timer may still send values that `unsent` does not list.
     var maySendLater: Bool { get }
 
     /// The total length of the lists that the node searches when it handles a message, such as
-    /// `unsent`, cached values or peers. `MeteredRun` estimates the work of a run from it.
+    /// `unsent`, cached values or peers. The work of a run is estimated from it.
     var backlog: Int { get }
 
     /// The approximate size of the node's state, if that grows with the cluster or the run. It
@@ -99,16 +89,12 @@ extension DisseminationStrategy {
 /// A strategy's reaction to events that concern the run itself, and not the simulated cluster.
 /// Push-sum and protocol files (protocols written in Python) need them.
 protocol SimulationCapability {
-    /// Tells the strategy that the value which it has just been given
-    /// (`DisseminationStrategy.take`) was broadcast by the user's own hand. Push-sum, which
-    /// computes the average of the nodes' inputs, then raises this node's input.
+    /// Tells the strategy that the user has broadcast the latest value by hand. Called after
+    /// `DisseminationStrategy.take`.
     mutating func handleManualBroadcast()
 
-    /// Tells the strategy which message or timer its node will probably handle next.
-    ///
-    /// This speeds up protocol files. Their strategy passes the forecast on to the object that
-    /// talks to Python, which may then run the file's handler early, and keep the result until the
-    /// event happens. The strategy itself does not change, and a wrong forecast only costs time.
+    /// Tells the strategy which message or timer its node will probably handle next, so that Python
+    /// can run a protocol file's handler ahead of time. A wrong forecast only costs time.
     func expect(_ forecast: NodeForecast)
 
     /// Tells the node that the run is over. The node must not send anything in response.

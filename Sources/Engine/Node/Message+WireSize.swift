@@ -39,7 +39,7 @@ extension Message.Content {
             case .one, .batch, .digest, .difference: self.values.listSize
             }
 
-        // The further members include the set of a digest, whose list of values is empty.
+        // A digest has an empty list of values. Its set is one of these members.
         forEachMember { key, member in size += member.size(underKey: key) }
 
         // JSON escapes each quote and backslash with one more byte. Only the `data` of a control

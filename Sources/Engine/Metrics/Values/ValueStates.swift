@@ -2,12 +2,9 @@ import Text
 
 /// The states of all accepted values at one instant, as `ValueSurvey` has decided them.
 ///
-/// Only *incomplete* values, which some live node lacks, have an entry. The entry's state is that
-/// in the whole cluster.
-///
-/// Faults can divide the cluster into *parts*: sets of live nodes that no message can enter from
-/// outside. A value can then be *under way* (in flight, or waiting to be sent) in one part, and
-/// blocked for another. `state(of:at:)` therefore also gives the state at one node.
+/// Only *incomplete* values, which some live node lacks, have an entry. It gives the value's state
+/// in the whole cluster. The state at one node can differ, because faults can divide the cluster
+/// into `isolatedParts`: a value may be in flight in one part, and blocked for another.
 package struct ValueStates: Hashable, Sendable {
     /// A value that some live node lacks.
     package struct Entry: Hashable, Sendable {
@@ -32,7 +29,7 @@ package struct ValueStates: Hashable, Sendable {
         package let state: ValueState
         package var count: Int
 
-        /// The group as a clause: `3 values wait for a retry`.
+        /// The count and the state as a clause: `3 values wait for a retry`.
         package var text: String { "\(count.grouped("value")) \(state.verbPhrase(count: count))" }
     }
 
@@ -40,15 +37,11 @@ package struct ValueStates: Hashable, Sendable {
     package let incomplete: [Entry]
     /// The number of accepted values.
     package let acceptedCount: Int
-    /// The parts of the cluster; empty while no fault is active. They are disjoint, and a paused
-    /// node is a part of its own.
+    /// The disjoint sets of live nodes that no message can enter from outside, such as the sides of
+    /// a partition, or a paused node. Empty while no fault is active.
     ///
-    /// Normally each live node is in a part. But if a fault blocks links in one direction only,
-    /// some nodes may still receive messages from outside, and so are in no part. Finding those
-    /// nodes can take quadratic time, so with such a fault and over 300 nodes, the list stays
-    /// empty.
-    ///
-    /// The queries below count a node in no part neither as blocked nor as reachable.
+    /// Under a one-way cut, the parts need not cover all live nodes. With such a cut and over 300
+    /// nodes, the parts are too costly to find, and the list is empty.
     var isolatedParts: [NodeSet] = []
     /// Entry i is the kind of fault that keeps values from `isolatedParts[i]`.
     var obstacles: [ValueState.Obstacle] = []
@@ -88,8 +81,8 @@ package struct ValueStates: Hashable, Sendable {
         return count
     }
 
-    /// Returns the nodes of the `isolatedParts` that a value has reached. It can get to those nodes even
-    /// while the faults last. Empty if the value is not under way.
+    /// Returns the nodes that a value can get to while the faults last: those in the parts that it
+    /// has reached. Empty unless the value is in flight or waiting to be sent.
     func reachableNodes(of entry: Entry) -> NodeSet {
         guard entry.state.isUnderWay else { return NodeSet() }
         let reached = entry.reachedNodes
@@ -105,17 +98,17 @@ package struct ValueStates: Hashable, Sendable {
         incomplete.filter { !$0.holders.contains(node) }.map(\.value)
     }
 
-    /// The incomplete values by state, the largest group first.
+    /// The number of incomplete values in each state, the highest count first.
     package var countsByState: [StateCount] {
-        var groups: [StateCount] = []
+        var counts: [StateCount] = []
         for entry in incomplete {
-            if let index = groups.firstIndex(where: { $0.state == entry.state }) {
-                groups[index].count += 1
+            if let index = counts.firstIndex(where: { $0.state == entry.state }) {
+                counts[index].count += 1
             } else {
-                groups.append(StateCount(state: entry.state, count: 1))
+                counts.append(StateCount(state: entry.state, count: 1))
             }
         }
-        return groups.sorted { $0.count > $1.count }
+        return counts.sorted { $0.count > $1.count }
     }
 }
 
@@ -134,9 +127,8 @@ extension [ValueStates.Entry] {
 }
 
 extension ClusterSnapshot {
-    /// The values to report as missing, the largest group first. During the run, these are only the
-    /// *stranded* values, which have stopped, are blocked, or wait for a repair. At the end of the
-    /// run, all incomplete values are missing.
+    /// The values to report as missing, counted by state. During the run, these are the values that
+    /// have stopped, are blocked, or wait for a repair. At its end, they are all incomplete values.
     package var missingValues: [ValueStates.StateCount] {
         valueStates.countsByState.filter { $0.state.isStranded || phase == .finished }
     }
