@@ -62,16 +62,15 @@ package struct Uplink: Hashable, Sendable {
         end = period.end
         earlierCount = period.discardedCount
 
-        // A copy that is under way has become useless if its receiver has all its values by now.
         copies = period.copies.prefix(Self.maxCopyCount).map { copy in
             let receiver = copy.message.destination
-            let isUseless =
+            let isNoLongerNeeded =
                 copy.status == .stillNeeded
                 && copy.message.content.values.allSatisfy { value in
                     ledger.holders(of: value).contains(receiver)
                 }
             var listed = copy
-            if isUseless { listed.status = .noLongerNeeded }
+            if isNoLongerNeeded { listed.status = .noLongerNeeded }
             return listed
         }
         laterCount = period.copies.count - copies.count

@@ -7,16 +7,9 @@
 /// message with values is called a *copy*. A period consists of copies alone. Other messages take
 /// time in the uplink too, but the dashboard does not list them.
 ///
-/// Two separate limits apply to the copies of a period:
-///
-/// * To save memory, a period with 32 copies or more discards its oldest when it gets a new one
-///   (`discardThreshold`). But a copy that has not left the uplink is never discarded. So an
-///   overloaded uplink, with its long queue, can still have hundreds of copies.
-/// * Of the remaining copies, the dashboard shows the first 128 (`Uplink.maxCopyCount`). These are
-///   the *listed* copies, and the log records arrivals and losses only for them.
-///
-/// The second limit has a price. A copy may arrive while it is not listed, and move up into the
-/// first 128 later. The dashboard then shows it as if it were still under way.
+/// A long period discards its oldest copies once they have left the uplink. Of the copies that it
+/// keeps, the dashboard lists the first `Uplink.maxCopyCount`. Only these *listed* copies are
+/// updated when they arrive or are lost.
 struct UplinkLog: Sendable {
     /// The time from the first copy in an idle uplink until the last copy has left.
     struct BusyPeriod: Sendable {
@@ -26,6 +19,9 @@ struct UplinkLog: Sendable {
         var copies: ArraySlice<Uplink.Copy> = []
         /// The number of copies that have been discarded from the front of `copies`.
         var discardedCount = 0
+
+        /// The indices in `copies` of the listed copies.
+        fileprivate var listedIndices: Range<Int> { copies.indices.prefix(Uplink.maxCopyCount) }
     }
 
     /// The number of copies at which a period begins to discard its oldest. Only copies that have
@@ -124,9 +120,8 @@ struct UplinkLog: Sendable {
     }
 
     /// Records a *notice*: a control message with which a peer declines values, such as GossipSub's
-    /// IDONTWANT ("I have these already"). A notice cannot stop a copy that the node has already
-    /// queued for that peer. The dashboard tells the user by how much the notice came too late for
-    /// such a copy.
+    /// IDONTWANT ("I have these already"). The dashboard shows it with the copies for which it came
+    /// too late.
     ///
     /// A listed copy from the node to the peer gets the notice if
     ///
@@ -139,7 +134,7 @@ struct UplinkLog: Sendable {
         let node = message.destination
         guard node.index < periods.count, !control.namedValues.isEmpty else { return }
 
-        for index in periods[node.index].copies.indices.prefix(Uplink.maxCopyCount) {
+        for index in periods[node.index].listedIndices {
             guard periods[node.index].copies[index].message.destination == peer else { continue }
             let copy = periods[node.index].copies[index]
             // `finishedAt` is `distantFuture` until the copy arrives or is lost.

@@ -19,7 +19,7 @@ struct UplinkReplay: Sendable {
     private struct Entry: Sendable {
         let destination: NodeID
         /// True if the message carries the value that the journey follows.
-        let isCopy: Bool
+        let isCarrier: Bool
         let byteCount: Int
         /// The time at which its last byte has passed the node's limit.
         let nodeEnd: Instant
@@ -56,7 +56,7 @@ struct UplinkReplay: Sendable {
             let isOnSameLink = entry.destination == message.destination
             let end = isOnSameLink ? entry.end : entry.nodeEnd
             guard end > message.sentAt else { continue }
-            if entry.isCopy {
+            if entry.isCarrier {
                 ahead.copyCount += 1
                 ahead.copyBytes += entry.byteCount
             } else {
@@ -67,9 +67,9 @@ struct UplinkReplay: Sendable {
         return ahead
     }
 
-    /// Queues a message, and returns the time that it spends in the uplink. `isCopy` is true if it
-    /// carries the value that the journey follows.
-    mutating func send(_ message: Message, isCopy: Bool) -> Transmission {
+    /// Queues a message, and returns the time that it spends in the uplink. `isCarrier` is true if
+    /// it carries the value that the journey follows.
+    mutating func send(_ message: Message, isCarrier: Bool) -> Transmission {
         let source = message.source
         let destination = message.destination
         let now = message.sentAt
@@ -84,7 +84,7 @@ struct UplinkReplay: Sendable {
         }
         queues[source.index].append(
             Entry(
-                destination: destination, isCopy: isCopy, byteCount: size,
+                destination: destination, isCarrier: isCarrier, byteCount: size,
                 nodeEnd: now + timeUnderNodeLimit, end: now + transmission.total))
         return transmission
     }

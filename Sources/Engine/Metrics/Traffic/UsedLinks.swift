@@ -53,9 +53,8 @@ struct UsedLinks: Sendable {
         return (overlay.neighbors(nodeCount: used.count), overlay)
     }
 
-    /// Returns the `recognizedOverlay`, but nil for the complete graph. Nodes that pick their peers
-    /// at random use every link sooner or later, so a complete graph does not show that they follow
-    /// a topology.
+    /// Returns the topology that the used links form, but nil for the complete graph. Nodes that
+    /// pick their peers at random use every link sooner or later, without following a topology.
     func sparseOverlay(at now: Instant) -> Overlay? {
         let otherNodeCount = used.count - 1
         let isCompleteGraph = used.allSatisfy { $0.count == otherNodeCount }

@@ -10,7 +10,7 @@
 ///     not delayed                           ->  pending
 package struct Backlog: Hashable, Sendable {
     /// The size of a group. A value counts in only one group: in `missing` if it has stopped, in
-    /// `blocked` if any of its deliveries is held up, and otherwise in `pending`.
+    /// `blocked` if any of its deliveries is blocked, and otherwise in `pending`.
     package struct Count: Hashable, Sendable {
         package var deliveries = 0
         package var values = 0
@@ -18,7 +18,7 @@ package struct Backlog: Hashable, Sendable {
 
     /// The deliveries that are under way, perhaps on a detour.
     package private(set) var pending = Count()
-    /// The deliveries that a fault holds up, or has held up. They will be late.
+    /// The deliveries that a fault blocks, or has blocked. They will be late.
     package private(set) var blocked = Count()
     /// The deliveries that will never happen.
     package private(set) var missing = Count()
@@ -42,13 +42,13 @@ package struct Backlog: Hashable, Sendable {
             return
         }
 
-        // Of 10 lacking nodes, let 4 be delayed, 1 of them on a detour. Then 3 deliveries are held
-        // up, and 7 are pending: the 6 that are not delayed, and the detour.
-        let heldUpCount = delayedCount - detourCount
+        // Of 10 lacking nodes, let 4 be delayed, 1 of them on a detour. Then 3 deliveries are
+        // blocked, and 7 are pending: the 6 that are not delayed, and the detour.
+        let blockedCount = delayedCount - detourCount
         self.detourCount += detourCount
-        pending.deliveries += lackingCount - heldUpCount
-        blocked.deliveries += heldUpCount
-        if heldUpCount > 0 { blocked.values += 1 } else { pending.values += 1 }
+        pending.deliveries += lackingCount - blockedCount
+        blocked.deliveries += blockedCount
+        if blockedCount > 0 { blocked.values += 1 } else { pending.values += 1 }
 
         let undelayedCount = lackingCount - delayedCount
         if undelayedCount > 0 { spreadingCount += 1 }

@@ -24,9 +24,8 @@ public struct Carrier: Hashable, Sendable {
         /// The time for which a node checks a value before it forwards it, by the settings at the
         /// time of sending.
         package var validationTime = TimeSpan.zero
-        /// The name of the protocol's own exchange to which the message belongs; nil if there is
-        /// none. Such an exchange comes besides dissemination and anti-entropy. It is a repair of
-        /// the protocol or, in a protocol that the user has written, e.g. its `'ask' messages`.
+        /// The name of the protocol's own exchange to which the message belongs, such as
+        /// GossipSub's "IHAVE and IWANT"; nil for dissemination and for anti-entropy.
         package var protocolExchangeName: String?
     }
 

@@ -3,15 +3,8 @@
 /// A value is *accepted* once its first node has learned it from a client, and *complete* while
 /// every live node holds it. Its *latency* is the time from its acceptance to its first completion.
 ///
-/// Nodes that are down are thus left out. The section "Queries that also count nodes that are down"
-/// has the exceptions. Its names resemble the others:
-///
-///     about live nodes:   isComplete      isIncomplete, incompleteCount
-///     about all nodes:    completeCount   incomplete
-///
-/// For speed, the ledger of a simulation that nobody observes *only counts* the holders of each
-/// value. Its counts and times are right, but `holders(of:)`, `values(at:)` and the holders in a
-/// `ValueSpread` are empty. The simulation's own table, `Holdings`, then has the real sets.
+/// A ledger that only counts the holders returns empty sets from `holders(of:)`, `values(at:)` and
+/// `spread(of:)`. Its counts and times are not affected.
 extension SpreadLedger {
     // MARK: Values and their holders
 
@@ -75,10 +68,9 @@ extension SpreadLedger {
             .map { (ValueID($0), entries[$0].acceptedAt) }
     }
 
-    /// Returns the accepted values that some live node lacks, ascending. `holdings` supplies the
-    /// holders if the ledger only counts.
+    /// Returns the accepted values that some live node lacks, ascending. If the ledger only counts,
+    /// pass `holdings`, the simulation's table of the holders.
     func incompleteSpreads(_ holdings: Holdings? = nil) -> [ValueSpread] {
-        // The values below `firstPossiblyIncomplete` are known to be complete, so skipping them saves time.
         let candidates = firstPossiblyIncomplete..<entries.count
         return candidates.filter(isIncomplete).map { index in
             var spread = spread(of: ValueID(index))
@@ -96,8 +88,8 @@ extension SpreadLedger {
 
     // MARK: Queries that also count nodes that are down
 
-    /// The number of values that all nodes hold, live or down. This is stricter than `isComplete`:
-    /// a node that is down holds nothing, so the result is 0 while any node is down.
+    /// The number of values that all nodes hold, live or down. A node that is down holds nothing,
+    /// so this is 0 while any node is down.
     public var completeCount: Int { count(heldBy: nodeCount) }
 
     /// Returns the number of values that exactly `holderCount` nodes hold.
@@ -149,18 +141,12 @@ extension SpreadLedger {
         return slowest?.value
     }
 
-    /// Returns the number of values that were spreading at `instant` and completed later, provided
-    /// that at least one of them was *overdue*; otherwise 0. A value is overdue if its age at
-    /// `instant` exceeds a limit: the longest latency up to then.
+    /// Returns the number of values that were spreading at `instant` and completed later; 0 unless
+    /// one of them was *overdue*, that is, older than the longest latency up to then. That limit is
+    /// kept between 1 and 5 s, because the earlier values may be few, or delayed too.
     ///
-    /// When the clients stop, at `instant`, a run ends its remaining faults. Some values may become
-    /// complete only thanks to that, and the report cautions the user with this number. But a few
-    /// young values are under way at that moment even without a fault. So it takes an overdue value
-    /// to suggest that a fault was in the way. That fault may have held up the young values too, so
-    /// they all count.
-    ///
-    /// The longest latency may be too short a limit if few values were complete, and too long if
-    /// faults delayed them too. So the limit is kept between 1 and 5 s.
+    /// A report asks this for the instant at which a run ended its remaining faults. An overdue
+    /// value suggests that a fault was in the way.
     func spreadingCountIfAnyOverdue(at instant: Instant) -> Int {
         var longestLatency = TimeSpan.zero
         var spreadingAges: [TimeSpan] = []
@@ -183,16 +169,15 @@ extension SpreadLedger {
     }
 
     /// Returns, for each accepted value, the time until it first reached all live nodes, ascending.
-    /// With `stopsAtNearlyAll`, 99 % of them suffice. `never` is the time to use for a value that
-    /// did not get that far.
-    func propagationTimes(forNearlyAll stopsAtNearlyAll: Bool, never: TimeSpan) -> [TimeSpan] {
-        var waits: [TimeSpan] = []
+    /// With `forNearlyAll`, 99 % of them suffice. `never` is the time to use for a value that did
+    /// not get that far.
+    func propagationTimes(forNearlyAll: Bool, never: TimeSpan) -> [TimeSpan] {
+        var times: [TimeSpan] = []
         for index in entries.indices where entries[index].isAccepted {
-            let wait =
-                stopsAtNearlyAll ? entries[index].nearlyCompleteAfter : entries[index].latency
-            waits.append(wait ?? never)
+            let time = forNearlyAll ? entries[index].nearlyCompleteAfter : entries[index].latency
+            times.append(time ?? never)
         }
-        return waits.sorted()
+        return times.sorted()
     }
 
     /// Returns the mean number of rounds that a value took to reach every live node; nil if none
@@ -213,10 +198,8 @@ extension SpreadLedger {
         for index in entries.indices {
             let entry = entries[index]
             guard entry.isAccepted else { continue }
-            // The entry has the time at which the value reached each share, and the messages that
-            // were sent for it until then.
-            ninety.add(entry.ninety, since: entry.acceptedAt)
-            ninetyFive.add(entry.ninetyFive, since: entry.acceptedAt)
+            ninety.add(entry.progressTo90, since: entry.acceptedAt)
+            ninetyFive.add(entry.progressTo95, since: entry.acceptedAt)
         }
         return (ninety, ninetyFive)
     }

@@ -5,9 +5,7 @@
 /// live node holds it. A crash can complete a value, and a restart makes it incomplete again, but
 /// its latency remains that of the first completion.
 ///
-/// This file records the changes, and `SpreadLedger+Queries.swift` reads them. Unless it
-/// `keepsHolders`, the ledger only counts the holders. The queries for sets of nodes then return
-/// empty sets, and the simulation's `Holdings`, its table of who holds what, has the real ones.
+/// This file records the changes, and `SpreadLedger+Queries.swift` reads them.
 public struct SpreadLedger: Sendable {
     /// The record of one value.
     struct Entry: Sendable {
@@ -24,15 +22,15 @@ public struct SpreadLedger: Sendable {
         /// The time until 99 % of the live nodes held the value; nil before.
         var nearlyCompleteAfter: TimeSpan?
         /// The times and the messages until 90 % and 95 % of the live nodes held the value.
-        var ninety = Coverage.Progress()
-        var ninetyFive = Coverage.Progress()
+        var progressTo90 = Coverage.Progress()
+        var progressTo95 = Coverage.Progress()
 
         var isAccepted: Bool { origin != nil }
 
         /// Records the time for each threshold that `holderCount` has reached for the first time.
         fileprivate mutating func reach(_ thresholds: Thresholds, at instant: Instant) {
-            if holderCount >= thresholds.ninety { ninety.reach(at: instant) }
-            if holderCount >= thresholds.ninetyFive { ninetyFive.reach(at: instant) }
+            if holderCount >= thresholds.ninety { progressTo90.reach(at: instant) }
+            if holderCount >= thresholds.ninetyFive { progressTo95.reach(at: instant) }
             if holderCount >= thresholds.nearlyAll, nearlyCompleteAfter == nil {
                 nearlyCompleteAfter = instant - acceptedAt
             }
@@ -60,7 +58,8 @@ public struct SpreadLedger: Sendable {
     }
 
     let nodeCount: Int
-    /// False if the owner tracks the holders, so that counts are enough.
+    /// True if the ledger keeps the set of holders of each value. Otherwise it only counts them,
+    /// and its owner keeps the sets.
     private let keepsHolders: Bool
     private(set) var liveCount: Int {
         didSet { thresholds = Thresholds(liveCount: liveCount) }
@@ -127,8 +126,8 @@ public struct SpreadLedger: Sendable {
         let index = value?.index ?? entries.count - 1
         guard index >= 0, index < entries.count else { return }
         entries.update(index) { entry in
-            entry.ninety.countSent(count, at: instant)
-            entry.ninetyFive.countSent(count, at: instant)
+            entry.progressTo90.countSent(count, at: instant)
+            entry.progressTo95.countSent(count, at: instant)
         }
     }
 
@@ -161,7 +160,7 @@ public struct SpreadLedger: Sendable {
     /// Records that `nodes` crashed and lost all their values. Returns the values that the crash
     /// completes, because only those nodes lacked them. O(values).
     ///
-    /// `holdings` supplies the holders if the ledger only counts.
+    /// If the ledger only counts, pass `holdings`, the simulation's table of the holders.
     mutating func crash(
         _ nodes: NodeSet, at instant: Instant, _ holdings: Holdings? = nil
     ) -> [(value: ValueID, latency: TimeSpan)] {

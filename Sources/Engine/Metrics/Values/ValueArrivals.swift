@@ -6,8 +6,8 @@
 public struct ValueArrivals: Hashable, Sendable {
     /// An event in which a node learned the value.
     ///
-    /// Its private fields are the parts of `sentAt` and `transmission`, packed into small integers.
-    /// A number that does not fit is clamped, so a time is at most 71 minutes.
+    /// `sentAt` and `transmission` are stored in small integers. A number that does not fit is
+    /// clamped, so a duration is at most 71 minutes.
     public struct Arrival: Hashable, Sendable {
         /// The node.
         public let node: NodeID
@@ -25,7 +25,7 @@ public struct ValueArrivals: Hashable, Sendable {
         /// The time of the event.
         public let at: Instant
 
-        /// The time that the message spent in its sender's uplink.
+        /// The time that the message spent in its sender's outgoing queue, and in the upload.
         package internal(set) var transmission: Transmission {
             get {
                 var transmission = Transmission(
@@ -153,9 +153,8 @@ public struct ValueArrivals: Hashable, Sendable {
         return count
     }
 
-    /// Returns the time until the latest arrival, as the dashboard shows it. Where all hops take
-    /// the same time, `Scenario.timeWithoutJitter` removes the jitter: six hops of 100 ms give 600 ms,
-    /// even if they took 603 ms. O(arrivals).
+    /// Returns the time until the latest arrival, without jitter where all hops take the same time:
+    /// six hops of 100 ms give 600 ms, even if they took 603 ms. O(arrivals).
     package func nominalDuration(in scenario: Scenario) -> TimeSpan {
         scenario.timeWithoutJitter(arrivals[arrivals.count - 1].at - acceptedAt, hops: lastHopCount)
     }

@@ -14,10 +14,8 @@ extension ValueJourney {
         /// Starts with idle uplinks, under the bandwidth limits of `scenario`.
         mutating func startUplinks(of scenario: Scenario) { uplinks = UplinkReplay(scenario) }
 
-        // In the next two methods, `isCopy` tells the uplink whether a message is a carrier.
-
         /// Puts a message without the value into its uplink, where it may delay a carrier.
-        mutating func sendOther(_ message: Message) { _ = uplinks?.send(message, isCopy: false) }
+        mutating func sendOther(_ message: Message) { _ = uplinks?.send(message, isCarrier: false) }
 
         /// Puts a carrier into its uplink, and returns the circumstances of its sending.
         mutating func sendCarrier(_ message: Message, under broadcastProtocol: BroadcastProtocol)
@@ -25,9 +23,9 @@ extension ValueJourney {
         {
             var departure = Carrier.Departure()
             departure.queueAhead = uplinks?.queue(aheadOf: message) ?? QueueAhead()
-            departure.transmission = uplinks?.send(message, isCopy: true) ?? Transmission()
+            departure.transmission = uplinks?.send(message, isCarrier: true) ?? Transmission()
             departure.validationTime = broadcastProtocol.validationTime
-            departure.protocolExchangeName = Self.ownExchange(
+            departure.protocolExchangeName = Self.protocolExchangeName(
                 of: message.content, under: broadcastProtocol)
 
             let hasSomethingToNote = departure != Carrier.Departure()
@@ -56,10 +54,9 @@ extension ValueJourney {
             return departure
         }
 
-        /// Returns the name by which an explanation tells how the value came, if it came by an *own
-        /// exchange*: messages that are specific to the protocol, such as GossipSub's "IHAVE and
-        /// IWANT". Returns nil for ordinary forwarding (dissemination) and for anti-entropy.
-        private static func ownExchange(
+        /// Returns the name of the protocol's own exchange to which a message belongs, such as
+        /// GossipSub's "IHAVE and IWANT"; nil for dissemination and for anti-entropy.
+        private static func protocolExchangeName(
             of content: Message.Content, under broadcastProtocol: BroadcastProtocol
         ) -> String? {
             // The *verb* is the type of a control message.
@@ -69,8 +66,7 @@ extension ValueJourney {
             let isWrittenByUser = broadcastProtocol.traits.file != nil
             if isWrittenByUser { return "'\(verb)' messages" }
 
-            // A built-in protocol's own exchange is named after its `partialRepair`: its way of
-            // recovering some missed values without anti-entropy.
+            // A built-in protocol's own exchange is its repair of missed values.
             let isOwnVerb = broadcastProtocol.traits.messages.verbs.contains { $0.name == verb }
             return isOwnVerb ? broadcastProtocol.partialRepair?.name : nil
         }

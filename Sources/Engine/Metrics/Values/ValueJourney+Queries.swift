@@ -13,11 +13,13 @@ extension ValueJourney {
         return learnings[latest].forgottenAt == nil
     }
 
-    /// The reads that decide Maelstrom's verdict on the value.
-    public var reads: ValueReads {
-        // The checker tracks only this value, and has no record of it before the broadcast.
-        checker.reads(holders: holders).first ?? ValueReads.none
+    /// Returns the nodes that hold the value now. O(nodes).
+    func findHolders() -> NodeSet {
+        NodeSet((0..<nodes.count).lazy.map(NodeID.init).filter(isHeld))
     }
+
+    /// The reads that decide Maelstrom's verdict on the value.
+    public var reads: ValueReads { checker.reads(holders: findHolders) }
 
     /// The time at which a node accepted the value from its client; nil before.
     public var acceptedAt: Instant? { learnings.first?.at }

@@ -7,7 +7,7 @@
 /// Each `Learning` points to that of its sender, and so the learnings form the broadcast tree.
 ///
 /// The journey keeps no list of all messages. Its size depends on the nodes, the faults, the events
-/// of the value, the queues of uplinks, and the number of earlier values (see `faults`).
+/// of the value, the messages queued at their senders, and the number of earlier values.
 public struct ValueJourney: Sendable {
     /// The value.
     public let value: ValueID
@@ -37,8 +37,7 @@ public struct ValueJourney: Sendable {
     /// value was broadcast.
     public private(set) var outages: OutageLog
 
-    /// The faults of the run, and the nodes that missed a value because a message was dropped. For
-    /// the drops, the log has a table with a row per value, from value 0 up to this value.
+    /// The faults of the run, and the nodes that missed a value because a message was dropped.
     package private(set) var faults = FaultLog()
     /// The informed nodes and the messages over time; nil until a node has accepted the value.
     package private(set) var curve: SpreadCurve?
@@ -50,7 +49,7 @@ public struct ValueJourney: Sendable {
     // Events do not tell the next four facts. `Experiment.journey(of:while:)` simulates the run,
     // and fills them in at its end.
 
-    /// The reason why some live node lacks the value at the end, or `recordReply`.
+    /// The reason why some live node lacks the value at the end, or `complete`.
     package var state = ValueState.unknown
     /// The course of the scenario's script.
     package var scriptResult: ScriptResult?
@@ -59,12 +58,9 @@ public struct ValueJourney: Sendable {
     /// The hash that identifies the run.
     package internal(set) var digest: UInt64?
 
-    /// The checker of the test harness Maelstrom, which judges the value by the clients' reads.
-    ///
-    /// It is told of this value's broadcast alone, and so knows the value as number 0
-    /// (`onlyValue`). It also counts the clients' events, to tell their order. `skipHistoryEvent` counts an
-    /// event that does not concern the value, such as another broadcast.
-    private(set) var checker: SetFullChecker
+    /// The checker that judges the value by the clients' reads.
+    private(set) var checker: SingleValueChecker
+    /// Entry i is the state of node i.
     private(set) var nodes: [NodeRecord]
     private(set) var holderCount = 0
     private var liveCount: Int
@@ -79,8 +75,7 @@ public struct ValueJourney: Sendable {
     /// The scenario with its changes so far; nil if it is not known.
     private var scenario: Scenario?
     /// For each carrier in flight, the delays at its sender, such as its wait in the *uplink*: the
-    /// sender's outgoing queue under a bandwidth limit. The trace does not record that wait, so
-    /// `Departures` simulates the uplinks again, from the messages that were sent.
+    /// sender's outgoing queue under a bandwidth limit.
     private var departures = Departures()
 
     /// The state of one node.
@@ -91,15 +86,21 @@ public struct ValueJourney: Sendable {
         /// The number of messages with the value that are in flight to the node, duplicates
         /// included.
         var underWayCount = 0
-        /// The latest instant at which messages reached the node, with or without the value, and
-        /// the first of those messages, which may have held up the rest; see `forerunner`.
-        var latestReceipt: (at: Instant, firstNumber: Int, firstSource: NodeID)?
+        /// The latest receipt of messages, with or without the value; nil before the first.
+        var latestReceipt: Receipt?
+    }
+
+    /// An instant at which messages reached a node, and the first of those messages.
+    struct Receipt: Sendable {
+        let at: Instant
+        let firstNumber: Int
+        let firstSource: NodeID
     }
 
     /// Creates the journey of `value` in a cluster of `nodeCount` nodes, at the start of the run.
     public init(of value: ValueID, nodeCount: Int) {
         self.value = value
-        checker = SetFullChecker(nodeCount: nodeCount)
+        checker = SingleValueChecker(of: value, nodeCount: nodeCount)
         outages = OutageLog(nodeCount: nodeCount)
         nodes = Array(repeating: NodeRecord(), count: nodeCount)
         liveCount = nodeCount
@@ -118,13 +119,7 @@ public struct ValueJourney: Sendable {
     /// Records the next event of the run.
     package mutating func fold(_ event: RunEvent, at instant: Instant) {
         now = instant
-
-        // The table of drops is empty at first, and `faults` ignores a drop that has no row. Once
-        // the value is broadcast, its drops matter, so `reserveDropRecords` extends the table to its row.
-        if case .dropped = event, isBroadcast {
-            faults.reserveDropRecords(valueCount: value.index + 1)
-        }
-        faults.record(event, at: instant)
+        recordInFaultLog(event)
 
         switch event {
         case .sent(let message):
@@ -139,15 +134,23 @@ public struct ValueJourney: Sendable {
             newestValue = max(newestValue, learned)
             if learned == value { learn(at: node, from: source) }
         case .invoked(let operation): recordRequest(operation)
-        case .completed(let operation): recordReply(to: operation)
+        case .completed(let operation): checker.recordReply(operation, at: now)
         case .timedOut(let operation): recordTimeOut(of: operation)
-        case .failed: checker.skipHistoryEvent()
+        case .failed: checker.recordFailure()
         case .impaired(let impairments): clogs.change(to: impairments, fromMessage: sentCount)
         case .nodes(let changed, let change): recordChange(change, of: changed)
         case .entered(let phase): self.phase = phase
         case .changed(let change): apply(change)
         case .believed, .cut: break
         }
+    }
+
+    private mutating func recordInFaultLog(_ event: RunEvent) {
+        // The log ignores the drops of a value until it has room for them.
+        if case .dropped = event, isBroadcast {
+            faults.reserveDropRecords(valueCount: value.index + 1)
+        }
+        faults.record(event, at: now)
     }
 
     /// Applies a change of settings to `scenario`, if that is known.
@@ -157,8 +160,7 @@ public struct ValueJourney: Sendable {
         change.apply(to: &changed)
         let new = changed.network
 
-        // The network empties its uplinks when the bandwidth limits change, so the uplinks that
-        // `departures` simulates must start again too.
+        // Like the network, start with idle uplinks under new limits.
         if (old.nodeBandwidth, old.linkBandwidth) != (new.nodeBandwidth, new.linkBandwidth) {
             departures.startUplinks(of: changed)
         }
@@ -190,11 +192,7 @@ public struct ValueJourney: Sendable {
         if let index = nodes[carrier.source.index].learning { learnings[index].sentCount += 1 }
     }
 
-    /// Returns the record of a carrier that has arrived or is lost.
-    ///
-    /// A duplicate made by the network has its original's number, but bypasses the uplink. So if a
-    /// number in `duplicates` turns up before the original has left the uplink, it is the
-    /// duplicate, and `departures` leaves out the wait in the uplink.
+    /// Returns a carrier that has arrived or is lost, and moves its departure into it.
     private mutating func takeCarrier(_ message: Message) -> Carrier {
         var carrier = Carrier(message)
         if let departure = departures.take(of: message, at: now, duplicates: duplicates) {
@@ -213,7 +211,8 @@ public struct ValueJourney: Sendable {
         deliveryCount += 1
         let node = message.destination.index
         if nodes[node].latestReceipt?.at != now {
-            nodes[node].latestReceipt = (now, message.number, message.source)
+            nodes[node].latestReceipt = Receipt(
+                at: now, firstNumber: message.number, firstSource: message.source)
         }
 
         guard message.content.carries(value) else { return }
@@ -237,7 +236,7 @@ public struct ValueJourney: Sendable {
     private mutating func learn(at node: NodeID, from source: NodeID?) {
         let isFromClient = source == nil
         let carrier = isFromClient ? nil : latestCarrier
-        let parent = carrier.flatMap { index(ofLearningAt: $0.source, asOf: $0.sentAt) }
+        let parent = carrier.flatMap { learningIndex(of: $0.source, asOf: $0.sentAt) }
         let learning = Learning(
             node: node, at: now, carrier: carrier, parent: parent,
             hop: parent.map { learnings[$0].hop + 1 } ?? 0,
@@ -246,7 +245,7 @@ public struct ValueJourney: Sendable {
         learnings.append(learning)
 
         if carrier != nil { carriers.usefulCount += 1 }
-        checker.learn(Self.onlyValue, at: node)
+        checker.learn(at: node)
         holderCount += 1
 
         // The curve begins with the first learning.
@@ -273,9 +272,8 @@ public struct ValueJourney: Sendable {
 
     /// Records that nodes have crashed, paused, resumed or restarted.
     ///
-    /// `keepsPast` says whether to remember an outage that ends now. One that ends before the
-    /// broadcast cannot have delayed the value, and is forgotten. `outages.begin` needs the flag
-    /// too, because a new outage ends the node's present one, as when a paused node crashes.
+    /// An outage that ends before the broadcast cannot have delayed the value, so `outages` keeps
+    /// past ones only from the broadcast on.
     private mutating func recordChange(_ change: NodeChange, of changed: NodeSet) {
         switch change {
         case .killed: crash(changed)
@@ -291,8 +289,7 @@ public struct ValueJourney: Sendable {
     /// Records that nodes crashed and lost the value.
     private mutating func crash(_ crashed: NodeSet) {
         outages.begin(crashed, .down, at: now, keepsPast: isBroadcast)
-        // The checker calls the method `holders(of:)` to see who held the value before the crash.
-        checker.crash(crashed, holders: holders)
+        checker.crash(crashed, holders: findHolders)
         liveCount -= crashed.count
         for node in crashed where isHeld(by: node) {
             if let index = nodes[node.index].learning { learnings[index].forgottenAt = now }
@@ -319,7 +316,7 @@ public struct ValueJourney: Sendable {
 
     /// Returns the index in `learnings` of the event by which `node` knew the value at `instant`. A
     /// node that has crashed since then may have a later learning too.
-    private func index(ofLearningAt node: NodeID, asOf instant: Instant) -> Int? {
+    private func learningIndex(of node: NodeID, asOf instant: Instant) -> Int? {
         guard let latest = nodes[node.index].learning else { return nil }
         if learnings[latest].at <= instant { return latest }
         return learnings[..<latest].lastIndex { $0.node == node && $0.at <= instant }
@@ -328,49 +325,18 @@ public struct ValueJourney: Sendable {
     // MARK: Clients
 
     private mutating func recordRequest(_ operation: ClientOperation) {
-        switch operation.action {
-        case .read:
-            checker.recordRequest(operation, at: now)
-        case .broadcast(let invoked):
-            valueCount += 1
-            guard invoked == value else { return checker.skipHistoryEvent() }
-            checker.recordRequest(Self.renumberedForChecker(operation), at: now)
+        checker.recordRequest(operation, at: now)
+
+        guard case .broadcast(let requested) = operation.action else { return }
+        valueCount += 1
+        if requested == value {
             scenarioAtBroadcast = scenario
             broadcast = Broadcast(node: operation.node, invokedAt: now)
-        case .call:
-            checker.skipHistoryEvent()
-        }
-    }
-
-    private mutating func recordReply(to operation: ClientOperation) {
-        switch operation.action {
-        case .read:
-            checker.recordReply(operation, at: now)
-        case .broadcast(let completed):
-            guard completed == value else { return checker.skipHistoryEvent() }
-            checker.recordReply(Self.renumberedForChecker(operation), at: now)
-        case .call:
-            checker.skipHistoryEvent()
         }
     }
 
     private mutating func recordTimeOut(of operation: ClientOperation) {
-        checker.skipHistoryEvent()
+        checker.recordFailure()
         if operation.action == .broadcast(value) { broadcast?.gaveUpAt = now }
-    }
-
-    /// Returns the nodes that hold the journey's value. The checker calls this with `onlyValue`,
-    /// the one value that it knows, so the argument is not needed.
-    func holders(of _: ValueID) -> NodeSet {
-        NodeSet((0..<nodes.count).lazy.map(NodeID.init).filter(isHeld))
-    }
-
-    /// The value's number in the checker, which numbers values in the order in which it sees them.
-    private static let onlyValue = ValueID(0)
-
-    /// Returns the broadcast of the value with its number in the checker.
-    private static func renumberedForChecker(_ operation: ClientOperation) -> ClientOperation {
-        ClientOperation(
-            number: operation.number, node: operation.node, action: .broadcast(onlyValue))
     }
 }
