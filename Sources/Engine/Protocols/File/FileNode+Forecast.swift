@@ -2,8 +2,8 @@
 ///
 /// Each round trip to the Python process (the `runner`) is slow. If the runner knows a node's next
 /// event, it can compute the result during a trip that it makes for another node anyway.
-/// `NodeLookahead` supplies such forecasts, one event per node, in the runs for which `ClusterLookahead`
-/// cannot list many events at once, such as those with random latencies.
+/// `NodeLookahead` supplies the forecasts, in runs whose events cannot be listed many at a time,
+/// such as those with random latencies.
 extension FileNode {
     /// Tells the runner of the event that the simulation foresees for this node, so that the runner
     /// can compute the result in advance.
@@ -29,7 +29,7 @@ extension FileNode {
         }
         guard let expected else { return }
 
-        // Fill in the context as `updateContext` will. `heldValueBits` is the set of values, as bits.
+        // Fill in the context as `updateContext` will.
         var random = random
         next.seed = random.next()
         next.now = forecast.instant

@@ -49,20 +49,12 @@ extension FileNode {
         declarations.reliableVerbs.contains(send.controlMessage.verb)
     }
 
-    /// Returns the message for `send`. Its kind decides under which heading the statistics count
-    /// it. The first matching row applies:
-    ///
-    ///     verb                    values    message has the verb    kind
-    ///     declared as a repair    any       yes                     repair
-    ///     has a handler           some      yes                     dissemination
-    ///     has a handler           none      yes                     repair
-    ///     any other               any       no                      dissemination
-    ///
-    /// In the last row, no receiver needs the verb, so the message is like that of a built-in
-    /// flood. A verb that is only reliable belongs there too: it just makes `send` choose a stream.
+    /// Returns the message for `send`. Its kind is the heading under which the statistics count it.
     private func content(of send: NodeEffects.Send) -> Message.Content {
         var control = send.controlMessage
         let isRepair = declarations.repairVerbs.contains(control.verb)
+
+        // Any other verb means nothing to the receiver, so send the values as a flood would.
         guard isRepair || hasHandler(control.verb) else {
             let isSingle = send.values.count == 1
             return Message.Content(
@@ -73,8 +65,7 @@ extension FileNode {
         // The verb is the file's own, even if a built-in protocol has one of the same name.
         control.isFromProtocolFile = true
 
-        // A message without values, such as an ack, spreads nothing. It is counted with the
-        // repairs, apart from dissemination.
+        // A message without values, such as an ack, spreads nothing, and so counts as a repair.
         let kind: Message.Kind = isRepair || send.values.isEmpty ? .repair : .dissemination
         return Message.Content(kind, carrying: send.values, control)
     }

@@ -15,9 +15,7 @@ struct FileNode: DisseminationStrategy {
     let runner: any ProtocolRunner
     /// The file's handlers, and the properties of its verbs (the names of its messages).
     let declarations: ProtocolFile.Declarations
-    /// Everything that the runner gets with an event. `context.heldValueBits` is the node's set of
-    /// values, as a bit set in 64-bit words. `context.state` is what the previous event has left:
-    /// the node's stored fields, and its set of values at that time.
+    /// Everything that the runner gets with an event. Its `state` is what the previous event left.
     private(set) var context: NodeContext
     private(set) var random: RandomStream
     /// The pending timers, which share one timer of the host.
@@ -104,8 +102,7 @@ struct FileNode: DisseminationStrategy {
     // MARK: Events
 
     mutating func start(on host: inout some NodeHost) {
-        // `knownValueCount` is one more than the highest value that the node has heard of. It stands for
-        // the number of values so far, with which the `RunawayLimits` grow.
+        // Values are numbered from 0, so the highest gives the number of values so far.
         context.knownValueCount = host.values.max().map { $0.index + 1 } ?? 0
         context.runSeed = host.runSeed
         context.valueSize = host.valueSize
@@ -115,9 +112,8 @@ struct FileNode: DisseminationStrategy {
     }
 
     mutating func stop(on host: inout some NodeHost) {
-        // n0 gets the event even if the file has no handler for it. At n0's stop, the runner checks
-        // that the file has changed none of the Python variables that all nodes share. Most earlier
-        // checks skip the large variables.
+        // n0 gets the event even without a handler. At n0's stop, the runner checks in full that
+        // the file has changed none of the Python variables that all nodes share.
         let getsStopEvent = declarations.handlesStopEvent || context.id == NodeID(0)
         if isRunning, getsStopEvent { handle(.stop, on: &host) }
         isRunning = false
@@ -150,8 +146,7 @@ struct FileNode: DisseminationStrategy {
         return new.isEmpty ? nil : .values(new: new, source: source)
     }
 
-    /// Fires all timers that are due, including those that their handlers set without a delay. The
-    /// number `timer` is not needed, because all timers of the file share one timer of the host.
+    /// Fires all timers that are due, including those that their handlers set without a delay.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         while !host.hasFailed, let next = timers.min, next.time <= host.now.microseconds {
             timers.removeMin()
@@ -183,31 +178,23 @@ struct FileNode: DisseminationStrategy {
         }
 
         if host.isLookingAhead {
-            collect(event, on: &host)
+            listAsExpected(event, on: &host)
         } else {
             runHandler(for: event, on: &host)
         }
     }
 
-    /// Lists `event` without running its handler. This happens in a throwaway copy of the
-    /// simulation.
+    /// Lists `event` as expected, without running its handler.
     ///
-    /// A round trip to Python is slow, so `ClusterLookahead` runs such a copy to list the coming events,
-    /// and the runner computes them in one trip. The copy finds the messages that are already in
-    /// flight, and the timers that are already set. It stops before any new message could arrive.
-    /// If a handler changes the future in another way, as by setting a timer, the runner computes
-    /// the list only that far.
+    /// A round trip to Python is slow. So a throwaway copy of the simulation runs ahead and lists
+    /// the events of the messages in flight and of the timers already set. The runner then computes
+    /// them in one trip.
     @inline(__always)
-    private mutating func collect(_ event: NodeEvent, on host: inout some NodeHost) {
+    private mutating func listAsExpected(_ event: NodeEvent, on host: inout some NodeHost) {
         host.expect(ExpectedEvent(event: event, node: context))
 
-        // Python is sent only the difference between two sets of the node's values:
-        //
-        //     context.state.heldValueBits   the set at the previous event
-        //     context.heldValueBits         the set now
-        //
-        // After an event, the runner normally stores the second as the first. The runner is not
-        // called here, so do that for it.
+        // Python is sent only the change in the node's values since the previous event. Remember
+        // the present values for the next event, as the runner would.
         context.state.heldValueBits = context.heldValueBits
     }
 

@@ -37,13 +37,9 @@ struct RunawayLimits: Sendable {
         }
         sendCount += effects.sends.count
 
-        // Values are numbered from 0, and `knownValueCount` is one more than the highest number that the
-        // node has heard of. It therefore stands for the number of values so far.
-        let valueCount = node.knownValueCount
-
         if case .timer(let timer) = event {
             firedCount += 1
-            let limit = Self.baseFiredTimers + Self.extraFiredTimersPerValue * valueCount
+            let limit = Self.baseFiredTimers + Self.extraFiredTimersPerValue * node.knownValueCount
             if firedCount > limit {
                 return "timers without end: more than \(limit.grouped) fired within a second; "
                     + "give '\(timer.name)' a longer delay, and set it only once in its handler"
@@ -56,7 +52,7 @@ struct RunawayLimits: Sendable {
         }
 
         let sendLimit = Self.sendLimit(
-            valueCount: valueCount, peerCount: max(node.neighbors.count, linkCount),
+            valueCount: node.knownValueCount, peerCount: max(node.neighbors.count, linkCount),
             nodeCount: node.nodeCount)
         if sendCount > sendLimit {
             return

@@ -5,7 +5,6 @@
 extension DisseminationRule {
     /// Returns the rule of `GossipSubNode`, with the defaults of go-libp2p-pubsub 0.13.
     package static func gossipSub() -> DisseminationRule {
-        // The mesh is chosen among the neighbours in the `scenarioTopology` topology, that of the scenario.
         let traits = ProtocolTraits(
             name: "gossipsub", routing: .scenarioTopology,
             strategyType: { _ in GossipSubNode.self },

@@ -80,22 +80,18 @@ struct GossipSubNode: DisseminationStrategy {
     var maySendLater: Bool { !validations.isEmpty || hasGossip }
 
     /// Returns the values that await the end of their validation, and the next heartbeat's gossip.
-    /// This sends nothing. It lets the simulation explain why some node still lacks a value.
-    ///
-    /// `event` stands for a batch or a round. This node waits for neither, and so ignores it.
-    func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
+    /// With these, the simulation explains why some node still lacks a value.
+    func plannedSends(awaiting _: AwaitedEvent) -> [PlannedSend] {
         var gossip = PlannedSend(gossipedValues, awaiting: AwaitedEvent(noun: "the next heartbeat"))
-
-        // List the peers that the gossip cannot reach, so that none is said to be waiting for it.
-        // Gossip goes to *outsiders*: connected neighbours outside the mesh. It picks up to
-        // `gossipDegree` of them, a limit that is at least the setting `minGossipPeerCount`. If the limit
-        // is 0, the gossip skips the outsiders as well as the mesh.
-        let hasReceivers =
-            parameters.minGossipPeerCount > 0
-            || gossipDegree(among: mesh.connectedNonMeshNeighbors().count) > 0
-        gossip.skippedPeers =
-            hasReceivers ? mesh.peers : mesh.peers + mesh.connectedNonMeshNeighbors()
+        gossip.skippedPeers = peersSkippedByGossip
         return [PlannedSend(unsent, awaiting: .validation), gossip]
+    }
+
+    /// The mesh, and also the other neighbours if the settings let gossip pick none of them.
+    private var peersSkippedByGossip: [NodeID] {
+        if parameters.minGossipPeerCount > 0 { return mesh.peers }
+        let candidates = mesh.connectedNonMeshNeighbors()
+        return gossipPeerCount(among: candidates.count) > 0 ? mesh.peers : mesh.peers + candidates
     }
 
     /// The length of the lists that the node searches, by which a run estimates its work.
@@ -201,9 +197,7 @@ struct GossipSubNode: DisseminationStrategy {
         switch controlMessage.verb {
         case Verb.idontwant.name:
             for value in named {
-                // A refusal serves to prevent the push of a value. So store it only if that push is
-                // still to come: the node has yet to receive the value, or is validating it. A
-                // later refusal is forgotten, and so does not prevent a reply to an IWANT either.
+                // Store a refusal only if the push that it should prevent is still to come.
                 let isInTime = !host.holds(value) || validations.contains { $0.value == value }
                 guard isInTime else { continue }
                 refusals.append(Refusal(value: value, peer: source, heartbeat: heartbeatCount))
@@ -223,9 +217,7 @@ struct GossipSubNode: DisseminationStrategy {
             }
 
         case Verb.graft.name:
-            // `peersAwaitingReconnection` are former mesh peers whose connections were found closed, and
-            // `handleGraft` ignores them. The sender may have reconnected since then, so update the
-            // mesh first. That puts a reconnected peer back into the mesh.
+            // The sender may be a former mesh peer that has reconnected since the latest update.
             if mesh.peersAwaitingReconnection.contains(source) { maintainMesh(on: &host) }
             mesh.handleGraft(from: source, parameters, on: &host)
 
@@ -266,9 +258,9 @@ struct GossipSubNode: DisseminationStrategy {
         maintainMesh(on: &host)
 
         if hasGossip {
-            let outsiders = mesh.connectedNonMeshNeighbors()
-            let count = gossipDegree(among: outsiders.count)
-            gossip(to: random.peers(count: count, of: id, among: outsiders[...]), on: &host)
+            let candidates = mesh.connectedNonMeshNeighbors()
+            let count = gossipPeerCount(among: candidates.count)
+            gossip(to: random.peers(count: count, of: id, among: candidates[...]), on: &host)
         }
 
         heartbeatCount += 1
@@ -305,8 +297,8 @@ struct GossipSubNode: DisseminationStrategy {
     // MARK: Gossip
 
     /// Returns the number of peers outside the mesh that get a heartbeat's gossip.
-    private func gossipDegree(among outsiderCount: Int) -> Int {
-        max(parameters.minGossipPeerCount, Int(parameters.gossipFactor * Double(outsiderCount)))
+    private func gossipPeerCount(among candidateCount: Int) -> Int {
+        max(parameters.minGossipPeerCount, Int(parameters.gossipFactor * Double(candidateCount)))
     }
 
     /// Returns true if an entry of the cache is recent enough to be announced.

@@ -14,7 +14,7 @@ struct GossipSubParameters: Sendable {
     let outboundDegree: Int
     /// The least number of peers that get gossip at a heartbeat.
     let minGossipPeerCount: Int
-    /// The share of the peers outside the mesh that get gossip, if they are more than `minGossipPeerCount`.
+    /// The share of the peers outside the mesh that get gossip, if that is more than the minimum.
     let gossipFactor: Double
     let heartbeatInterval: TimeSpan
     /// The number of heartbeats for which a node keeps a value, to answer requests for it.

@@ -4,21 +4,21 @@
 /// time for which it may not be grafted again. Both ends of a link must agree on whether it is in
 /// the mesh, so the messages GRAFT and PRUNE travel on a reliable stream.
 ///
-/// At each heartbeat, `GossipSubNode` calls `updateConnections` if the mesh `needsConnectionUpdate`, and then
-/// `maintain`. That restores the mesh to `degree` peers if it has fewer than `lowDegree`, or if it
-/// is *full*: it has `highDegree` or more. At least `outboundDegree` peers should be *outbound*:
-/// this node, and not the peer, has opened the connection.
+/// At each heartbeat, `updateConnections` follows any change of connections. Then `maintain`
+/// restores the mesh to `degree` peers if it has fewer than `lowDegree`, or if it is *full*: it has
+/// `highDegree` or more. At least `outboundDegree` peers should be *outbound*: this node, and not
+/// the peer, has opened the connection.
 struct Mesh: Sendable {
     private(set) var peers: [NodeID] = []
     /// True if the mesh is known to be within its bounds, so that `maintain` need not check its
     /// size. Adding or removing a peer resets this.
     private var isSettled = false
     /// The host's `connectionVersion`, a number that changes with the node's connections, at the
-    /// latest check (`updateConnections`); nil before the first.
+    /// latest `updateConnections`; nil before the first.
     private var connectionVersion: Int?
     /// A time before which no back-off ends, so that `backoffs` need not be searched until then.
     private var nextExpiry = Instant.distantFuture
-    /// The host's neighbours at the latest check.
+    /// The host's neighbours at the latest `updateConnections`.
     private var neighbors: ArraySlice<NodeID> = []
     /// The peers that may not be grafted until a time.
     private var backoffs: [(peer: NodeID, end: Instant)] = []
@@ -71,41 +71,22 @@ struct Mesh: Sendable {
     /// of a partition would keep their separate meshes after it has healed, because neither side is
     /// short of peers.
     mutating func updateConnections(on host: inout some NodeHost) -> [NodeID] {
-        let isFirstCheck = connectionVersion == nil
-        if isFirstCheck { neighbors = host.neighbors }
+        let isFirstUpdate = connectionVersion == nil
+        if isFirstUpdate { neighbors = host.neighbors }
         let previousVersion = connectionVersion ?? 0
         connectionVersion = host.connectionVersion
 
         followTopology(on: &host)
 
-        // A connection closes when the peer crashes, or when a *cut* (a fault) blocks the link.
-        // Even if the fault is over by now, the peer may have missed pushes, or lost its own mesh.
-        // So a peer must leave the mesh after either fault, and be grafted again:
-        //
-        //     the fault                     the peer
-        //     has come and gone unnoticed   is lost, returns and is grafted, all in this call
-        //     has begun, and still lasts    is lost: it moves to `peersAwaitingReconnection`
-        //     was noticed, and has ended    returns from `peersAwaitingReconnection`, and is grafted
+        // A peer whose connection was interrupted may have missed pushes, or lost its own mesh. So
+        // even if it is connected again by now, it is first dropped, and then grafted anew.
         dropInterruptedPeers(since: previousVersion, on: &host)
         findDisconnectedNodes(on: &host)
-        let returned = takeReturnedPeers()
+        let returned = takeReconnectedPeers()
         dropDisconnectedPeers()
 
         for peer in returned where !peers.contains(peer) { graft(peer, on: &host) }
         return returned
-    }
-
-    /// Removes the peers that are connected again from `peersAwaitingReconnection`, and returns them.
-    private mutating func takeReturnedPeers() -> [NodeID] {
-        let returned = peersAwaitingReconnection.filter { !disconnected.contains($0) }
-        peersAwaitingReconnection.removeAll { !disconnected.contains($0) }
-        return returned
-    }
-
-    /// Moves the mesh peers to which there is no connection now to `peersAwaitingReconnection`.
-    private mutating func dropDisconnectedPeers() {
-        peersAwaitingReconnection += peers.filter(disconnected.contains)
-        for peer in peersAwaitingReconnection { remove(peer) }
     }
 
     /// Gives up the peers that are no longer neighbours, if the topology has changed.
@@ -118,9 +99,7 @@ struct Mesh: Sendable {
         for peer in peers where !current.contains(peer) { prune(peer, for: .zero, on: &host) }
     }
 
-    /// Moves a peer to `peersAwaitingReconnection` if, since `version`, it has crashed or a cut of its link has
-    /// ended. A cut that still lasts is left to `dropDisconnectedPeers`, because
-    /// `hasLostConnection` reports a cut only at its end.
+    /// Drops the peers that, since `version`, have crashed or have come back from a network cut.
     private mutating func dropInterruptedPeers(since version: Int, on host: inout some NodeHost) {
         for peer in peers where host.hasLostConnection(to: peer, since: version) {
             remove(peer)
@@ -128,13 +107,26 @@ struct Mesh: Sendable {
         }
     }
 
-    /// Lists the neighbours, mesh peers and lost peers to which there is no connection now.
+    /// Lists the neighbours, and the present and awaited peers, to which there is no connection.
     private mutating func findDisconnectedNodes(on host: inout some NodeHost) {
         // A peer need not be a neighbour, because `handleGraft` also accepts other nodes.
         let known =
             Array(neighbors)
             + (peers + peersAwaitingReconnection).filter { !neighbors.contains($0) }
         disconnected = known.filter { !host.isConnected(to: $0) }
+    }
+
+    /// Removes and returns the awaited peers that are connected again.
+    private mutating func takeReconnectedPeers() -> [NodeID] {
+        let reconnected = peersAwaitingReconnection.filter { !disconnected.contains($0) }
+        peersAwaitingReconnection.removeAll { !disconnected.contains($0) }
+        return reconnected
+    }
+
+    /// Drops the peers to which there is no connection now, as behind a cut that still lasts.
+    private mutating func dropDisconnectedPeers() {
+        peersAwaitingReconnection += peers.filter(disconnected.contains)
+        for peer in peersAwaitingReconnection { remove(peer) }
     }
 
     // MARK: Maintenance
@@ -167,8 +159,7 @@ struct Mesh: Sendable {
             graftRandomPeers(outboundShortage, outboundOnly: true, &random, on: &host)
         }
 
-        // The grafting may have found too few candidates. So a mesh that was short of outbound
-        // peers before it stays unsettled, and the next call counts them again.
+        // Grafting may not have ended a shortage of outbound peers, so the next call counts again.
         let isWithinBounds =
             peers.count >= parameters.lowDegree && peers.count < parameters.highDegree
         isSettled = isWithinBounds && !wasShortOfOutboundPeers
@@ -234,7 +225,7 @@ struct Mesh: Sendable {
         from peer: NodeID, _ parameters: GossipSubParameters, on host: inout some NodeHost
     ) {
         guard peer != id, !peers.contains(peer) else { return }
-        // A lost peer returns through `updateConnections`, and the mesh needs an open connection.
+        // An awaited peer returns through `updateConnections`, and any peer needs a connection.
         guard !peersAwaitingReconnection.contains(peer), host.isConnected(to: peer) else { return }
 
         if nextExpiry <= host.now { expireBackoffs(at: host.now) }

@@ -4,7 +4,7 @@
 /// a gap is open, the node asks for the missing values by sending the hub its version vector, a
 /// summary of the values that it has.
 struct BatchGaps: Hashable, Sendable {
-    /// The largest gap that is listed batch by batch. A larger gap only sets `isUncertain`.
+    /// The largest gap that is listed batch by batch. A larger gap only sets `mayHaveUnknownGaps`.
     private static let largestGap = 4_096
 
     /// The number of the batch that should arrive next.
@@ -15,7 +15,7 @@ struct BatchGaps: Hashable, Sendable {
     /// after a change of hub.
     var mayHaveUnknownGaps = false
 
-    init(isUncertain: Bool = false) { self.mayHaveUnknownGaps = isUncertain }
+    init(mayHaveUnknownGaps: Bool = false) { self.mayHaveUnknownGaps = mayHaveUnknownGaps }
 
     /// True if the node has missed nothing.
     var areClosed: Bool { !mayHaveUnknownGaps && missed.isEmpty }

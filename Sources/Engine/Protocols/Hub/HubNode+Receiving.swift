@@ -1,29 +1,19 @@
 /// The handling of messages from other nodes.
 ///
 /// One node, the hub, receives reports of new entries (values with their origin and sequence
-/// number). The other nodes, the spokes, receive its batches. A spoke's entry is `queuedEntries` until it
-/// is reported, and then `unacknowledged`, normally until it comes back in a batch.
+/// number). The other nodes, the spokes, receive its batches. A spoke's entry is queued until it is
+/// reported, and then unacknowledged until it comes back in a batch. While the spoke waits for the
+/// hub, a time-out runs, after which it reports again or takes over as the hub.
 ///
-/// A batch also has a *receipt* for each report that has reached the hub since the previous batch.
-/// A receipt names no entries. It says how long the report waited at the hub for the batch, so that
-/// the spoke can work out the round-trip time.
-///
-/// The hub numbers its batches, and a spoke's `gaps` are the numbers that it has missed. The gaps
-/// are *uncertain* if it may lack entries without knowing of a missed batch. In either case the
-/// spoke *compares* version vectors, which are summaries of a node's entries. A vector in a message
-/// is called a `request`, because it asks for all entries that are not in it:
+/// A spoke that may have missed a batch has `gaps`. To close them, it compares version vectors,
+/// which summarize a node's entries. A vector in a message requests all entries that it lacks:
 ///
 ///     spoke ── report: the spoke's vector ─────────────────────────────────────────▶ hub
 ///     spoke ◀─ answer: what the spoke lacks, and the hub's vector if it lacks any ── hub
 ///     spoke ── next report: what the hub lacks ────────────────────────────────────▶ hub
 ///
-/// A spoke runs a *time-out* while it awaits an acknowledgement or an answer. If it expires and the
-/// hub is silent, the spokes take *turns* to replace the hub (`isWaitingToTakeOver`). `cancelTimeoutAndTakeover`
-/// cancels both the time-out and the wait for a turn. Apart from that, each node has a *sending
-/// plan*: the time of its next batch or report, which `scheduleNextSend` chooses.
-///
-/// Optionally, the nodes also run anti-entropy, a `VectorExchange`: periodic comparisons with
-/// random peers.
+/// Optionally, the nodes also run anti-entropy (`vectorExchange`): periodic comparisons with random
+/// peers.
 extension HubNode {
     /// The cap on a sample of the round-trip time.
     private static let maxRoundTrip = TimeSpan.seconds(2)
@@ -48,10 +38,8 @@ extension HubNode {
         {
             receive(message, from: source, on: &host)
         } else {
-            // The message is malformed or of another protocol. That includes a message of
-            // anti-entropy if this node runs none. Without decoding it, the node does not know the
-            // origins of its values. So it treats the new values as its own, and becomes their
-            // origin.
+            // The message is malformed, or of a protocol that this node does not run. The origins
+            // of its values are unknown, so this node becomes the origin of those that are new.
             learnAndTake(values, from: source, on: &host)
         }
     }
@@ -81,12 +69,8 @@ extension HubNode {
         case .batch(let batch):
             if source == leadership.hub { receiveBatch(batch, of: message.entries, on: &host) }
         case .answer(let answer): receiveAnswer(answer, from: source, on: &host)
-        case .hello:
-            // The sender has restarted, and repeats that news until it gets a `welcome`.
-            receiveHello(from: source, on: &host)
-        case .welcome:
-            // The sender has heard of this node's restart.
-            restartAnnouncement.acknowledge(by: source)
+        case .hello: receiveHello(from: source, on: &host)
+        case .welcome: restartAnnouncement.acknowledge(by: source)
         case nil:
             // This version does not know the type of the message.
             break
@@ -113,8 +97,8 @@ extension HubNode {
         followingSince = host.now
 
         // Forget the previous hub. This node and the new hub may have received different batches
-        // from it, so the gaps start out uncertain, which makes a spoke compare vectors.
-        gaps = BatchGaps(isUncertain: true)
+        // from it, so a spoke has to compare vectors.
+        gaps = BatchGaps(mayHaveUnknownGaps: true)
         roundTrip = Self.initialRoundTrip
         latestBatchArrival = nil
         batchCount = 0
@@ -129,7 +113,7 @@ extension HubNode {
         cancelTimeoutAndTakeover(on: &host)
     }
 
-    /// Queues the unacknowledged entries to be sent again, ahead of the pending entries.
+    /// Puts the unacknowledged entries back at the front of the queue.
     private mutating func requeueUnacknowledged() {
         queuedEntries = unacknowledged + queuedEntries
         unacknowledged = []
@@ -144,9 +128,8 @@ extension HubNode {
         if isHub { reportsAwaitingReceipt.append((source, report.number, host.now)) }
         guard let vector = report.request else { return }
 
-        // Answer with the entries that the sender lacks. With anti-entropy, `vectorExchange` keeps
-        // a budget of bytes for each peer, and returns an empty list once that is spent. Without
-        // anti-entropy, `vectorExchange` is nil, and no budget applies.
+        // Answer with the entries that the sender lacks. With anti-entropy, each peer has a budget
+        // of bytes, and the list is empty once that is spent.
         let missing =
             vectorExchange?.serveRequest(vector, of: source, log: log, on: &host)
             ?? log.entries(missingFrom: vector)
@@ -166,29 +149,21 @@ extension HubNode {
         // answers to reports from before a change of hub or a restart.
         guard answer.number >= Self.number(ofReportAt: followingSince) else { return }
 
-        // The sender has received the report, and relays its new entries even if it is a spoke. So
-        // stop waiting for all reported entries. This is optimistic: a later report, for example,
-        // may have been lost. The hub then lacks entries until another comparison. The hub's next
-        // batch without entries triggers one (`checkAgreement`), but a busy hub sends no such batch
-        // until it falls idle.
+        // Assume that all reported entries have arrived. If a later report was lost, the next
+        // comparison repairs that (see `checkAgreement`).
         unacknowledged = []
         isAwaitingVectorAnswer = false
 
-        // Closing the gaps means that this node stops asking for the missed batches. The hub's
-        // answer has their entries, but a spoke's answer may not. So a spoke's answer closes the
-        // gaps only with anti-entropy, whose later exchanges bring the rest.
-        let isFromHub = source == leadership.hub
-        if isFromHub || hasVectorAntiEntropy { gaps.close() }
+        if source == leadership.hub {
+            gaps.close()
+            cancelTimeoutAndTakeover(on: &host)
+        } else if hasVectorAntiEntropy {
+            // A spoke's answer may lack some of the missed entries, but anti-entropy brings those.
+            gaps.close()
+        }
 
-        // The hub's answer cancels the time-out and resets the count of failed reports, which ends
-        // the detours. A spoke's answer does neither: the hub may still be out of reach.
-        if isFromHub { cancelTimeoutAndTakeover(on: &host) }
-
-        // Report all entries that the sender lacks. They can replace `queuedEntries`, because `log` has
-        // the pending entries too.
-        //
-        // The byte limit does not apply here. It guards against sending values again and again to a
-        // peer that cannot receive them, and this peer has just received a report.
+        // Report all entries that the sender lacks. They can replace the queue, because `log` has
+        // the queued entries too.
         if let vector = answer.request { queuedEntries = log.entries(missingFrom: vector) }
     }
 
@@ -209,11 +184,10 @@ extension HubNode {
         let isHeartbeat = entries.isEmpty
         if isHeartbeat { checkAgreement(withHubFingerprint: batch.fingerprint) }
 
-        // The hub is alive, so stop waiting for a turn to replace it. A hub that sends heartbeats
-        // is *idle*: its batches are rare, so it may be silent for longer, and reports need not be
-        // timed to meet its next batch.
         latestBatchArrival = host.now
         isHubIdle = isHeartbeat
+
+        // The hub is alive.
         isWaitingToTakeOver = false
 
         // Stop the time-out if nothing is outstanding. Restart it if the entry that has waited
@@ -224,8 +198,7 @@ extension HubNode {
             startTimeout(on: &host)
         }
 
-        // A report is timed to reach the hub just before a batch leaves. The times of the batches
-        // may have shifted, so forget the planned time of the next report; `scheduleNextSend` picks again.
+        // Reports are timed by the arrival of the latest batch, so the next must be planned again.
         forgetNextSendTime()
     }
 
@@ -242,8 +215,8 @@ extension HubNode {
         if hasVectorAntiEntropy { queuedEntries.removeAll(where: relayed.contains) }
     }
 
-    /// Updates `roundTrip` from the receipt for this node's latest report. Returns false if
-    /// `receipts` does not contain that receipt.
+    /// Updates `roundTrip` from the hub's receipt for this node's latest report. Returns false if
+    /// there is no such receipt.
     @inline(__always)
     private mutating func readReceipts(
         _ receipts: [HubMessage.Receipt], on host: inout some NodeHost
@@ -275,16 +248,14 @@ extension HubNode {
     private mutating func requeueIfReportIsOverdue(at now: Instant) {
         guard let latestReportTime else { return }
 
-        // `roundTrip` is an estimate. A slack of 40 ms (`timingMargin` is a fixed 20 ms) keeps a slightly
-        // slower report from seeming lost.
+        // `roundTrip` is an estimate, and a slightly slower report should not seem lost.
         let slack = Self.timingMargin * 2
         let hadTimeToArrive = now > latestReportTime + roundTrip + slack
         if hadTimeToArrive { requeueUnacknowledged() }
     }
 
-    /// Handles a heartbeat, a batch without entries, which means that the hub has relayed every
-    /// report that it received. Equal fingerprints (hashes of the vectors) show that the hub and
-    /// this node have the same entries. Otherwise the node has to compare vectors with the hub.
+    /// Checks the fingerprint in a heartbeat, a hash of the hub's vector. If it differs from this
+    /// node's, the two have different entries, and the next report compares vectors.
     private mutating func checkAgreement(withHubFingerprint fingerprint: Int) {
         let agreesWithHub = fingerprint == log.vector.fingerprint
         if agreesWithHub { unacknowledged = [] }

@@ -5,13 +5,9 @@
 /// stopped too, it takes over as the hub. The candidates take turns in the order of their IDs: if
 /// the hub n3 is silent, n4 takes over at once, n5 waits one turn, and n6 waits two.
 ///
-/// An entry (a value with its origin) is `queuedEntries` until it is reported, and then `unacknowledged`.
-///
-/// A report can also ask for a *comparison* of version vectors, which summarize each node's
-/// entries. That works both ways: the hub answers with the entries that the node lacks, and
-/// requests those that it lacks itself. A node asks for a comparison if it has `gaps`, which are
-/// batches that it has missed. Setting `gaps.mayHaveUnknownGaps` makes it ask even though it knows of no
-/// missed batch.
+/// A node that may have missed values (`gaps`) asks in its next report for a *comparison* of
+/// version vectors, which summarize each node's entries: its values, with their origins. The hub
+/// answers with the entries that the node lacks, and requests those that it lacks itself.
 extension HubNode {
     // MARK: Failover
 
@@ -65,14 +61,12 @@ extension HubNode {
 
     /// Counts a failed report, and queues its entries for the next report.
     private mutating func retryReport(on host: inout some NodeHost) {
-        // If the report asked for a comparison, stop waiting for the answer, so that the next
-        // report can ask again (see `wantsToCompare`).
+        // Let the next report ask for a comparison again.
         isAwaitingVectorAnswer = false
         failedReportCount += 1
 
-        // After repeated failures, `sendReport` sends each report on a detour through another node.
-        // Once all nodes have been tried, a node with anti-entropy (`hasVectorAntiEntropy`) gives up
-        // reporting these entries, and leaves them to its exchanges with random peers.
+        // Repeated retries go on detours through the other nodes. Once all nodes have been tried,
+        // leave the entries to anti-entropy, if it runs.
         let givesUp = hasVectorAntiEntropy && failedReportCount > nodeCount
         if !givesUp { queuedEntries = unacknowledged + queuedEntries }
         unacknowledged = []
@@ -83,8 +77,7 @@ extension HubNode {
     private mutating func takeOver(on host: inout some NodeHost) {
         followIfHigher(Leadership(term: leadership.term + 1, hub: id), on: &host)
 
-        // `followIfHigher` has made the gaps uncertain, for a comparison with the new hub. But that
-        // is this node itself.
+        // A change of hub calls for a comparison with the new hub, but that is this node itself.
         gaps.mayHaveUnknownGaps = false
         isWaitingToTakeOver = false
 
@@ -113,7 +106,6 @@ extension HubNode {
         restartAnnouncement.begin(at: id, nodeCount: nodeCount)
         sendHellos(on: &host)
 
-        // Uncertain gaps make the next report ask for a comparison.
         let hasHeardFromHub = latestBatchArrival != nil
         if !hasHeardFromHub { gaps.mayHaveUnknownGaps = true }
         scheduleNextSend(on: &host)

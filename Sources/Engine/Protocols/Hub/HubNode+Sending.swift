@@ -1,10 +1,8 @@
 /// The batches of the hub, the reports of the other nodes (the spokes), and the timing of both.
 ///
-/// A spoke reports its `queuedEntries` entries, which are values with their origin and sequence number,
-/// to the hub. A busy hub relays them to all nodes in one batch per `batchInterval`, with a receipt for
-/// each report. An idle hub sends heartbeats: batches without values. `isHubIdle` says that the
-/// latest batch was a heartbeat: at the hub the latest that it sent, at a spoke the latest
-/// received.
+/// A spoke reports its queued entries, which are values with their origin and sequence number, to
+/// the hub. A busy hub relays them to all nodes in one batch per `batchInterval`, with a receipt
+/// for each report. An idle hub sends heartbeats: batches without values.
 ///
 /// A spoke's `gaps` record the batches that it has, or may have, missed. To close them, it
 /// *compares*: it includes its version vector, a summary of its entries, in a report, and the
@@ -22,10 +20,10 @@ extension HubNode {
         host.set(Timer.sending, at: time)
     }
 
-    /// Lets the next `scheduleNextSend` choose any time, even one that is later than the present plan.
+    /// Lets `scheduleNextSend` choose any time, even a later one than is scheduled now.
     mutating func forgetNextSendTime() { nextSendTime = nil }
 
-    /// Returns when the hub should send its next batch or, if nothing is pending, a heartbeat.
+    /// Returns when the hub should send its next batch or, if nothing is queued, a heartbeat.
     private func batchTime(_ now: Instant) -> Instant {
         let previous = latestBatchTime ?? now
         if queuedEntries.isEmpty { return previous + heartbeatInterval }
@@ -83,14 +81,10 @@ extension HubNode {
 
         if !gaps.areClosed { return true }
 
-        // The remaining reason is a report that has timed out. The time-out normally puts its
-        // entries back into `queuedEntries`, and the retry compares as well.
+        // The retry of a failed report compares as well. But if it has no entries to carry, it
+        // leaves the comparison to anti-entropy, if that runs.
         guard failedReportCount > 0 else { return false }
-
-        // If no entries are pending, the retry would do nothing but compare. That is needless while
-        // anti-entropy compares vectors with random peers anyway.
-        let hasAntiEntropy = hasVectorAntiEntropy
-        return !queuedEntries.isEmpty || !hasAntiEntropy
+        return !queuedEntries.isEmpty || !hasVectorAntiEntropy
     }
 
     // MARK: Sending
@@ -102,14 +96,13 @@ extension HubNode {
         scheduleNextSend(on: &host)
     }
 
-    /// Sends the pending entries and the receipts to all other nodes.
+    /// Sends the queued entries and the receipts to all other nodes.
     mutating func sendBatch(on host: inout some NodeHost) {
         let now = host.now
         isHubIdle = queuedEntries.isEmpty
 
         // A heartbeat carries a hash of the hub's vector, by which a spoke checks that it has the
-        // same entries. While values are flowing, the vectors differ even without a loss, so the
-        // spokes ignore this field in other batches, and 0 merely fills it.
+        // same entries. Spokes ignore this field in other batches.
         let fingerprint = isHubIdle ? log.vector.fingerprint : 0
         let batch = HubMessage.Batch(
             number: batchCount, fingerprint: fingerprint,
@@ -128,7 +121,7 @@ extension HubNode {
         latestBatchTime = now
     }
 
-    /// Sends the pending entries towards the hub, and starts the time-out unless it is running.
+    /// Sends the queued entries towards the hub, and starts the time-out unless it is running.
     private mutating func sendReport(on host: inout some NodeHost) {
         let compares = wantsToCompare
         guard !queuedEntries.isEmpty || compares else { return }

@@ -6,12 +6,12 @@
 ///
 /// A receipt says how long the report waited at the hub. From that, the spoke works out the round
 /// trip, and times its next report to arrive just before a batch. A value thus waits for about one
-/// `interval` rather than two. An idle hub sends heartbeats, which are batches without values.
+/// `batchInterval` rather than two. An idle hub sends heartbeats, which are batches without values.
 /// In a cluster of n nodes, each batch costs the hub n-1 messages.
 ///
 /// An entry is a value with its origin and sequence number. At a spoke, a client's entry is first
-/// `queuedEntries`, and then `unacknowledged` from its report until it comes back in a batch. If the
-/// report seems lost, the entry is `queuedEntries` again.
+/// queued, and then unacknowledged from its report until it comes back in a batch. If the report
+/// seems lost, the entry is queued again.
 ///
 /// There are three kinds of recovery:
 ///
@@ -85,7 +85,7 @@ struct HubNode: DisseminationStrategy {
     static let timingMargin = TimeSpan.milliseconds(20)
     /// The guess for `roundTrip` at the start, and after a change of hub.
     static let initialRoundTrip = TimeSpan.milliseconds(250)
-    /// The number of pending entries that triggers an early send.
+    /// The number of queued entries that triggers an early send.
     static let earlySendEntryCount = 4_096
     /// The time between two heartbeats: batches without values.
     var heartbeatInterval: TimeSpan { max(.seconds(3), batchInterval * 2) }
@@ -126,7 +126,7 @@ struct HubNode: DisseminationStrategy {
 
     var hasVectorAntiEntropy: Bool { vectorExchange != nil }
 
-    /// Describes the node for inspection. This is not a report to the hub.
+    /// Describes the node for inspection.
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
         NodeReport(
             fields: [

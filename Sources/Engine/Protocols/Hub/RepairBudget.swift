@@ -30,15 +30,8 @@ struct RepairBudget: Sendable {
     /// The time that the peer has for a reply. It adapts itself: a late reply doubles it, and a
     /// long series of prompt replies shortens it again.
     private(set) var timeout = ReplyTimeout()
-    /// The number of this node's entries, oldest first, that count as *offered*. A push carries up
-    /// to about 16 kB of the other entries, but repeats only about 1 kB of the offered ones. The
-    /// count changes in three ways:
-    ///
-    /// * A push adds its new entries.
-    /// * When the peer replies to a comparison, the entries in that comparison count as offered.
-    /// * When the peer begins a comparison itself, its vector is a request, and all entries count
-    ///   as offered. That holds even if the answer is refused: earlier answers then seem not to
-    ///   have arrived, so pushes over that link should stay small.
+    /// The number of this node's entries, oldest first, that count as *offered*: the peer has had a
+    /// chance to get them, from a push or by comparing vectors. Pushes favour the other entries.
     var offeredEntryCount = 0
     /// The bytes of the values in answers that the peer has not confirmed.
     private var unconfirmedBytes = 0
@@ -46,8 +39,8 @@ struct RepairBudget: Sendable {
     private var exhaustingAnswer: VersionVector?
     /// The number of comparisons that the peer has missed since it last replied or asked.
     private var missedCount = 0
-    /// The index of the offered entry that a push repeats next, modulo `offeredEntryCount`; nil before
-    /// the first repetition.
+    /// The index of the entry that a push repeats next, modulo `offeredEntryCount`; nil before the
+    /// first repetition.
     private var nextRepeatIndex: Int?
     /// The bytes that pushes may still repeat; negative if the last value has overdrawn it.
     private var repeatCredit = 0
@@ -93,25 +86,18 @@ struct RepairBudget: Sendable {
     /// Records that this node has sent the peer a comparison.
     mutating func expectReply(in round: Int) { timeout.expectReply(in: round) }
 
-    /// Records a comparison that has timed out. Several comparisons with the peer can be open at
-    /// once; `isLatest` is false if a later one is still within its time.
-    mutating func recordMiss(isLatest: Bool) {
-        missedCount += 1
+    /// Records a comparison that has timed out.
+    mutating func recordMiss() { missedCount += 1 }
 
-        // Tell `timeout` that the latest comparison, the only one that it follows, is overdue. If a
-        // reply still comes, the peer is merely slow, and gets twice the time from then on.
-        if isLatest { timeout.markReplyOverdue() }
-    }
+    /// Records that no comparison is within its time any more, so that the next reply is late.
+    mutating func markReplyOverdue() { timeout.markReplyOverdue() }
 
     /// Records the peer's reply to a comparison. It shows that this node's messages reach the peer,
     /// so we assume that the answers have arrived too, and renew the budget.
-    ///
-    /// A reply does not say which comparison it answers. The first reply after the latest
-    /// comparison counts as the reply to that one, even if it really answers an older one.
     mutating func recordReply(in round: Int) {
         // A peer that resumes after a pause replies to many old comparisons at once, and each reply
         // may request the same values. If each renewed the budget, they would be sent many times.
-        // So only that first reply renews it, whether late or not.
+        // So only the first reply since the latest comparison renews it.
         let isFirstReply = timeout.isUnanswered
         if isFirstReply { renew() }
         timeout.recordReply(in: round)
@@ -128,9 +114,7 @@ struct RepairBudget: Sendable {
     ///                  a push repeats about 1 kB      ▲ a push takes about 16 kB
     ///                  of these, in rotation     offeredEntryCount
     ///
-    /// `firstIndex` is where the rotation begins, if no push has repeated an entry yet. The caller
-    /// derives it from the node's ID, so that nodes that push to the same peer repeat different
-    /// entries, and together bring it all entries sooner.
+    /// `firstIndex` is where the rotation begins, if no push has repeated an entry yet.
     mutating func nextPush(
         of arrivals: [SequencedValue], firstIndex: Int, on host: inout some NodeHost
     ) -> [SequencedValue] {
@@ -147,8 +131,7 @@ struct RepairBudget: Sendable {
     private mutating func takeRepeats(
         of arrivals: [SequencedValue], firstIndex: Int, on host: inout some NodeHost
     ) -> [SequencedValue] {
-        // After a series of prompt replies, `timeout` shrinks to just fit the slowest of them. From
-        // then on, a healthy peer whose latency varies may miss a comparison now and then. So the
+        // A healthy peer whose latency varies may miss a shortened time-out now and then. So its
         // first miss in a row earns no repeats, or an idle cluster would keep repeating values.
         let mayBeJitter = timeout.wasShortened && missedCount == 1
         let newCredit = mayBeJitter ? 0 : Self.repeatedBytesPerPush

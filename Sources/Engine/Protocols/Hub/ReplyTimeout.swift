@@ -6,17 +6,10 @@
 /// unbroken sequence of prompt replies. A long series shows that the slow spell is over, and
 /// shortens the time-out, so that a peer which then falls silent gets its pushes in time.
 ///
-/// A slow peer can look prompt, because a reply does not say which comparison it answers. If it
-/// takes three rounds to reply, and gets a comparison in each round, a reply arrives in each round.
-/// Such a false series should break before it shortens the time-out. It does so in a round in which
-/// chance picks other peers: an old reply then arrives while none is awaited. So a series must last
-/// at least 60 rounds, and at least twice the time-out.
-///
-/// A peer that gets a comparison in every round, as in a cluster of two, escapes this test. Nor
-/// does its time-out double, because a new comparison replaces the overdue one at once.
-///
-/// The exchange calls `expectReply` when it sends a comparison, and `recordReply` when a reply
-/// arrives. It calls `markReplyOverdue` at the start of a round, if the latest comparison has had its time.
+/// A reply does not say which comparison it answers, so a slow reply can look like a prompt reply
+/// to a later comparison. Such a peer gives itself away when two of its replies have no comparison
+/// between them, which ends the series. To leave time for that, a series must last at least 60
+/// rounds, and at least twice the time-out.
 struct ReplyTimeout: Sendable {
     /// The state of the reply to the latest comparison.
     private enum ReplyState: Equatable {
@@ -33,17 +26,15 @@ struct ReplyTimeout: Sendable {
         var longestWait = 0
     }
 
-    /// The fewest replies in a series. This limit matters in a large cluster, where one peer is
-    /// seldom chosen for a comparison, so that many rounds can pass with only a reply or two.
+    /// The fewest replies in a series. In a large cluster, one peer seldom gets a comparison.
     private static let minPromptReplies = 3
-    /// The fewest rounds of a series. This limit matters in a small cluster, where one peer gets a
-    /// comparison in most rounds, so that many slow replies in a row can look prompt.
+    /// The fewest rounds of a series. In a small cluster, many slow replies can look prompt.
     private static let minPromptRounds = 60
 
     /// The number of rounds after which a comparison without a reply counts as missed.
     private(set) var rounds = 1
-    /// True if the time-out has ever been shortened. A healthy peer whose latency varies may then
-    /// miss it now and then, so `RepairBudget` repeats no values after a single miss.
+    /// True if the time-out has ever been shortened, and so may be too short for a peer whose
+    /// latency varies.
     private(set) var wasShortened = false
     private var replyState = ReplyState.received
     private var series: PromptSeries?
@@ -69,8 +60,6 @@ struct ReplyTimeout: Sendable {
             series = nil
         case .awaited(let start):
             let wait = round - start
-            // The quarter only decides whether the time-out is far too long, and not its new
-            // length. With 16 rounds, waits of 0 to 3 are prompt, and lead to 1 to 4 rounds.
             let isPrompt = 4 * wait < rounds
             if isPrompt { recordPromptReply(after: wait, in: round) } else { series = nil }
         case .received:

@@ -10,29 +10,13 @@
 ///
 /// None of them names a hub, so values get around a cut or a dead hub without an election.
 ///
-/// The node keeps a `RepairBudget` for each peer. It has three jobs:
+/// A peer that does not reply in time has *missed* the comparison. It may still be listening,
+/// behind a one-way cut, so it gets a *push*: a `tell` with values, and without a request. But it
+/// may also be dead, so a `RepairBudget` for each peer limits the bytes of pushes and of answers.
 ///
-/// * Time-out. The peer has some rounds to reply to a comparison, or else it has *missed* it. A
-///   late reply shows that the peer is merely slow, and doubles the time-out.
-/// * Answers. A peer behind a one-way cut may keep requesting values that never reach it. So after
-///   16 kB of values, the budget is *exhausted*, and requests get no values. It is *renewed* when
-///   the peer shows that it can receive, for example by replying to a comparison.
-/// * Pushes. A peer that misses a comparison may still be listening. It gets a *push*: a `tell`
-///   with at least one value and no request. The peer may also be dead, so pushes are kept small. A
-///   *large* value, one above 16 kB, is pushed only after 8 misses in a row.
-///
-/// A push has to guess which entries the peer lacks. So the budget divides the node's entries in
-/// two. The oldest `offeredEntryCount` entries are *offered*: the peer has had a chance to get them. A
-/// push repeats about 1 kB of those, in rotation, and adds up to about 16 kB of the newer entries.
-/// Three events set the count:
-///
-///     event                             offered afterwards
-///     this node pushes                  also the entries of that push
-///     the peer sends a comparison       all entries
-///     the peer replies to a comparison  the entries that this node had when it sent the comparison
-///
-/// An exchange normally brings the peer all that it lacks, which is why the last two rows count. A
-/// wrong count loses no entry; it only changes how soon pushes carry the entry.
+/// A push has to guess which entries the peer lacks. It favours those that were never *offered*:
+/// the peer has had no chance to get them, from a push or in an exchange. A wrong guess only
+/// changes how soon pushes carry an entry.
 struct VectorExchange: Sendable {
     /// A vector that was sent to a peer, and awaits its reply.
     private struct Comparison {
@@ -81,8 +65,8 @@ struct VectorExchange: Sendable {
         for peer in timeOutComparisons() {
             push(to: peer, on: &host)
 
-            // If a large value is waiting for its 8 misses, compare with this peer again now. It
-            // may be long until chance picks the peer as a partner.
+            // A large value is pushed only after several misses in a row. If one is waiting,
+            // compare again now, because it may be long until this peer is a random partner.
             let needsMoreMisses = self[budgetOf: peer].isHoldingBackLargeValue(
                 of: arrivals, on: &host)
             if needsMoreMisses, !partners.contains(peer) { partners.append(peer) }
@@ -102,11 +86,9 @@ struct VectorExchange: Sendable {
         outstanding.removeAll { [round] in $0.deadline <= round }
 
         for peer in silentPeers {
-            // Each miss counts towards the 8 for a large value. If `isLatest`, the budget also
-            // marks the peer's reply as overdue, so that it doubles the time-out if it still comes.
-            // While a later comparison is open, the next reply may be on time for that one.
-            let isLatest = !outstanding.contains { $0.peer == peer }
-            self[budgetOf: peer].recordMiss(isLatest: isLatest)
+            self[budgetOf: peer].recordMiss()
+            let hasLaterComparison = outstanding.contains { $0.peer == peer }
+            if !hasLaterComparison { self[budgetOf: peer].markReplyOverdue() }
         }
         return silentPeers
     }
@@ -120,15 +102,10 @@ struct VectorExchange: Sendable {
             answerComparison(vector, from: peer, log: log, on: &host)
 
         case .tell(let received, let request):
-            // A `tell` with values and no request may be a reply, or a push from the peer: the two
-            // look alike. Any other `tell` is surely a reply.
-            //
-            // Here, take any `tell` for a reply, so that a peer that has replied gets no push. If
-            // that is wrong, our push merely waits until the peer misses another comparison.
             endComparisons(with: peer)
 
-            // `recordReply` can renew the budget, so here a guess will not do. A peer behind a
-            // one-way cut receives nothing, but could keep renewing the budget with its pushes.
+            // Only a reply shows that the peer can receive, and so may renew its budget. A `tell`
+            // with values and no request does not count, because it may be a push from the peer.
             let mayBePush = request == nil && !received.isEmpty
             if !mayBePush { self[budgetOf: peer].recordReply(in: round) }
 
@@ -142,11 +119,8 @@ struct VectorExchange: Sendable {
     private mutating func answerComparison(
         _ vector: VersionVector, from peer: NodeID, log: OriginLog, on host: inout some NodeHost
     ) {
-        // All entries count as offered, whether or not the budget is exhausted:
-        //
-        // * If it is not, the `tell` below has all entries that the peer lacks.
-        // * If it is, the `tell` has no entries, because earlier answers seem not to have arrived.
-        //   Pushes may not arrive either, and counting the entries as offered keeps them small.
+        // Either the peer gets all that it lacks in this reply, or its budget is exhausted because
+        // answers seem not to reach it. In neither case is a large push of use.
         self[budgetOf: peer].offeredEntryCount = arrivals.count
 
         let missing = serveRequest(vector, of: peer, log: log, on: &host)
@@ -154,15 +128,10 @@ struct VectorExchange: Sendable {
             repair: .tell(missing, request: log.vectorIfLackingEntries(for: vector)), to: peer)
     }
 
-    /// Ends all outstanding comparisons with `peer`, which has sent a `tell`.
+    /// Ends all outstanding comparisons with `peer`, which has sent a `tell`. The entries in the
+    /// compared vector count as offered, because the peer could request them.
     private mutating func endComparisons(with peer: NodeID) {
-        // Suppose that this node sent its vector when it had 40 entries, and now has 45. The peer's
-        // reply requests whichever of the 40 it lacks, and gets them in the third message. So 40
-        // count as offered, and the next push favours the other 5.
-        //
-        // A `tell` does not say which comparison it answers, so assume the oldest, which gives the
-        // lowest count. If the `tell` was really a push, the peer may lack some of the 40. It then
-        // gets them from a later exchange, or from the rotation.
+        // A `tell` does not say which comparison it answers. The oldest has offered the least.
         guard let oldest = outstanding.first(where: { $0.peer == peer }) else { return }
         self[budgetOf: peer].offeredEntryCount = oldest.entryCount
         outstanding.removeAll { $0.peer == peer }
@@ -198,8 +167,7 @@ struct VectorExchange: Sendable {
     private mutating func push(to peer: NodeID, on host: inout some NodeHost) {
         // Pushes repeat the offered entries in rotation, and each node begins at another place.
         // With 100 offered entries and 4 nodes, they begin at 0, 25, 50 and 75, and so together
-        // bring the peer all entries sooner. Only the budget knows whether its rotation has begun,
-        // so it gets `firstIndex` with every push, and ignores it from then on.
+        // bring the peer all entries sooner.
         let firstIndex = self[budgetOf: peer].offeredEntryCount * id.index / nodeCount
         let entries = self[budgetOf: peer].nextPush(of: arrivals, firstIndex: firstIndex, on: &host)
         if !entries.isEmpty { host.send(repair: .tell(entries), to: peer) }

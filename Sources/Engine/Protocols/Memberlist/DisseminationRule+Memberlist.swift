@@ -2,15 +2,13 @@
 /// its settings, and the words for them.
 ///
 /// The library gossips values in batches, and repairs losses by push/pull: a periodic exchange of
-/// all state with a random node. With `probes`, its nodes also detect failures, as in SWIM.
+/// all state with a random node. With the setting `probes`, nodes also detect failures, as in SWIM.
 extension DisseminationRule {
     private static let retransmitMultKey = SettingKey("retransmit-mult", default: 4)
     private static let probesKey = SettingKey("probes", default: true)
     private static let legacyKey = SettingKey("legacy", default: false)
 
     /// Returns the rule of `SWIMNode` or, without `probes`, of `MemberlistNode`.
-    ///
-    /// The settings can change later, so the traits that depend on `probes` are closures.
     package static func memberlist(fanout: Int = 3, multiplier: Int = 4, probes: Bool = true)
         -> DisseminationRule
     {
@@ -19,18 +17,14 @@ extension DisseminationRule {
         let valueLimit = ProtocolTraits.ValueSizeLimit(inDatagram: 1_300, inStream: 10_000_000)
         let traits = ProtocolTraits(
             name: "memberlist", routing: .random,
-            // The type of the nodes. `$0` is the whole `BroadcastProtocol`.
-            strategyType: {
-                $0.rule.runsFailureDetector == true ? SWIMNode.self : MemberlistNode.self
+            strategyType: { broadcastProtocol in
+                let runsFailureDetector = broadcastProtocol.rule.runsFailureDetector == true
+                return runsFailureDetector ? SWIMNode.self : MemberlistNode.self
             },
             sending: .init(
-                // Any node may be chosen as a peer. Random gossip can miss a node even without
-                // faults, and leaves that node to push/pull. Values wait for a timer, and go out in
-                // batches.
                 knowsAllNodes: true, mayMissNodesWithoutFaults: true, alwaysBatches: true,
-                // True if the node type runs that timer itself, as `SWIMNode` does.
-                // `MemberlistNode` uses the standard batch timer. `$0` is the `DisseminationRule`.
-                strategyTimesBatches: { $0.runsFailureDetector == true }),
+                // `SWIMNode` times its own batches; `MemberlistNode` uses the standard timer.
+                strategyTimesBatches: { rule in rule.runsFailureDetector == true }),
             recovery: .init(exchangeIntervalFactor: {
                 MemberlistNode.exchangeIntervalFactor(nodeCount: $0)
             }),
@@ -105,8 +99,7 @@ extension BroadcastProtocol {
     /// The protocol without failure detection, for hosts that offer only messages and no TCP
     /// streams.
     ///
-    /// Any rule other than memberlist stays unchanged: a rule ignores an assignment to a setting
-    /// that it lacks, so its `probes` is still nil.
+    /// Any other rule stays unchanged, because a rule ignores a setting that it lacks.
     package var withoutProbes: BroadcastProtocol {
         var plain = self
         plain.rule.runsFailureDetector = false
@@ -116,8 +109,7 @@ extension BroadcastProtocol {
 }
 
 extension Scenario {
-    /// True if the rule is memberlist, with or without a failure detector. No other rule has the
-    /// setting `probes`.
+    /// True if the rule is memberlist, with or without a failure detector.
     package var usesMemberlist: Bool { broadcastProtocol.rule.runsFailureDetector != nil }
 
     /// True if the nodes run a failure detector (SWIM).

@@ -8,7 +8,7 @@ struct GossipSettings: Hashable, Sendable {
     private let multiplier: Int
     /// The time between two push/pulls, which exchange the whole state, in a small cluster.
     let exchangeInterval: TimeSpan
-    /// True if the node follows an older model; see `DisseminationRule.isLegacy`.
+    /// True if the node follows an older model; see `DisseminationRule.usesLegacyMemberlist`.
     let isLegacy: Bool
     /// True if values travel in memberlist's own push/pull, together with the list of members.
     ///

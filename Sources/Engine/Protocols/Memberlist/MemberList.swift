@@ -90,9 +90,8 @@ struct MemberList: Sendable {
 
     /// Returns the index of `node` in `updatedEntries`, or its insertion point, by binary search.
     private func index(of node: NodeID) -> Int {
-        // If `updatedEntries` had every node, the index would be the node's ID. Each lower ID that is
-        // absent moves the index down by one. For example, if 3 IDs are absent in all, the index of
-        // n5 is between 2 and 5. Only that range is searched.
+        // If every node were stored, the index would be the node's ID. Each lower ID that is absent
+        // moves the index down by one. So if 3 IDs are absent in all, n5 is at an index of 2 to 5.
         let absentCount = nodeCount - updatedEntries.count
         let low = max(0, node.index - absentCount)
         let high = min(node.index, updatedEntries.count)
