@@ -10,12 +10,12 @@ package struct RecordedEvent: Hashable, Sendable {
     private struct Details: Hashable, Sendable {
         var answer: Recording.Answer?
         var keyedAnswer: KeyedAnswer?
-        var words: String?
+        var shortDescription: String?
         var body: MessageBody?
     }
 
     private static let noDetails = Indirect(wrappedValue: Details())
-    /// The approximate size of a box of details, without its body and words.
+    /// The approximate size of a box of details, without its body and description.
     private static let boxBytes = 200
     /// The size of each broadcast value that a message lists.
     private static let bytesPerValue = 4
@@ -52,8 +52,8 @@ package struct RecordedEvent: Hashable, Sendable {
     /// A short description of the message or request, for the screen; nil if the broadcast values
     /// that it carries say everything about it.
     package var shortDescription: String? {
-        get { details.wrappedValue.words }
-        set { if newValue != shortDescription { details.wrappedValue.words = newValue } }
+        get { details.wrappedValue.shortDescription }
+        set { if newValue != shortDescription { details.wrappedValue.shortDescription = newValue } }
     }
 
     /// The body of the message that the event sends; nil for other events.

@@ -34,7 +34,7 @@ public struct Recording: Sendable {
     private var totalBytes = 0
     /// The number of consecutive events that form a *block*, the unit in which sizes are noted.
     private static let blockLength = 512
-    /// Entry i is `totalBytes` as it was when block i began. `newestEventCount` searches it.
+    /// Entry i is `totalBytes` as it was when block i began.
     private var bytesBeforeBlock: [Int] = []
 
     /// The time up to which all events are known.

@@ -34,13 +34,13 @@ struct MemberlistNode: DisseminationStrategy {
     /// Returns the factor that stretches the push/pull interval. It grows by one each time the
     /// cluster doubles beyond 32 nodes: 1 up to 32 nodes, 2 up to 64, 3 up to 128.
     static func exchangeIntervalFactor(nodeCount: Int) -> Int {
-        var scale = 1
+        var factor = 1
         var largestCluster = 32
         while largestCluster < nodeCount {
-            scale += 1
+            factor += 1
             largestCluster *= 2
         }
-        return scale
+        return factor
     }
 
     /// Begins a push/pull with a random peer if the node joins a cluster that is already running.
@@ -56,8 +56,8 @@ struct MemberlistNode: DisseminationStrategy {
         queue.append(value)
     }
 
-    /// Takes the values of a message with a verb. This node sends no such messages, but some may
-    /// still be in flight after a switch from another protocol.
+    /// Takes the values of a message that was still in flight at a switch from another protocol.
+    /// This node itself sends no control messages.
     mutating func receive(
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
@@ -100,7 +100,6 @@ struct MemberlistNode: DisseminationStrategy {
             host.send(Message.Content(kind: .dissemination, payload: .batch(values)), to: peer)
         }
 
-        // Drop the values that have reached the retransmit limit.
         queue.removeFullyTransmitted()
     }
 }

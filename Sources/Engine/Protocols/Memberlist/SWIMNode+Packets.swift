@@ -3,10 +3,6 @@
 /// A packet is a `SWIMMessage`, such as a ping, with a `Piggyback`: the queued membership updates
 /// and values that fit beside the message. A packet of gossip is sent only for its piggyback.
 /// "Like memberlist" marks a detail that is copied from HashiCorp's library of that name.
-///
-/// A *stall* is a pause in which the node's timers keep firing, but it neither sends nor receives.
-/// Incoming packets wait until the stall has ended. So code that a timer calls must test
-/// `isStalled` before it sends, and code that handles a packet need not.
 extension SWIMNode {
     /// The bytes that remain in a UDP packet beside a ping.
     private static let piggybackRoom = 1_320
@@ -28,20 +24,13 @@ extension SWIMNode {
         case .ack(let number):
             receiveAck(to: number, on: &host)
         case .pingRequest(let number, let target):
-            // Ping the target on behalf of `source`. `receiveAck` passes the reply on.
-            lastSequenceNumber += 1
-            pingRequests.append(
-                PingRequest(
-                    sequenceNumber: lastSequenceNumber, requester: source,
-                    requesterSequenceNumber: number,
-                    deadline: host.now + settings.probeTimeout))
-            send(.ping(sequenceNumber: lastSequenceNumber), to: target, on: &host)
+            ping(target, for: source, requesterSequenceNumber: number, on: &host)
         case .nack(let number):
             if probe?.sequenceNumber == number { probe?.nackCount += 1 }
         case .gossip:
             break
         case .pushPull, .pushPullReply:
-            // Here the updates are the peer's whole member list, which has its own rules.
+            // Here the updates are the peer's whole member list.
             if message == .pushPull { sendState(.pushPullReply, to: source, on: &host) }
             merge(updates, on: &host)
             return setTimer(on: &host)
@@ -53,7 +42,21 @@ extension SWIMNode {
         setTimer(on: &host)
     }
 
-    /// Handles the `ack` to a ping, which was for another node's probe or for this node's own.
+    /// Pings `target` on behalf of `requester`, and notes the request so as to pass the `ack` on.
+    private mutating func ping(
+        _ target: NodeID, for requester: NodeID, requesterSequenceNumber: Int,
+        on host: inout some NodeHost
+    ) {
+        lastSequenceNumber += 1
+        pingRequests.append(
+            PingRequest(
+                sequenceNumber: lastSequenceNumber, requester: requester,
+                requesterSequenceNumber: requesterSequenceNumber,
+                deadline: host.now + settings.probeTimeout))
+        send(.ping(sequenceNumber: lastSequenceNumber), to: target, on: &host)
+    }
+
+    /// Passes an `ack` on to the node that requested the ping, or counts it for this node's probe.
     private mutating func receiveAck(to number: Int, on host: inout some NodeHost) {
         if let index = pingRequests.firstIndex(where: { $0.sequenceNumber == number }) {
             let request = pingRequests.remove(at: index)
@@ -67,29 +70,29 @@ extension SWIMNode {
         guard let current = probe, current.sequenceNumber == number else { return }
         guard host.now < current.deadline else { return }
 
-        switch current.step {
-        case .awaitingAck, .awaitingIndirectAck:
-            finishSuccessfulProbe(on: &host)
-        case .pingDue, .indirectProbesDue:
-            // No `ack` is expected here: a probe waits at these steps only during a stall, when no
-            // packet is delivered. If one does come, note it for the probe's later steps.
-            probe?.isAcknowledged = true
-        }
+        let isAwaited = current.step == .awaitingAck || current.step == .awaitingIndirectAck
+        if isAwaited { finishSuccessfulProbe(on: &host) } else { probe?.isAcknowledged = true }
     }
 
     // MARK: Sending
 
-    /// Sends a packet with the `given` updates and values or, by default, with the next in the
-    /// queues.
+    /// Sends `message` with the next updates and values from the queues.
     mutating func send(
-        _ message: SWIMMessage, with given: Piggyback? = nil, to destination: NodeID,
+        _ message: SWIMMessage, to destination: NodeID, on host: inout some NodeHost
+    ) {
+        let piggyback = nextPiggyback(on: &host)
+        send(message, with: piggyback, to: destination, on: &host)
+    }
+
+    /// Sends one packet, and counts it as `traffic` of the failure detector.
+    mutating func send(
+        _ message: SWIMMessage, with piggyback: Piggyback, to destination: NodeID,
         on host: inout some NodeHost
     ) {
-        let piggyback = given ?? nextPiggyback(on: &host)
         traffic.packets += 1
         traffic.bytes += message.size + piggyback.updates.size
 
-        // The kind classifies the packet for the statistics: without values, it spreads nothing.
+        // In the statistics, a packet without values counts as repair.
         let kind: Message.Kind = piggyback.values.isEmpty ? .repair : .dissemination
         host.send(
             message.encoded(with: piggyback.updates), kind, carrying: piggyback.values,
@@ -126,31 +129,29 @@ extension SWIMNode {
 
     // MARK: Gossip
 
-    /// Returns true if some node was declared dead so recently that `sendGossip` may choose it.
-    func gossipsToDead(at now: Instant) -> Bool {
-        memberList.updatedEntries.contains {
-            $0.entry.status == .dead && now - $0.entry.since <= gossipToDeadTime
+    /// True if updates or values wait to be gossiped.
+    var hasQueuedGossip: Bool { !updateQueue.isEmpty || !valueQueue.isEmpty }
+
+    /// Sends the queued updates and values to a few random members.
+    mutating func sendGossip(on host: inout some NodeHost) {
+        guard hasQueuedGossip else { return }
+        let peers = randomGossipPeers(at: host.now)
+        sendGossipPackets(to: peers[...], on: &host)
+    }
+
+    /// Chooses the receivers of a round of gossip. They may include the recently dead, which can
+    /// then refute their death.
+    mutating func randomGossipPeers(at now: Instant) -> [NodeID] {
+        let gossipToDeadTime = gossipToDeadTime
+        return randomMembers(count: gossipSettings.fanout) { _, entry in
+            entry.status != .dead || now - entry.since <= gossipToDeadTime
         }
     }
 
-    /// Sends the queued updates and values to a few random members. These include the recently
-    /// dead, which can then refute their death.
-    mutating func sendGossip(on host: inout some NodeHost) {
-        if updateQueue.isEmpty && valueQueue.isEmpty { return }
-
-        let now = host.now
-        let gossipToDeadTime = gossipToDeadTime
-        let peers = randomMembers(count: gossipSettings.fanout) { _, entry in
-            entry.status != .dead || now - entry.since <= gossipToDeadTime
-        }
-
-        if isStalled {
-            // A round of gossip builds one packet, sends it, and then builds the next. A stall
-            // blocks the round at its first send, so only the first packet is built now. When the
-            // stall ends, `resume` sends that packet, and builds those for the other peers.
-            stalledGossip = (peers, nextPiggyback(on: &host))
-        } else {
-            sendGossipPackets(to: peers[...], on: &host)
+    /// Returns true if some node was declared dead so recently that it may still receive gossip.
+    func gossipsToDead(at now: Instant) -> Bool {
+        memberList.updatedEntries.contains {
+            $0.entry.status == .dead && now - $0.entry.since <= gossipToDeadTime
         }
     }
 
@@ -163,8 +164,8 @@ extension SWIMNode {
         }
     }
 
-    /// Returns up to `count` different random peers that are wanted and not forgotten. Like
-    /// memberlist, it gives up after a limited number of draws, so it may miss some that qualify.
+    /// Returns up to `count` different random peers from the member list that satisfy `isWanted`.
+    /// Like memberlist, it gives up after a limited number of draws, and may miss some.
     mutating func randomMembers(
         count: Int, where isWanted: (NodeID, MemberList.Entry) -> Bool
     ) -> [NodeID] {

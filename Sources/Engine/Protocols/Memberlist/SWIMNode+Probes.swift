@@ -10,10 +10,10 @@
 /// node's `healthScore`, which is 0 at best. A higher score gives the next targets more time.
 ///
 /// A *stalled* node is paused while its timers keep running. It cannot send, so its probe waits at
-/// the step that is due until the node resumes. `gossipSettings.isLegacy` selects an older model of the
-/// protocol, for replaying old runs.
+/// the step that is due until the node resumes.
 extension SWIMNode {
     /// The time for which dead nodes still receive gossip. After that, they can be forgotten.
+    /// The legacy model, which replays old runs, has no separate setting for it.
     var gossipToDeadTime: TimeSpan {
         gossipSettings.isLegacy ? gossipSettings.exchangeInterval : settings.gossipToDeadTime
     }
@@ -76,7 +76,6 @@ extension SWIMNode {
         }
         probe?.step = .awaitingIndirectAck
 
-        // The `ack` may have arrived while a stall held this step up.
         if current.isAcknowledged { return finishSuccessfulProbe(on: &host) }
 
         let helpers = randomMembers(count: settings.indirectProbeCount) { node, entry in
@@ -87,8 +86,8 @@ extension SWIMNode {
             sequenceNumber: current.sequenceNumber, target: current.target)
         for helper in helpers { send(request, to: helper, on: &host) }
 
-        // Also ping over TCP. That adds nothing if every packet already uses TCP, as in dskit,
-        // so only the legacy model does it then.
+        // Also ping over TCP, unless every packet already uses TCP, as in Grafana's dskit. The
+        // legacy model does so even then.
         let triesTCPPing = gossipSettings.isLegacy || !host.opensConnections
         if triesTCPPing { probe?.connectionAttempts.start(at: host.now) }
         attemptDueConnections(on: &host)

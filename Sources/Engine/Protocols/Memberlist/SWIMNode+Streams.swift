@@ -9,8 +9,8 @@
 /// Packet loss can make an attempt to connect fail, but an open connection delivers everything.
 /// `gossipSettings.isLegacy` selects an older model, which is kept for replaying old runs.
 extension SWIMNode {
-    /// The incarnation that marks, in a push/pull, a dead node that the sender has forgotten. (An
-    /// incarnation is a number that a node raises to refute a suspicion. Real ones start at 1.)
+    /// The incarnation (version of a claim about a node) that marks, in a push/pull, a dead node
+    /// that the sender has forgotten. Real incarnations start at 1.
     private static let forgottenIncarnation = 0
 
     /// The time between two exchanges, which is longer in a large cluster.
@@ -89,10 +89,10 @@ extension SWIMNode {
         return gossipSettings.isLegacy || !host.losesHandshake(with: peer)
     }
 
-    /// Sends one half of a push/pull: the list of members and, with `pushPullCarriesValues`, all values.
-    /// `message` is `.pushPull` for the first half, and `.pushPullReply` for the second.
+    /// Sends one half of a push/pull, `.pushPull` or `.pushPullReply`: the member list and, if the
+    /// settings ask for it, all values.
     func sendState(_ message: SWIMMessage, to peer: NodeID, on host: inout some NodeHost) {
-        // These are the two kinds of anti-entropy: a request asks for a reply, a repair needs none.
+        // A request asks for a reply, and a repair needs none.
         let kind: Message.Kind = message == .pushPull ? .request : .repair
         let content = Message.Content(
             kind: kind,
@@ -108,9 +108,9 @@ extension SWIMNode {
     }
 
     /// The member list as a push/pull carries it: this node, and the nodes about which it has
-    /// accepted an update (`memberList.updatedEntries`). The omitted nodes have been alive from the start.
+    /// accepted an update. The omitted nodes have been alive from the start.
     ///
-    /// A forgotten node must not be omitted, or the peer would take it for alive (see `merge`). It
+    /// A forgotten node must not be omitted, or the peer would take it for alive. It
     /// gets a placeholder with `forgottenIncarnation`, which the peer skips.
     private var memberStates: [MembershipUpdate] {
         let others = memberList.updatedEntries.map { node, entry in
@@ -132,9 +132,14 @@ extension SWIMNode {
             let claim = isAlive ? update : makeUpdate(.suspect, of: update.node, update.incarnation)
             apply(claim, on: &host)
         }
+        restoreForgottenNodes(omittedFrom: memberStates, on: &host)
+    }
 
-        // The peer omits the nodes that it has always seen as alive. If this node has forgotten
-        // such a node, the omission brings it back, with its initial incarnation.
+    /// Brings back, with its initial incarnation, each forgotten node that a peer's list omits:
+    /// the peer has always seen that node as alive.
+    private mutating func restoreForgottenNodes(
+        omittedFrom memberStates: [MembershipUpdate], on host: inout some NodeHost
+    ) {
         let forgotten = Array(
             memberList.updatedEntries.lazy.filter { !$0.entry.isKnown }.map(\.node))
         if forgotten.isEmpty { return }

@@ -13,7 +13,7 @@
 /// push/pull with a node that was declared dead is a *rejoin*.
 ///
 /// This file has the state, the start, and the handling of membership updates. The rest is in
-/// `SWIMNode+Timers`, `+Probes`, `+Packets`, `+Streams` and `+AntiEntropy`.
+/// `SWIMNode+Timers`, `+Pauses`, `+Probes`, `+Packets`, `+Streams` and `+AntiEntropy`.
 ///
 /// Where the library differs from the papers, the node follows the library's source at commit
 /// 1b4c746.
@@ -109,7 +109,7 @@ struct SWIMNode: DisseminationStrategy {
         let target: NodeID
         /// The time at which the target becomes a suspect, unless it has acknowledged.
         var deadline: Instant
-        /// The target's entry in the list when the probe began.
+        /// The target's entry in the member list when the probe began.
         let entry: MemberList.Entry
         var step = Step.pingDue
         /// The time at which indirect probes begin; the distant future unless `awaitingAck`.
@@ -218,8 +218,7 @@ struct SWIMNode: DisseminationStrategy {
     mutating func change(to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost)
         -> Bool
     {
-        let detectsFailures = broadcastProtocol.rule.runsFailureDetector == true
-        guard detectsFailures else { return false }
+        guard broadcastProtocol.rule.runsFailureDetector == true else { return false }
 
         let previous = gossipSettings
         gossipSettings = GossipSettings(broadcastProtocol)

@@ -1,8 +1,8 @@
 /// The state of the failure detectors (`SWIMNode`) of all nodes, for the dashboard and reports.
 ///
 /// An outage is a crash or a pause. A `FailureRumor` records how the suspicion about one node has
-/// spread: the belief of each other node, and since when. `watchLog.suspicions.alarms` holds the
-/// latest rumours, oldest first. A node is *live* unless it is down, so a paused node is live.
+/// spread: the belief of each other node, and since when. A node is *live* unless it is down, so a
+/// paused node is live.
 extension SimulatedCluster {
     /// Returns the member list of `node`; nil if it is down or has no failure detector.
     func memberView(of node: NodeID) -> MemberView? {
@@ -26,6 +26,7 @@ extension SimulatedCluster {
             return FailureRumor(unnoticed.node, since: unnoticed.start, nodeCount: states.count)
         }
 
+        // The log's `alarms` are the latest rumours, oldest first.
         let active = log.alarms.filter { rumor in
             let hasChangedLately = simulation.now - rumor.lastChangedAt <= memory
             return hasChangedLately || rumor.count(.suspect, states) > 0
@@ -127,13 +128,13 @@ extension HostedNode {
 }
 
 extension MemberView {
-    fileprivate init(_ member: SWIMNode) {
-        memberCount = member.memberList.count
-        entries = member.memberList.updatedEntries.map { node, entry in
+    fileprivate init(_ detector: SWIMNode) {
+        memberCount = detector.memberList.count
+        entries = detector.memberList.updatedEntries.map { node, entry in
             Entry(
                 node: node, status: entry.status, isForgotten: !entry.isKnown, since: entry.since)
         }
-        healthScore = member.healthScore
-        probed = member.probe?.target
+        healthScore = detector.healthScore
+        probed = detector.probe?.target
     }
 }

@@ -1,8 +1,8 @@
 /// The values that a node of the memberlist protocol has yet to gossip. Each value is sent in
 /// `retransmitLimit` packets.
 ///
-/// The node calls `next` for each packet, and `removeFullyTransmitted` after one or several packets. Until
-/// then, the queue may hold values that have reached the limit, which `next` skips.
+/// A value that has reached the limit goes into no more packets, but stays in the queue until
+/// `removeFullyTransmitted`.
 ///
 /// A value is identified by a number. In a packet it takes one byte for each digit of that number,
 /// a separator, and a payload that has the same size for all values.

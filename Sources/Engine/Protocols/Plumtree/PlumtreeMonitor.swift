@@ -6,8 +6,8 @@ import Text
 /// that bring duplicates, which leaves a tree for that origin's later values.
 ///
 /// A perfect tree brings one copy of a value to each node but its origin. Any further copy is
-/// redundant. The headline is about the latest value that has reached all live nodes or, under
-/// *load* (when clients send new values while others are spreading), about the mean of several.
+/// redundant. The headline is about the latest value that has reached all live nodes or, if values
+/// overlap in time, about the mean of several.
 struct PlumtreeMonitor: ProtocolMonitor {
     func state(of cluster: MonitoredCluster) -> ProtocolState {
         ProtocolState(headline: headline(about: cluster))
@@ -15,7 +15,7 @@ struct PlumtreeMonitor: ProtocolMonitor {
 
     private func headline(about cluster: MonitoredCluster) -> ProtocolState.Headline {
         let liveCount = cluster.liveCount
-        // One value or, under load, several, newest first.
+        // One value or several, newest first.
         let finished = cluster.latestValues { $0.holderCount >= liveCount }
         let redundantCounts = finished.compactMap { spread -> Int? in
             // The count of an old value may no longer be kept.

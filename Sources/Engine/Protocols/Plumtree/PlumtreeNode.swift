@@ -81,7 +81,7 @@ struct PlumtreeNode: DisseminationStrategy {
     }
 
     /// Returns the values that the node will forward at `event`, and those that it will fetch for
-    /// itself by a graft. Reports use this to tell a waiting value from one that has stopped.
+    /// itself by a graft.
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
         let graft = AwaitedEvent(noun: "a graft", isRepair: true)
         return [
@@ -218,7 +218,7 @@ struct PlumtreeNode: DisseminationStrategy {
     private mutating func receiveAnnounced(
         _ announced: [RootedValue], from source: NodeID, on host: inout some NodeHost
     ) {
-        // The timer is set whenever an announcement waits, for the earliest deadline.
+        // While any announcement waits, the timer is set to the earliest deadline.
         let isTimerSet = !announcements.isEmpty
         for item in announced where !host.holds(item.value) {
             let deadline = host.now + graftTimeout
@@ -240,7 +240,7 @@ struct PlumtreeNode: DisseminationStrategy {
     // MARK: Grafting
 
     /// Grafts a link for each announced value that is overdue. One holder is asked at a time; the
-    /// next is asked after another time-out. The node has only one timer, `firstStrategyTimer`.
+    /// next is asked after another time-out.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         let due = announcements.prefix { $0.deadline <= host.now }
         announcements.removeFirst(due.count)

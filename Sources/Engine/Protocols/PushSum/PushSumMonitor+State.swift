@@ -2,10 +2,8 @@ import Text
 
 /// Push-sum on the dashboard: each node's estimate, and the course of all estimates.
 ///
-/// The nodes estimate the mean of their inputs, and `PushSumSnapshot` compares the estimates with the
-/// true mean. They are *right* if all are within 0.1 % of it, and *settled* if they agree closely.
-/// Each node computes its estimate from a *mass* (a sum and a weight), parts of which it sends to
-/// others, so lost or duplicated messages shift the result.
+/// The nodes estimate the mean of their inputs. Each computes its estimate from a *mass* (a sum and
+/// a weight), parts of which it sends to others, so lost or duplicated messages shift the result.
 ///
 /// The dashboard gets a headline number, two charts, and a `Marking`: the colours of the nodes on
 /// the map, with a caption. Captions come in several versions, the longest first, and the first
@@ -22,23 +20,23 @@ extension PushSumMonitor {
     }
 
     func state(of cluster: MonitoredCluster) -> ProtocolState {
-        let averaging = PushSumSnapshot(cluster, messages: cluster.messagesInFlight())
+        let snapshot = PushSumSnapshot(cluster, messages: cluster.messagesInFlight())
         let round = roundCount(in: cluster)
-        let mapCaption = caption(about: averaging, in: round)
-        var marking = marking(of: averaging)
+        let mapCaption = caption(about: snapshot, in: round)
+        var marking = marking(of: snapshot)
         marking.caption = mapCaption
-        let headline = headline(about: averaging, in: round, mapCaption: mapCaption)
+        let headline = headline(about: snapshot, in: round, mapCaption: mapCaption)
         return ProtocolState(
-            metrics: metrics(of: averaging), headline: headline, markings: [marking],
-            charts: [estimatesChart(of: averaging), errorChart(of: averaging)])
+            metrics: metrics(of: snapshot), headline: headline, markings: [marking],
+            charts: [estimatesChart(of: snapshot), errorChart(of: snapshot)])
     }
 
     private func headline(
-        about averaging: PushSumSnapshot, in round: Int, mapCaption: Marking.Caption
+        about snapshot: PushSumSnapshot, in round: Int, mapCaption: Marking.Caption
     )
         -> ProtocolState.Headline
     {
-        guard let latest = averaging.latest else {
+        guard let latest = snapshot.latest else {
             return ProtocolState.Headline("largest error", notes: ["No node is running."])
         }
 
@@ -56,7 +54,7 @@ extension PushSumMonitor {
         if captionStatesResult { return headline }
 
         let start = "round \(round): "
-        let mean = "true mean \(averaging.trueMean.fixed(2))"
+        let mean = "true mean \(snapshot.trueMean.fixed(2))"
         headline.captions = [
             "\(start)largest error \(error) %, \(mean)", "\(start)error \(error) %, \(mean)",
             "\(start)error \(error) %",
@@ -65,23 +63,23 @@ extension PushSumMonitor {
     }
 
     /// Returns the live nodes, grouped by the shades of their estimates.
-    private func marking(of averaging: PushSumSnapshot) -> Marking {
+    private func marking(of snapshot: PushSumSnapshot) -> Marking {
         // There is one group for each shade, starting with the lowest: -4 is at index 0.
         var groups = Marking.scaleGroups
-        for (index, estimate) in averaging.estimates.enumerated() {
+        for (index, estimate) in snapshot.estimates.enumerated() {
             guard let estimate else { continue }
-            let shade = Self.shade(of: estimate, mean: averaging.trueMean)
+            let shade = Self.shade(of: estimate, mean: snapshot.trueMean)
             groups[shade - NodeMark.shades.lowerBound].nodes.insert(NodeID(index))
         }
         return Marking(
-            groups: groups, numbers: averaging.estimates,
+            groups: groups, numbers: snapshot.estimates,
             scale: Marking.Scale(low: "30 % too low", middle: "within 0.1 %", high: "too high"))
     }
 
     /// Returns the map's caption for the first case that applies.
-    private func caption(about averaging: PushSumSnapshot, in round: Int) -> Marking.Caption {
-        guard let latest = averaging.latest else { return .noNode }
-        let mean = averaging.trueMean.fixed(2)
+    private func caption(about snapshot: PushSumSnapshot, in round: Int) -> Marking.Caption {
+        guard let latest = snapshot.latest else { return .noNode }
+        let mean = snapshot.trueMean.fixed(2)
 
         // 1. The estimates have converged.
         if latest.isWithinTolerance {
@@ -93,7 +91,7 @@ extension PushSumMonitor {
         }
 
         // 2. Some nodes are down, and the others agree on a wrong value.
-        if averaging.downCount > 0, latest.isSettled {
+        if snapshot.downCount > 0, latest.isSettled {
             let result = latest.middle.fixed(2)
             let versions = [
                 "the live nodes settle at \(result), but their mean is \(mean)",
@@ -102,14 +100,14 @@ extension PushSumMonitor {
             return Marking.Caption(versions: versions, tone: .warning)
         }
 
-        // 3. Lost or added mass has moved the `eventualEstimate`, the value that the estimates approach. While
-        // nodes are down, the messages to them keep losing mass, so the limit is not known yet.
-        if averaging.downCount == 0, averaging.isMassChanged,
-            let limit = averaging.eventualEstimate,
-            abs(limit - averaging.trueMean) > PushSumSnapshot.tolerance * averaging.trueMean
+        // 3. Lost or added mass has shifted the value that the estimates approach. That value is
+        // not known while nodes are down, because the messages to them keep losing mass.
+        if snapshot.downCount == 0, snapshot.isMassChanged,
+            let eventual = snapshot.eventualEstimate,
+            abs(eventual - snapshot.trueMean) > PushSumSnapshot.tolerance * snapshot.trueMean
         {
-            let cause = averaging.lostMass.weight >= 0 ? "lost mass" : "added mass"
-            let result = "\(limit.fixed(2)), not \(mean)"
+            let cause = snapshot.lostMass.weight >= 0 ? "lost mass" : "added mass"
+            let result = "\(eventual.fixed(2)), not \(mean)"
             let versions = [
                 "\(cause) shifts the result to \(result)", "\(cause): the result is \(result)",
                 "result \(result)", result,
@@ -130,27 +128,27 @@ extension PushSumMonitor {
     private static let noNodeNotes = [ProtocolChart.Note(label: "no node is running")]
 
     /// Returns a chart of the range of the estimates in each round.
-    private func estimatesChart(of averaging: PushSumSnapshot) -> ProtocolChart {
+    private func estimatesChart(of snapshot: PushSumSnapshot) -> ProtocolChart {
         var notes = Self.noNodeNotes
-        if let latest = averaging.latest {
+        if let latest = snapshot.latest {
             notes = [
-                ProtocolChart.Note(label: "true mean", value: averaging.trueMean.fixed(2)),
+                ProtocolChart.Note(label: "true mean", value: snapshot.trueMean.fixed(2)),
                 ProtocolChart.Note(value: latest.rangeText),
             ]
         }
         return ProtocolChart(
             name: "estimates", subtitle: "lowest to highest", axis: .linear,
-            target: history.last?.trueMean ?? averaging.trueMean, samples: samples(\.estimates),
+            target: history.last?.trueMean ?? snapshot.trueMean, samples: samples(\.estimates),
             notes: notes)
     }
 
     /// Returns a chart of the largest error in each round, with a note on lost mass.
-    private func errorChart(of averaging: PushSumSnapshot) -> ProtocolChart {
+    private func errorChart(of snapshot: PushSumSnapshot) -> ProtocolChart {
         var notes = Self.noNodeNotes
-        if let latest = averaging.latest {
+        if let latest = snapshot.latest {
             notes = [
                 ProtocolChart.Note(label: "max", value: latest.error.percentText),
-                massNote(about: averaging),
+                massNote(about: snapshot),
             ]
         }
         return ProtocolChart(
@@ -159,9 +157,9 @@ extension PushSumMonitor {
             notes: notes)
     }
 
-    private func massNote(about averaging: PushSumSnapshot) -> ProtocolChart.Note {
-        guard averaging.isMassChanged else { return ProtocolChart.Note(label: "no mass lost") }
-        let lost = averaging.lostMass.weight
+    private func massNote(about snapshot: PushSumSnapshot) -> ProtocolChart.Note {
+        guard snapshot.isMassChanged else { return ProtocolChart.Note(label: "no mass lost") }
+        let lost = snapshot.lostMass.weight
         let change = "weight \(abs(lost).fixed(2)) \(lost >= 0 ? "lost" : "added")"
         return ProtocolChart.Note(value: change, isWarning: true)
     }

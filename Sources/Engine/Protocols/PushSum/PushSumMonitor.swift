@@ -4,11 +4,10 @@ import Text
 ///
 /// In push-sum (`PushSumNode`), each node estimates the mean of all inputs from its mass: a sum and
 /// a weight. Lost or duplicated mass shifts the value on which the estimates settle. The monitor
-/// takes its numbers from an `PushSumSnapshot`, decides when a run is over, and writes the report. Its
-/// output for the dashboard is in `PushSumMonitor+State`.
+/// takes its numbers from a `PushSumSnapshot`, decides when a run is over, and writes the report.
 ///
-/// The estimates are *right* if all are within 0.1 % of the true mean. They are *settled* if they
-/// agree so closely that they will hardly change again, whether they are right or not.
+/// The *tolerance* of an estimate is 0.1 % of the true mean. The estimates are *settled* if they
+/// agree so closely that they will hardly change again, even if on a wrong value.
 struct PushSumMonitor: ProtocolMonitor {
     static let goal = ProtocolGoal(
         subject: "the estimates", condition: "every estimate is within 0.1 %")
@@ -28,7 +27,7 @@ struct PushSumMonitor: ProtocolMonitor {
     private var startTime = Instant.zero
     /// The number of rounds from then until every estimate was within the tolerance; nil before.
     private(set) var roundsToConverge: Int?
-    /// A sample of each of the latest rounds, oldest first; empty unless a dashboard shows the run.
+    /// The estimates in the latest rounds, oldest first; empty unless a dashboard shows the run.
     private(set) var history: [PushSumSnapshot.EstimateRange] = []
 
     /// Starts counting the rounds until convergence again.
@@ -40,31 +39,30 @@ struct PushSumMonitor: ProtocolMonitor {
     /// Records the round in `history` and `roundsToConverge`. Returns the reason to end the run, by
     /// the first rule that applies; nil to go on.
     ///
-    /// 1. All estimates are right: `converged`.
+    /// 1. All estimates are within the tolerance: `converged`.
     /// 2. They agree on a wrong value: `shifted`.
     /// 3. After lasting faults, each connected part of the cluster has settled: `unreachable` if
     ///    there are several parts, and otherwise `shifted`. Parts that cannot exchange mass need
     ///    not ever agree, so rule 2 alone might not end the run.
     mutating func endRound(of cluster: MonitoredCluster) -> RunEnding? {
         // The rules need only the estimates, on which the mass in flight has no effect yet.
-        let averaging = PushSumSnapshot(cluster, messages: [])
-        guard let sample = averaging.latest else { return nil }
+        let snapshot = PushSumSnapshot(cluster, messages: [])
+        guard let latest = snapshot.latest else { return nil }
 
         if cluster.isWatched {
             if history.count == Self.historyLength { history.removeFirst() }
-            history.append(sample)
+            history.append(latest)
         }
 
-        if sample.isWithinTolerance {
+        if latest.isWithinTolerance {
             roundsToConverge = roundsToConverge ?? roundCount(in: cluster)
             return .converged
         }
-        if sample.isSettled { return .shifted }
+        if latest.isSettled { return .shifted }
 
-        // `permanentComponents` are the groups of live nodes that can exchange messages from now on. They
-        // are nil, for example, before the first fault and while a fault is due to end.
+        // The parts are nil, for example, before the first fault and while a fault is due to end.
         guard let parts = cluster.permanentComponents(),
-            parts.allSatisfy({ averaging.isSettled($0, of: cluster) })
+            parts.allSatisfy({ snapshot.isSettled($0, of: cluster) })
         else { return nil }
         return parts.count > 1 ? .unreachable : .shifted
     }
@@ -74,25 +72,25 @@ struct PushSumMonitor: ProtocolMonitor {
         Int(cluster.now.round(of: cluster.roundLength) - startTime.round(of: cluster.roundLength))
     }
 
-    func metrics(of averaging: PushSumSnapshot) -> ProtocolMetricValues {
+    func metrics(of snapshot: PushSumSnapshot) -> ProtocolMetricValues {
         [
-            Self.mean: averaging.trueMean, Self.estimate: averaging.eventualEstimate,
-            Self.error: averaging.latest?.error,
+            Self.mean: snapshot.trueMean, Self.estimate: snapshot.eventualEstimate,
+            Self.error: snapshot.latest?.error,
         ]
     }
 
     // MARK: Reports
 
     func report(on cluster: MonitoredCluster) -> ProtocolReport {
-        let averaging = PushSumSnapshot(cluster, messages: cluster.messagesInFlight())
-        let latest = averaging.latest
+        let snapshot = PushSumSnapshot(cluster, messages: cluster.messagesInFlight())
+        let latest = snapshot.latest
         let partCount = cluster.permanentComponents()?.count ?? 1
         let isConverged = latest?.isWithinTolerance ?? false
         let isChanging = latest.map { !$0.isSettled } ?? false
-        let verdict = latest.map { self.verdict(on: $0, of: averaging, partCount: partCount) }
+        let verdict = latest.map { self.verdict(on: $0, of: snapshot, partCount: partCount) }
         return ProtocolReport(
-            metrics: metrics(of: averaging), lines: lines(about: averaging, isSplit: partCount > 1),
-            jsonFields: jsonMembers(about: averaging),
+            metrics: metrics(of: snapshot), lines: lines(about: snapshot, isSplit: partCount > 1),
+            jsonFields: jsonFields(about: snapshot),
             progress: ProtocolReport.Progress(
                 goal: Self.goal, isMet: isConverged,
                 verdict: verdict ?? "no node is running", rounds: roundsToConverge,
@@ -101,9 +99,9 @@ struct PushSumMonitor: ProtocolMonitor {
 
     /// Returns the result in one clause, such as `estimates are up to … off`.
     private func verdict(
-        on latest: PushSumSnapshot.EstimateRange, of averaging: PushSumSnapshot, partCount: Int
+        on latest: PushSumSnapshot.EstimateRange, of snapshot: PushSumSnapshot, partCount: Int
     ) -> String {
-        let hasDownNodes = averaging.downCount > 0
+        let hasDownNodes = snapshot.downCount > 0
         let meanName = hasDownNodes ? "the live nodes' mean" : "the true mean"
         if latest.isWithinTolerance { return "\(Self.goal.condition) of \(meanName)" }
 
@@ -114,61 +112,61 @@ struct PushSumMonitor: ProtocolMonitor {
         }
         if hasDownNodes, latest.isSettled {
             return "the live nodes settle at \(latest.middle.fixed(2)), which is \(error) off "
-                + "their mean, \(averaging.trueMean.fixed(2))"
+                + "their mean, \(snapshot.trueMean.fixed(2))"
         }
         return "estimates are up to \(error) off"
     }
 
     /// Returns the lines of the text report. `isSplit` is true if faults have divided the cluster.
-    private func lines(about averaging: PushSumSnapshot, isSplit: Bool) -> [ProtocolField] {
-        var meanText = averaging.trueMean.fixed(4)
-        let hasEstimates = averaging.latest != nil
-        if averaging.downCount > 0, hasEstimates {
-            let nodeCount = averaging.estimates.count
+    private func lines(about snapshot: PushSumSnapshot, isSplit: Bool) -> [ProtocolField] {
+        var meanText = snapshot.trueMean.fixed(4)
+        let hasEstimates = snapshot.latest != nil
+        if snapshot.downCount > 0, hasEstimates {
+            let nodeCount = snapshot.estimates.count
             meanText +=
-                " of the \((nodeCount - averaging.downCount).grouped("live node")), "
-                + "\(averaging.meanOfAll.fixed(4)) of all \(nodeCount.grouped)"
+                " of the \((nodeCount - snapshot.downCount).grouped("live node")), "
+                + "\(snapshot.meanOfAll.fixed(4)) of all \(nodeCount.grouped)"
         }
-        let range = averaging.latest.map {
+        let range = snapshot.latest.map {
             "\($0.estimates.lowerBound.fixed(4)) to \($0.estimates.upperBound.fixed(4)), "
                 + "at most \($0.error.percentText) off"
         }
         return [
             ProtocolField("true mean", .text(meanText)),
             ProtocolField("estimates", .text(range ?? "none")),
-            ProtocolField("mass", .text(massText(of: averaging, isSplit: isSplit))),
+            ProtocolField("mass", .text(massText(of: snapshot, isSplit: isSplit))),
         ]
     }
 
     /// Returns how much mass was lost or added, and the result to which that leads.
-    private func massText(of averaging: PushSumSnapshot, isSplit: Bool) -> String {
-        guard averaging.isMassChanged else { return "conserved: nothing was lost or duplicated" }
+    private func massText(of snapshot: PushSumSnapshot, isSplit: Bool) -> String {
+        guard snapshot.isMassChanged else { return "conserved: nothing was lost or duplicated" }
 
-        let lost = averaging.lostMass
+        let lost = snapshot.lostMass
         let isLoss = lost.weight >= 0
         let change = isLoss ? "lost" : "added by duplicates or restarts"
         let sum = isLoss ? lost.sum : -lost.sum
         // Each node starts with the weight 1.
-        let initialWeight = averaging.estimates.count
+        let initialWeight = snapshot.estimates.count
         var text =
             "weight \(abs(lost.weight).fixed(3)) of \(initialWeight) and sum "
             + "\(sum.fixed(3)) \(change)"
 
         // A split cluster has no single result, because each part has a result of its own.
-        if !isSplit, let limit = averaging.eventualEstimate {
-            let error = abs(limit - averaging.trueMean) / averaging.trueMean
-            text += ", which shifts the result to \(limit.fixed(4)) (\(error.percentText) off)"
+        if !isSplit, let result = snapshot.eventualEstimate {
+            let error = abs(result - snapshot.trueMean) / snapshot.trueMean
+            text += ", which shifts the result to \(result.fixed(4)) (\(error.percentText) off)"
         }
         return text
     }
 
-    /// Returns the members of the JSON report.
-    private func jsonMembers(about averaging: PushSumSnapshot) -> [ProtocolField] {
-        let latest = averaging.latest
+    /// Returns the fields of the JSON report.
+    private func jsonFields(about snapshot: PushSumSnapshot) -> [ProtocolField] {
+        let latest = snapshot.latest
         // Report mere rounding errors as no loss.
-        let lost = averaging.isMassChanged ? averaging.lostMass : PushSumMass(sum: 0, weight: 0)
+        let lost = snapshot.isMassChanged ? snapshot.lostMass : PushSumMass(sum: 0, weight: 0)
         return [
-            ProtocolField("true-mean", .number(averaging.trueMean)),
+            ProtocolField("true-mean", .number(snapshot.trueMean)),
             ProtocolField("lowest-estimate", .number(latest?.estimates.lowerBound)),
             ProtocolField("highest-estimate", .number(latest?.estimates.upperBound)),
             ProtocolField("max-relative-error", .number(latest?.error)),
@@ -176,7 +174,7 @@ struct PushSumMonitor: ProtocolMonitor {
             ProtocolField("rounds", .number(roundsToConverge.map(Double.init))),
             ProtocolField("lost-sum", .number(lost.sum)),
             ProtocolField("lost-weight", .number(lost.weight)),
-            ProtocolField("limit", .number(averaging.eventualEstimate)),
+            ProtocolField("limit", .number(snapshot.eventualEstimate)),
         ]
     }
 }

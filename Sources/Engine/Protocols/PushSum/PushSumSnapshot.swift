@@ -3,9 +3,6 @@
 /// In push-sum, the nodes estimate the mean of their inputs. Each holds a mass, which is a sum and
 /// a weight, and estimates sum / weight. Messages only move mass around, so the sums should add up
 /// to the total of the inputs, and the weights to the number of nodes. The shortfall is `lostMass`.
-///
-/// Three numbers are easy to confuse: `trueMean` is the right answer, `eventualEstimate` is the answer that the
-/// nodes are heading for, and `meanOfAll` would be the right answer if no node were down.
 struct PushSumSnapshot {
     /// The range of the estimates at one instant.
     struct EstimateRange: Hashable, Sendable {
@@ -42,7 +39,7 @@ struct PushSumSnapshot {
     let estimates: [Double?]
     /// The present range of the estimates; nil if no live node runs push-sum.
     let latest: EstimateRange?
-    /// The true mean: that of the live nodes' inputs. It is `meanOfAll` if no node is live, or if
+    /// The mean of the live nodes' inputs. It is `meanOfAll` if no node is live, or if
     /// the results also count the nodes that are down (`--legacy-convergence`).
     let trueMean: Double
     /// The mean of all inputs, including those of nodes that are down.
@@ -63,29 +60,29 @@ struct PushSumSnapshot {
 
     /// Adds up the mass of the nodes of `cluster` and of `messages`. O(nodes + messages).
     init(_ cluster: MonitoredCluster, messages: [Message]) {
-        let nodes = NodeTotals(of: cluster)
+        let totals = NodeTotals(of: cluster)
         let nodeCount = Double(cluster.nodes.count)
-        estimates = nodes.estimates
+        estimates = totals.estimates
 
         // 1. The true mean, which leaves out the inputs of `downCount` nodes.
-        downCount = cluster.countsDownNodes ? 0 : nodes.downCount
+        downCount = cluster.countsDownNodes ? 0 : totals.downCount
         let leavesOutDownNodes = downCount > 0
         let areAllDown = downCount == cluster.nodes.count
-        meanOfAll = nodes.inputs / nodeCount
+        meanOfAll = totals.inputs / nodeCount
         if leavesOutDownNodes && !areAllDown {
-            trueMean = (nodes.inputs - nodes.inputsOfDownNodes) / (nodeCount - Double(downCount))
+            trueMean = (totals.inputs - totals.inputsOfDownNodes) / (nodeCount - Double(downCount))
         } else {
             trueMean = meanOfAll
         }
 
-        if let range = nodes.estimateRange {
+        if let range = totals.estimateRange {
             latest = EstimateRange(instant: cluster.now, estimates: range, trueMean: trueMean)
         } else {
             latest = nil
         }
 
         // 2. The remaining mass: at live nodes, and in flight to any node that is not left out.
-        var remaining = nodes.liveMass
+        var remaining = totals.liveMass
         for message in messages {
             if leavesOutDownNodes, cluster.nodeStates[message.destination.index] == .down {
                 continue
@@ -95,7 +92,7 @@ struct PushSumSnapshot {
             }
         }
         lostMass = PushSumMass(
-            sum: nodes.inputs - remaining.sum, weight: nodeCount - remaining.weight)
+            sum: totals.inputs - remaining.sum, weight: nodeCount - remaining.weight)
         eventualEstimate = remaining.weight > 0 ? remaining.estimate : nil
     }
 
@@ -115,9 +112,9 @@ struct PushSumSnapshot {
             return true
         }
 
-        let sample = EstimateRange(
+        let range = EstimateRange(
             instant: cluster.now, estimates: lowest...highest, trueMean: trueMean)
-        return sample.isSettled || senders.allSatisfy(cluster.dormantNodes.contains)
+        return range.isSettled || senders.allSatisfy(cluster.dormantNodes.contains)
     }
 }
 
