@@ -7,12 +7,12 @@
 /// A *cut* is a set of blocked links, and an *outage* is a crash or a pause of one node.
 ///
 /// "n3 was cut off" is easier to read than "the link from n1 to n3 was cut". So the queries name
-/// the *isolated node* of a blocked link, if it has one: its source or its destination, if the cut
-/// separates that node from enough other nodes. The caller's `Isolation` says how many are enough:
-/// half of the cluster (`fromHalf`), or all other nodes (`fromAll`).
+/// the *isolated node* of a blocked link, if it has one: the end that the cut separates from half
+/// of the cluster or from all other nodes, as the caller's `Isolation` requires.
 package struct FaultLog: Sendable {
-    /// The duration of one cut, pause or crash. Its `obstacle` tells which of the three it is.
+    /// The duration of one cut, pause or crash.
     package struct Period: Hashable, Sendable {
+        /// The kind of fault.
         package let obstacle: ValueState.Obstacle
         package let start: Instant
         /// `distantFuture` while the fault lasts.

@@ -1,22 +1,14 @@
 /// Setting the time limits after which the arrival of a value at a node counts as late.
 ///
-/// The log normally finds the nodes that a fault delays by searching the `routes`, which describe
-/// how the protocol spreads values without faults. A fault is *untraced* if that search can miss
-/// some of the delayed nodes. There are two cases:
+/// The log normally finds the nodes that a fault delays by searching the `routes`, the paths that
+/// values take without faults. A fault is *untraced* if that search can miss some of them: when a
+/// message is lost at random, or when the paths are not exactly known, as with random peers.
 ///
-/// * A message is lost at random. No path is blocked, so the search does not find the nodes beyond
-///   the receiver.
-/// * The paths are not exactly known, as with random peers.
+/// A value's `Entry` has three limits, of which the last two make up for untraced faults:
 ///
-/// A value's `Entry` has three limits. An arrival after any one of them is late:
-///
-/// * `droppedCopyDueTimes` is for the receiver of a dropped copy. It is the time by which that copy
-///   would have arrived.
-/// * `deadline` is for all nodes, after an untraced fault. It is the time by which values usually
-///   have reached every node. `accept` also sets it while the cluster recovers from a fault.
-/// * `repairDeadline` is for all nodes too, after an untraced fault, but only if a *repair*
-///   such as anti-entropy brings the value. It is the earliest time passed to `setRepairDeadline`.
-///   `recordDrop` passes a copy's due time; `markBlockedNodes` the time at which the faults change.
+/// * `droppedCopyDueTimes`, for the receiver of a dropped copy: when that copy would have arrived.
+/// * `deadline`, for all nodes: when values usually have reached every node.
+/// * `repairDeadline`, for all nodes, but only if a *repair* such as anti-entropy brings the value.
 extension LateDeliveryLog {
     /// Records that `message` will never arrive. Each of its values that the receiver lacks becomes
     /// due there at the time by which the message would have arrived.
@@ -54,8 +46,7 @@ extension LateDeliveryLog {
         }
     }
 
-    /// Records that a value has met an untraced fault. Its deliveries are then late if they take
-    /// longer than the `usualLatency`, provided that this is known by now.
+    /// Makes a value's deliveries late if they take longer than the `usualLatency`, if it is known.
     mutating func setDeadline(of spread: ValueSpread) {
         let deadline = usualLatency.map { spread.acceptedAt + $0 } ?? .distantFuture
         update(spread.value) { $0.deadline = min($0.deadline, deadline) }
@@ -63,8 +54,7 @@ extension LateDeliveryLog {
 
     /// Makes deliveries of `value` late if a repair brings them after `instant`.
     mutating func setRepairDeadline(of value: ValueID, after instant: Instant) {
-        // Some protocols spread values by anti-entropy alone. An arrival by anti-entropy is then
-        // the normal route, and no sign of a delay, so `exchangesAreRepairs` is false.
+        // In some protocols, anti-entropy is the normal way to spread values, and no sign of delay.
         guard routes.exchangesAreRepairs else { return }
         update(value) { $0.repairDeadline = min($0.repairDeadline, instant) }
     }

@@ -1,27 +1,20 @@
-/// Deciding whether a fault has made a *delivery*, the arrival of a value at a node, late.
-///
-/// A value has *met a fault* once the log has noted anything for it, such as a blocked node or a
-/// dropped copy. Those notes are the value's `Entry`. A delivery is late for any of these reasons:
+/// Deciding whether a fault has made a *delivery*, the arrival of a value at a node, late. It is
+/// late if any of these rules applies:
 ///
 /// 1. The node has lost or missed the value in a crash.
-/// 2. The node was *waiting*. Either an active fault leaves no route to it (`blocked`), or it was
-///    blocked earlier, and the value had to stop at that fault (`expectedLate`).
-/// 3. The value is overdue. A copy for the node was dropped and would have arrived by now, or the
-///    `deadline` has passed, by which values usually have reached every node.
-/// 4. A *repair*, such as anti-entropy, brings the value after the time `repairDeadline`.
+/// 2. The node is *delayed*: a fault blocks the routes to it, or has made the value wait on its way
+///    there. A message that was under way before the first block is exempt, unless the node has
+///    been down or paused since the sending.
+/// 3. The value is overdue: a dropped copy would have reached the node by now, or the value's
+///    deadline has passed.
+/// 4. A *repair*, such as anti-entropy, brings the value after its `repairDeadline`.
 /// 5. The sender was late itself.
 ///
-/// `deadline` and `repairDeadline` are a fallback for when the log cannot list the nodes that
-/// a fault delays, as with random losses or random peers. Until they are set, they are
-/// `distantFuture`.
-///
-/// A `ValueSpread` has a value's origin and its *holders*, the nodes that have it.
+/// The value's `Entry` has the facts for rules 2 to 5. It has deadlines only if the log cannot list
+/// the nodes that a fault delays, as with random losses or random peers.
 extension LateDeliveryLog {
     /// Records that `node` gets the value of `spread`, which does not include it yet. Returns true
-    /// if the delivery is late.
-    ///
-    /// Before this call, the cluster has stored the sending time and the kind of the message that
-    /// brings the value in the log's property `latestMessage`.
+    /// if the delivery is late. `latestMessage` must describe the message that brings the value.
     mutating func classifyDelivery(
         _ spread: ValueSpread, to node: NodeID, from source: NodeID?, at instant: Instant,
         _ faults: FaultLog
@@ -33,41 +26,36 @@ extension LateDeliveryLog {
         let latestOutageEnd = faults.outages(of: node).last?.end ?? .zero
         let wasStoppedSinceSending = latestOutageEnd > latestMessage.sentAt
 
-        var wasWaiting = false
+        var wasDelayed = false
         var isLate = false
         update(spread.value) { [latestMessage] entry in
-            // Rule 2. `firstBlockedAt` is one time for the whole value: when a fault first blocked
-            // any node. A message sent before then was already under way, so that fault has not
-            // held it back, unless the receiver has been crashed or paused since the sending.
-            wasWaiting = entry.isDelayed(node)
+            // Rule 2.
+            wasDelayed = entry.isDelayed(node)
             let hasEscapedFault =
                 latestMessage.sentAt < entry.firstBlockedAt && !wasStoppedSinceSending
-            let wasHeldUp = wasWaiting && !hasEscapedFault
+            let wasHeldUp = wasDelayed && !hasEscapedFault
 
-            // Rule 3. `dueTime` is the earlier of a dropped copy's time and the deadline.
+            // Rule 3.
             let isOverdue = entry.dueTime(at: node) < instant
 
             // Rule 4.
             let isRepair = latestMessage.kind != .dissemination
             let isLateRepair = isRepair && entry.repairDeadline < instant
 
-            // Rule 5. A late sender passes its delay on.
+            // Rule 5.
             let isFromLateNode = if let source { entry.arrivedLate.contains(source) } else { false }
 
-            isLate = hasCrashed || isOverdue || isLateRepair || isFromLateNode || wasHeldUp
+            isLate = hasCrashed || wasHeldUp || isOverdue || isLateRepair || isFromLateNode
             entry.recordDelivery(to: node, isLate: isLate, at: instant)
         }
 
-        if wasWaiting, !isLate { freeNodes(behind: node, waitingFor: spread) }
+        if wasDelayed, !isLate { freeNodes(behind: node, for: spread) }
         return isLate
     }
 
-    /// Ends the wait of the nodes that `node` can reach. `node` was waiting, yet is on time, so a
-    /// message that was already under way has taken the value past the fault. The nodes behind it
-    /// were thus wrongly expected to be late, whether that fault is still active or has ended.
-    private mutating func freeNodes(behind node: NodeID, waitingFor spread: ValueSpread) {
-        // The routes that a value takes depend on its origin. Follow them onwards from `node`, over
-        // the links that are not cut or otherwise hindered by the active faults, the `obstacles`.
+    /// Stops counting `node`, and the nodes that it can reach, as delayed. It has got the value on
+    /// time, so the value is past the fault.
+    private mutating func freeNodes(behind node: NodeID, for spread: ValueSpread) {
         let routesOfValue = routeMap(from: spread.origin)
         let freed = routesOfValue.reach(from: NodeSet([node]), despite: obstacles)
         update(spread.value) {

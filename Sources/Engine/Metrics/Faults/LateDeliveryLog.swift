@@ -11,21 +11,16 @@
 /// * the node gets the value from a node that was late.
 ///
 /// Sometimes the log cannot tell which nodes a fault delays, as when a message is lost or peers are
-/// chosen at random. It then falls back on time limits, such as the `usualLatency`.
+/// chosen at random. It then falls back on time limits, such as the `usualLatency`. It does not
+/// trace the `delay` command for a single message, nor any effect of an ended fault on new values
+/// other than that of `valueCountToRecover`.
 ///
-/// A fault can also slow down values that begin after its end. Nodes with a *failure detector*
-/// declare silent peers dead, and keep avoiding those peers for a while. The log allows for this
-/// with `valueCountToRecover`. It tracks no other effect of an ended fault on new values.
+/// This file has the log's state: the active faults, and an `Entry` for each value that a fault has
+/// affected. The extensions record the faults and judge the deliveries.
 ///
-/// This file has the log's state: the active faults, and an `Entry` for each value that has met a
-/// fault. `LateDeliveryLog+Faults.swift` records the faults, and `LateDeliveryLog+Verdicts.swift` judges
-/// the deliveries. The `delay` command for a single message does not count as a fault.
-///
-/// The log searches the graph for each value that starts during a fault, and for each incomplete
-/// value when a fault begins or ends.
-///
-/// Only a `WatchedRun`, such as the dashboard's, keeps this log. A value is *complete* once every
-/// live node holds it.
+/// The log costs one search of the graph for each value that starts during a fault, and for each
+/// incomplete value when a fault begins or ends. Only a watched run, such as the dashboard's, keeps
+/// it.
 struct LateDeliveryLog: Sendable {
     /// Nodes that restarted at the same time.
     struct Restart: Sendable {
@@ -43,10 +38,7 @@ struct LateDeliveryLog: Sendable {
         }
     }
 
-    /// The message that arrived last. The cluster sets it before it reports the values that the
-    /// message brought. The verdict on those deliveries needs two facts. `sentAt` tells whether the
-    /// message was under way before a fault began, and so may have escaped it. `kind` tells whether
-    /// it is a repair, such as anti-entropy, for which there is a separate time limit.
+    /// The message that brought the values whose deliveries are judged next. The cluster sets it.
     var latestMessage = (sentAt: Instant.zero, kind: Message.Kind.dissemination)
 
     let nodeCount: Int
@@ -55,14 +47,13 @@ struct LateDeliveryLog: Sendable {
     var downNodes = NodeSet()
     /// The latest restart of each node that has had one, oldest first.
     var restarts: [Restart] = []
-    /// The number of values that existed when a fault last ended or changed; `record` sets it.
-    /// Until all those values are complete, the cluster is *recovering*: a new value's deliveries
-    /// are late if they exceed the `usualLatency`, although no fault may be active. The count stays
-    /// 0 unless the nodes have a failure detector.
+    /// The number of values that existed when a fault last ended or changed; 0 unless the nodes
+    /// have a failure detector. Such nodes keep avoiding the peers that they have declared dead. So
+    /// until these values have reached every live node, new values get a time limit too.
     var valueCountToRecover = 0
 
-    /// The longest latency, with some tolerance, of the values under the present settings that have
-    /// met no fault; nil if there is none.
+    /// The longest latency, with some tolerance, of the values under the present settings that no
+    /// fault has affected; nil if there is none.
     private(set) var usualLatency: TimeSpan?
     /// The number of times that `routes` has changed.
     private(set) var routeVersion = 0
@@ -77,8 +68,8 @@ struct LateDeliveryLog: Sendable {
 
     // MARK: The usual latency
 
-    /// Records that a value has reached every live node after `latency`. If the value has met no
-    /// fault, its latency counts towards `usualLatency`.
+    /// Records that a value has reached every live node after `latency`. If no fault has affected
+    /// it, its latency counts towards `usualLatency`.
     mutating func recordCompletion(
         _ value: ValueID, after latency: TimeSpan, over network: NetworkModel
     ) {
@@ -92,7 +83,7 @@ struct LateDeliveryLog: Sendable {
 
     // MARK: Entries and routes
 
-    /// The entry of `value`; nil if the value has met no fault.
+    /// The entry of `value`; nil if no fault has affected the value.
     subscript(value: ValueID) -> Entry? {
         value.index < entries.count ? entries[value.index] : nil
     }

@@ -1,5 +1,5 @@
-/// The faults that stop or delay messages at one instant. `DeliveryLog` keeps them up to date, and
-/// a `RouteMap` tells which nodes they keep from a value.
+/// The faults that stop or delay messages at one instant. `LateDeliveryLog` keeps them up to date,
+/// to find the nodes that they keep from a value.
 struct Obstacles: Sendable {
     /// The links that are cut.
     var cuts = BlockedLinks.none

@@ -1,44 +1,37 @@
 /// The values before and since the latest partition, and their progress after it has healed.
 /// `PeriodLog` keeps this record, from which the dashboard shows what the partition has cost.
 ///
-///     last change       partition begins      heals
-///          ├─────────────────────┼──────────────┼──────────▶ values, in order
-///          ├─ periods.baseline ──┼─ periods.changed ───────▶
-///                   ├─ caught ───┤
-///     ◀─── the first `countAtHealing` values ───┤
+///     last change          partition begins       heals
+///          ├───────────────────────┼────────────────┼──────────▶ values, in order
+///          ├── periods.baseline ───┼── periods.changed ────────▶
 ///
-/// A value is *caught* if it may still have been spreading when the partition began, and *complete*
-/// once every live node holds it. A *delivery* is the arrival of a value at one node; `DeliveryLog`
-/// decides which deliveries a fault has made *late*.
+/// Each value counts in the period of its broadcast. A value that was still spreading when the
+/// partition began, and that a fault has delayed, is a cost of the partition. It therefore counts
+/// in `periods.changed` as well.
 ///
-/// `PeriodLog` first records each delivery and completion in the period of the value's broadcast,
-/// through `updatePeriod`. If a fault has delayed a caught value, that is a cost of the partition,
-/// so it is deliberately recorded in `periods.changed` as well.
+/// A *delivery* is the arrival of a value at one node, and is *late* if a fault has held it up. A
+/// value is *complete* once every live node holds it.
 package struct PartitionRecovery: Hashable, Sendable {
-    /// The two periods that the dashboard compares, under the names that a `Pair` has in any
-    /// comparison. `baseline` has the values from the last change of settings up to the partition.
-    /// `changed` has the values since the partition began, including those after the healing.
+    /// The two periods that the dashboard compares. `changed` runs on after the healing.
     package internal(set) var periods: Pair<RunPeriod>
     /// The earlier values that may still have been spreading when the partition began.
     package let valuesSpreadingAtCut: Range<Int>
     /// True if one of the `valuesSpreadingAtCut` has had a late delivery.
     package private(set) var hasDelayedEarlierValue = false
     /// The number of values that the run had when the partition healed; nil until then.
-    private var countAtHealing: Int?
+    package private(set) var valueCount: Int?
     /// The latest time after the healing at which a value from before the healing became complete;
     /// nil if none has.
     package private(set) var latestCompletionAt: Instant?
     /// The slowest value from before the healing that became complete after it.
-    ///
-    /// The dashboard's map may show this value as its example of the repair. As a choice of
-    /// presentation, a value that began during the partition is preferred to any caught value.
+    /// A value that began during the partition is preferred to any earlier one. The dashboard may
+    /// show it as an example of the repair.
     package private(set) var slowest: RunPeriod.Completion?
 
     /// Creates the record of a partition that begins at `instant`, with `period` as its baseline.
     /// `openValues` run from the first value that may still be spreading to the newest value.
     init(dividing period: RunPeriod, at instant: Instant, openValues: Range<Int>) {
         let firstValueOfPartition = openValues.upperBound
-        // `isExact` asks for histograms with exact quantiles, in place of approximate ones.
         let sincePartition = RunPeriod(
             of: period.scenario, start: instant, firstValue: firstValueOfPartition, isExact: true)
         periods = Pair(baseline: period, changed: sincePartition)
@@ -48,14 +41,11 @@ package struct PartitionRecovery: Hashable, Sendable {
         valuesSpreadingAtCut = openValues
     }
 
-    /// `countAtHealing`, for readers outside this type. It leaves out the values since the healing.
-    package var valueCount: Int? { countAtHealing }
-
     /// True until the partition heals.
-    var isStillPartitioned: Bool { countAtHealing == nil }
+    var isStillPartitioned: Bool { valueCount == nil }
 
     /// Records that the partition has healed, at a moment when the run has `valueCount` values.
-    mutating func heal(valueCount: Int) { countAtHealing = valueCount }
+    mutating func heal(valueCount: Int) { self.valueCount = valueCount }
 
     /// Records new settings, under which the period since the partition runs on.
     mutating func recordSettings(_ scenario: Scenario) { periods.changed.scenario = scenario }
@@ -66,12 +56,9 @@ package struct PartitionRecovery: Hashable, Sendable {
         if periods.changed.values.contains(value.index) { update(&periods.changed) }
     }
 
-    /// Adds a late delivery to the changed period, if its value is one of the `valuesSpreadingAtCut`.
+    /// Adds a late delivery to the changed period, if its value was spreading at the cut.
     mutating func recordLateDelivery(of value: ValueID, after latency: TimeSpan) {
         guard valuesSpreadingAtCut.contains(value.index) else { return }
-
-        // A period takes a delivery in two calls: one for its latency, and one for the verdict of
-        // the `DeliveryLog`, which *judges* it to be late or not.
         periods.changed.recordDeliveries(1, after: latency)
         periods.changed.recordLateness(after: latency, isLate: true)
         hasDelayedEarlierValue = true
@@ -85,14 +72,14 @@ package struct PartitionRecovery: Hashable, Sendable {
         _ completion: RunPeriod.Completion, stableLatency: TimeSpan, isTimely: Bool,
         at instant: Instant
     ) {
-        // A caught value that a fault has affected also counts as a cost of the partition.
-        // `timelyLatencies` is for the delivery latencies of a timely value, so here it is nil.
+        // An earlier value that a fault has affected also counts as a cost of the partition.
         if !isTimely, valuesSpreadingAtCut.contains(completion.value.index) {
             periods.changed.record(completion, stableLatency: stableLatency, timelyLatencies: nil)
         }
 
         // The recovery is about values from before the healing that complete after it.
-        guard let countAtHealing, completion.value.index < countAtHealing else { return }
+        guard let countAtHealing = valueCount, completion.value.index < countAtHealing
+        else { return }
         latestCompletionAt = instant
         if replacesSlowest(completion) { slowest = completion }
     }

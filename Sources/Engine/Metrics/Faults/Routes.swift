@@ -1,8 +1,8 @@
 /// The paths that values take while nothing goes wrong, as far as they are known. They consist of
 /// the links that the protocol reports that it uses, or else of the topology's links.
 ///
-/// `DeliveryLog` compares them with the active faults, its `Obstacles`, to find the nodes that a
-/// fault keeps waiting. It does so through a `RouteMap` for the origin of each value.
+/// `LateDeliveryLog` compares them with the active faults, its `Obstacles`, to find the nodes that
+/// a fault keeps waiting. It does so through a `RouteMap` for the origin of each value.
 struct Routes: Equatable, Sendable {
     /// Entry i holds the nodes that node i sends to. The whole list is nil if the links are not
     /// known, so that any node may send to any other.
@@ -15,8 +15,8 @@ struct Routes: Equatable, Sendable {
     /// True if a value that arrives by anti-entropy or another exchange counts as repaired. It is
     /// false if such exchanges are the normal way in which the protocol works.
     var exchangesAreRepairs = true
-    /// True if the effects of a fault outlast it. That is so with a failure detector: nodes avoid
-    /// the peers that they have declared dead, even after the fault has ended.
+    /// True if nodes have a failure detector, and so avoid the peers that they have declared dead
+    /// even after the fault has ended.
     var keepAvoidingDeadPeers = false
 
     var hasKnownLinks: Bool { links != nil }

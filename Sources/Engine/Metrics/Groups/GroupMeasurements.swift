@@ -79,12 +79,12 @@ struct GroupMeasurements: Sendable {
 
     /// Records the next event of the run.
     mutating func fold(_ event: RunEvent, at instant: Instant) {
-        // 1. Record learned values and crashes. `crash` needs the values that the nodes held, which
+        // 1. Record deliveries and crashes. A crash needs the values that the nodes held, which
         // `measurements` forgets in step 2.
         switch event {
         case .learned(let node, let value, let source):
-            learn(value, at: node, isAccepted: source == nil, instant: instant)
-        case .nodes(let nodes, .killed): crash(nodes, at: instant)
+            recordDelivery(of: value, to: node, isFromClient: source == nil, at: instant)
+        case .nodes(let nodes, .killed): recordCrash(of: nodes, at: instant)
         default: break
         }
 
@@ -119,15 +119,14 @@ struct GroupMeasurements: Sendable {
 
     // MARK: Values
 
-    /// Records that `node` has learned `value`; from a client if `isAccepted`.
-    private mutating func learn(
-        _ value: ValueID, at node: NodeID, isAccepted: Bool, instant: Instant
+    private mutating func recordDelivery(
+        of value: ValueID, to node: NodeID, isFromClient: Bool, at instant: Instant
     ) {
         while value.index >= spreads.count { spreads.append(GroupSpread(groupCount: groups.count)) }
         let group = division.group(of: node)
         let liveCount = liveCounts[group]
         let latency = spreads.update(value.index) { spread in
-            if isAccepted && spread.acceptedAt == nil { spread.acceptedAt = instant }
+            if isFromClient && spread.acceptedAt == nil { spread.acceptedAt = instant }
             return spread.learn(in: group, of: liveCount, at: instant)
         }
         if let latency { groups[group].latencies.record(latency) }
@@ -135,6 +134,7 @@ struct GroupMeasurements: Sendable {
     }
 
     /// Counts a copy of `value` as arrived, if the group is catching up and had missed the value.
+    /// The last missed copy ends the catch-up.
     private mutating func advanceCatchUp(of group: Int, by value: ValueID, at instant: Instant) {
         guard let catchUp = catchUps[group], let acceptedAt = spreads[value.index].acceptedAt
         else { return }
@@ -143,13 +143,17 @@ struct GroupMeasurements: Sendable {
 
         let remainingCount = catchUp.copyCount - 1
         catchUps[group]?.copyCount = remainingCount
-        if remainingCount == 0 { endCatchUp(of: group, at: instant) }
+        guard remainingCount == 0 else { return }
+
+        let longestSoFar = groups[group].longestCatchUpTime ?? .zero
+        groups[group].longestCatchUpTime = max(longestSoFar, instant - catchUp.start)
+        catchUps[group] = nil
     }
 
     // MARK: Faults
 
     /// Records a crash. A value that only the crashed nodes lacked is now complete in their group.
-    private mutating func crash(_ nodes: NodeSet, at instant: Instant) {
+    private mutating func recordCrash(of nodes: NodeSet, at instant: Instant) {
         var hasCrash = [Bool](repeating: false, count: groups.count)
         for node in nodes {
             live.remove(node)
@@ -185,13 +189,6 @@ struct GroupMeasurements: Sendable {
             catchUps[group] = CatchUp(start: instant, copyCount: shortfall.copyCount)
             groups[group].missedCount = max(groups[group].missedCount, shortfall.valueCount)
         }
-    }
-
-    private mutating func endCatchUp(of group: Int, at instant: Instant) {
-        guard let catchUp = catchUps[group] else { return }
-        groups[group].longestCatchUpTime = max(
-            groups[group].longestCatchUpTime ?? .zero, instant - catchUp.start)
-        catchUps[group] = nil
     }
 
     /// Returns the shortfall of each group, among the values that were accepted by `instant`.

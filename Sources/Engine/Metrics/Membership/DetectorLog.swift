@@ -11,8 +11,8 @@ struct DetectorLog {
         var detectionTime = Double.infinity
     }
 
-    /// The time from which `millisecondsToFirstSuspicion` and `millisecondsToFirstDeath` are measured, such as the start of the
-    /// run, or the first command of a script.
+    /// The time from which the first suspicion and the first death are measured, such as the start
+    /// of the run or the first command of a script.
     private let start: Instant
     /// The nodes that have been suspected.
     private(set) var suspects = NodeSet()
@@ -36,17 +36,17 @@ struct DetectorLog {
         recordCrashes(in: matrix, at: now)
         guard !matrix.isAllAlive else { return }
 
-        // The `unionOfRows` are the nodes that at least one list marks as suspect or dead.
+        let markedByAnyNode = matrix.unionOfRows
         let elapsed = max(.zero, now - start).inMilliseconds
-        if !matrix.unionOfRows.suspects.isEmpty {
+        if !markedByAnyNode.suspects.isEmpty {
             millisecondsToFirstSuspicion = min(millisecondsToFirstSuspicion, elapsed)
         }
-        if !matrix.unionOfRows.dead.isEmpty {
+        if !markedByAnyNode.dead.isEmpty {
             millisecondsToFirstDeath = min(millisecondsToFirstDeath, elapsed)
         }
 
-        suspects = suspects.union(matrix.unionOfRows.suspects)
-        let deadWithoutCrash = matrix.unionOfRows.dead.filter { crashes[$0] == nil }
+        suspects = suspects.union(markedByAnyNode.suspects)
+        let deadWithoutCrash = markedByAnyNode.dead.filter { crashes[$0] == nil }
         falselyDeclaredDead = falselyDeclaredDead.union(NodeSet(deadWithoutCrash))
     }
 

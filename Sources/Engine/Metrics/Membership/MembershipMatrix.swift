@@ -42,15 +42,15 @@ package struct MembershipMatrix: Hashable, Sendable {
         self.rows = rows
         self.probes = probes
 
-        var doubts = Row()
+        var union = Row()
         for case let row? in rows {
-            if !row.suspects.isEmpty { doubts.suspects = doubts.suspects.union(row.suspects) }
-            if !row.dead.isEmpty { doubts.dead = doubts.dead.union(row.dead) }
+            if !row.suspects.isEmpty { union.suspects = union.suspects.union(row.suspects) }
+            if !row.dead.isEmpty { union.dead = union.dead.union(row.dead) }
         }
-        self.unionOfRows = doubts
+        unionOfRows = union
 
         // If nobody is declared dead, all nodes are connected, so the search is not needed.
-        let components = doubts.dead.isEmpty ? [] : Self.components(of: rows)
+        let components = union.dead.isEmpty ? [] : Self.components(of: rows)
         let isSplitBrain = components.count > 1
         splitBrainSides = isSplitBrain ? components : []
     }

@@ -8,8 +8,8 @@ package struct ProbeTraffic: Hashable, Sendable {
 /// The detection times and false positives of a cluster's failure detector. They are computed after
 /// a run, by comparing what the nodes believed with the actual outages, both in a `MembershipLog`.
 ///
-/// An *update* is a `StatusChange`: one node, the *observer* `by`, now considers another `node`
-/// alive, suspect or dead.
+/// A `StatusChange` says that one node, the *observer* `by`, now considers another `node` alive,
+/// suspect or dead.
 package struct MembershipReport: Sendable {
     /// The detection of a crash. Times are measured from the crash, and are nil if that stage was
     /// not reached. A node *knows* of the crash once it has declared the crashed node dead.
@@ -47,31 +47,30 @@ package struct MembershipReport: Sendable {
     package let falsePositives: [FalsePositive]
 
     init(_ log: MembershipLog, nodeCount: Int) {
-        let updates = log.statusChanges
         let outages = OutageTimes(log.outageChanges, nodeCount: nodeCount)
         crashes = log.outageChanges.filter { $0.change == .killed }.flatMap { change in
-            change.nodes.map { Self.crash(of: $0, at: change.at, updates, outages) }
+            change.nodes.map { Self.crash(of: $0, at: change.at, log.statusChanges, outages) }
         }
-        falsePositives = Self.falsePositives(in: updates, outages, nodeCount: nodeCount)
+        falsePositives = Self.falsePositives(in: log.statusChanges, outages, nodeCount: nodeCount)
     }
 
     // MARK: Crashes
 
     /// Returns the detection of the crash of `node` at `start`.
     private static func crash(
-        of node: NodeID, at start: Instant, _ updates: [StatusChange], _ outages: OutageTimes
+        of node: NodeID, at start: Instant, _ changes: [StatusChange], _ outages: OutageTimes
     ) -> Crash {
         // Only the suspicions and declarations of running nodes count, until the node restarts.
         let end = outages.restart(of: node, after: start)
-        let detections = updates.filter {
+        let detections = changes.filter {
             $0.node == node && $0.at >= start && $0.at < end && $0.status != .alive
                 && outages.state(of: $0.by, at: $0.at) == .running
         }
 
         // The time that each observer took to declare the node dead, shortest first.
         var firstDeclarations: [NodeID: Instant] = [:]
-        for update in detections where update.status == .dead {
-            if firstDeclarations[update.by] == nil { firstDeclarations[update.by] = update.at }
+        for change in detections where change.status == .dead {
+            if firstDeclarations[change.by] == nil { firstDeclarations[change.by] = change.at }
         }
         let times = firstDeclarations.values.sorted().map { $0 - start }
 
@@ -94,10 +93,10 @@ package struct MembershipReport: Sendable {
 
     // MARK: False positives
 
-    /// The time that an update is assumed to take to reach every node.
+    /// The time that a status change is assumed to take to reach every node.
     private static let disseminationTime = TimeSpan.seconds(1)
 
-    /// The false positives so far, while the updates are read in order.
+    /// The false positives so far, while the status changes are read in order.
     private struct FalsePositiveList {
         /// A false positive that some nodes still believe.
         private struct Open {
@@ -122,22 +121,22 @@ package struct MembershipReport: Sendable {
         }
 
         /// Adds the observer to the believers of the open false positive, if there is one.
-        mutating func addBeliever(of update: StatusChange) {
-            guard var open = openByNode[update.node.index] else { return }
-            open.believers.insert(update.by)
-            openByNode[update.node.index] = open
+        mutating func addBeliever(of change: StatusChange) {
+            guard var open = openByNode[change.node.index] else { return }
+            open.believers.insert(change.by)
+            openByNode[change.node.index] = open
             all[open.index].believerCount = max(all[open.index].believerCount, open.believers.count)
         }
 
         /// Removes the observer from the believers, and closes the false positive with the last.
-        mutating func removeBeliever(of update: StatusChange) {
-            guard var open = openByNode[update.node.index] else { return }
-            open.believers.remove(update.by)
+        mutating func removeBeliever(of change: StatusChange) {
+            guard var open = openByNode[change.node.index] else { return }
+            open.believers.remove(change.by)
             if open.believers.isEmpty {
-                all[open.index].duration = update.at - all[open.index].at
-                openByNode[update.node.index] = nil
+                all[open.index].duration = change.at - all[open.index].at
+                openByNode[change.node.index] = nil
             } else {
-                openByNode[update.node.index] = open
+                openByNode[change.node.index] = open
             }
         }
     }
@@ -146,15 +145,15 @@ package struct MembershipReport: Sendable {
     /// down is declared dead. It closes when all its believers consider the node alive again, so a
     /// mere suspicion neither opens nor closes one.
     private static func falsePositives(
-        in updates: [StatusChange], _ outages: OutageTimes, nodeCount: Int
+        in changes: [StatusChange], _ outages: OutageTimes, nodeCount: Int
     ) -> [FalsePositive] {
         var list = FalsePositiveList(nodeCount: nodeCount)
-        for update in updates where update.status != .suspect {
-            if update.status != .dead {
-                list.removeBeliever(of: update)
-            } else if list.isOpen(about: update.node) {
-                list.addBeliever(of: update)
-            } else if let new = falsePositive(openedBy: update, outages) {
+        for change in changes where change.status != .suspect {
+            if change.status != .dead {
+                list.removeBeliever(of: change)
+            } else if list.isOpen(about: change.node) {
+                list.addBeliever(of: change)
+            } else if let new = falsePositive(openedBy: change, outages) {
                 list.open(new)
             }
         }
@@ -163,15 +162,15 @@ package struct MembershipReport: Sendable {
 
     /// Returns the false positive that a declaration of death opens; nil if the node really is
     /// down.
-    private static func falsePositive(openedBy update: StatusChange, _ outages: OutageTimes)
+    private static func falsePositive(openedBy change: StatusChange, _ outages: OutageTimes)
         -> FalsePositive?
     {
-        let state = outages.state(of: update.node, at: update.at)
+        let state = outages.state(of: change.node, at: change.at)
         guard state != .down else { return nil }
 
-        let earlierState = outages.state(of: update.node, at: update.at - disseminationTime)
+        let earlierState = outages.state(of: change.node, at: change.at - disseminationTime)
         return FalsePositive(
-            node: update.node, at: update.at, source: update.by,
+            node: change.node, at: change.at, source: change.by,
             wasPaused: state == .paused || earlierState == .paused)
     }
 }

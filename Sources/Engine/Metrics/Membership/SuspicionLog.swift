@@ -42,41 +42,41 @@ struct SuspicionLog: Sendable {
     // MARK: Beliefs
 
     /// Records that a node has changed its belief about another node.
-    mutating func add(_ update: StatusChange) {
-        let node = update.node
+    mutating func add(_ change: StatusChange) {
+        let node = change.node
         let record = records[node] ?? Record()
-        if Self.beginsAlarm(update, after: record) {
-            let start = Self.startOfOutage(causing: update, in: record) ?? update.at
+        if Self.beginsAlarm(change, after: record) {
+            let start = Self.startOfOutage(causing: change, in: record) ?? change.at
             if alarms.count == Self.capacity { alarms.removeFirst() }
-            alarms.append(FailureRumor(node, since: start, suspicion: update, nodeCount: nodeCount))
+            alarms.append(FailureRumor(node, since: start, suspicion: change, nodeCount: nodeCount))
         }
-        let isRefutation = update.status == .alive
-        records[node, default: record].alarm = isRefutation ? .refuted(at: update.at) : .active
+        let isRefutation = change.status == .alive
+        records[node, default: record].alarm = isRefutation ? .refuted(at: change.at) : .active
 
         // Each kept alarm about the node, even an earlier one, gets the observer's new belief.
         for index in alarms.indices where alarms[index].node == node {
-            alarms[index].beliefs[update.by.index] = FailureRumor.Belief(
-                status: update.status, at: update.at)
+            alarms[index].beliefs[change.by.index] = FailureRumor.Belief(
+                status: change.status, at: change.at)
         }
         if unnoticedOutage?.node == node { unnoticedOutage = nil }
     }
 
-    /// Returns true if `update` is a suspicion or a declaration of death that belongs to no earlier
+    /// Returns true if `change` is a suspicion or a declaration of death that belongs to no earlier
     /// alarm.
-    private static func beginsAlarm(_ update: StatusChange, after record: Record) -> Bool {
-        guard update.status != .alive else { return false }
+    private static func beginsAlarm(_ change: StatusChange, after record: Record) -> Bool {
+        guard change.status != .alive else { return false }
         return switch record.alarm {
         case .neverRaised: true
         case .active: false
-        case .refuted(let refutedAt): update.at - refutedAt > refutationTime
+        case .refuted(let refutedAt): change.at - refutedAt > refutationTime
         }
     }
 
     /// Returns the start of the outage that explains a suspicion; nil if there is none.
-    private static func startOfOutage(causing update: StatusChange, in record: Record) -> Instant? {
+    private static func startOfOutage(causing change: StatusChange, in record: Record) -> Instant? {
         guard let outage = record.outage else { return nil }
         // A pause may end before any node raises a suspicion.
-        let isCause = !outage.isOver || update.at - outage.start < causeWindow
+        let isCause = !outage.isOver || change.at - outage.start < causeWindow
         return isCause ? outage.start : nil
     }
 

@@ -126,13 +126,9 @@ struct CostLog: Sendable {
         copyCount(of: value).map { $0 + Int(entries[value.index].wholeSetCount) }
     }
 
-    /// Returns the cost per value of `traffic`, without the values that are still spreading; nil if
-    /// no value has spread. Those values have only sent some of their messages, and would lower the
-    /// mean.
-    ///
-    /// The basic figure is a total of `traffic`, less the share of the `spreading` values, divided
-    /// by the number of finished values. A `sample` of the newest finished values supplies the
-    /// figures that the totals lack, or would get wrong.
+    /// Returns the cost per value of `traffic`; nil if no value has finished spreading. Values that
+    /// are still spreading are left out: they have only sent some of their messages, and would
+    /// lower the mean.
     ///
     /// - Parameters:
     ///   - traffic: The counts since the last change if `isSinceChange`, or else of the whole run.
@@ -149,27 +145,21 @@ struct CostLog: Sendable {
         let earlierValueCount = isSinceChange ? acceptedCountBeforeChange : 0
         let totalValueCount = isOver ? traffic.broadcastCount : acceptedCount - earlierValueCount
 
-        // Take the values that are still spreading out of the totals. The three results are the
-        // totals of the finished values.
-        let valueCount = totalValueCount - spreading.valueCount
-        let messageCount = traffic.serverSendCount - spreading.chargedCount
-        let usefulCount = traffic.outcomes[.useful] - spreading.usefulCount
-        guard sample.valueCount > 0, valueCount > 0 else { return nil }
-
-        // The cost is all that the nodes have sent in this time, whichever value it served.
-        let messagesPerValue = Double(max(0, messageCount)) / Double(valueCount)
-
-        // The same division can go wrong for the useful messages. Among 25 nodes, a value needs at
-        // most 24, so 2 values need 48. But just after a change, the total may also include 12
-        // useful messages for earlier values. That would give an impossible (48 + 12) / 2 = 30.
-        let usefulPerValue: Double
-        if sample.valueCount < Self.sampleSize {
-            // So while the values are few, divide the sample's own count, which has no such error.
-            usefulPerValue = Double(sample.usefulCount) / Double(sample.valueCount)
-        } else {
-            // Among many values the error is small, and the total covers more than the sample.
-            usefulPerValue = Double(max(0, usefulCount)) / Double(valueCount)
+        let finishedCount = totalValueCount - spreading.valueCount
+        guard sample.valueCount > 0, finishedCount > 0 else { return nil }
+        func perFinishedValue(_ count: Int) -> Double {
+            Double(max(0, count)) / Double(finishedCount)
         }
+
+        let messagesPerValue = perFinishedValue(traffic.serverSendCount - spreading.chargedCount)
+
+        // Just after a change, `traffic` also includes useful messages for earlier values. Among
+        // few values these would distort the mean, so use the sample's own count until it is full.
+        let isSampleFull = sample.valueCount >= Self.sampleSize
+        let usefulPerValue =
+            isSampleFull
+            ? perFinishedValue(traffic.outcomes[.useful] - spreading.usefulCount)
+            : Double(sample.usefulCount) / Double(sample.valueCount)
 
         var cost = ValueCost(messageCount: messagesPerValue, usefulCount: usefulPerValue)
         if sample.usefulCount > 0 {
@@ -179,9 +169,8 @@ struct CostLog: Sendable {
         return cost
     }
 
-    /// Goes back from the newest value until the sample is full. A value that has spread joins the
-    /// `sample`, and one that has not counts as `spreading`. Older values are not examined, so
-    /// `meanCost` treats them all as finished. The parameters are those of `meanCost`.
+    /// Returns the sums over the newest finished values, the `sample`, and over the values that
+    /// are still `spreading`. Values older than a full sample are assumed to have finished.
     private func sumNewestValues(isOver: Bool, hasSpread: (ValueID) -> Bool?)
         -> (sample: Sums, spreading: Sums)
     {
