@@ -19,9 +19,8 @@ extension DashboardModel {
         case move(Move)
     }
 
-    /// Handles `effect` and returns true, if a puzzle was on the screen and the effect has a
-    /// special meaning there. `previous` is the screen's state before the action that led to the
-    /// effect.
+    /// Handles `effect` if it has a special meaning in the puzzle on the screen, and returns true
+    /// if so. `previous` is the screen's state before the action that led to the effect.
     mutating func handleInPuzzle(_ effect: Effect, from previous: RunState) -> Bool {
         guard var shown = previous.mode.chapter, let puzzle = shown.puzzle,
             let current = shown.attempts?.current.attempt
@@ -123,7 +122,6 @@ extension DashboardModel {
     private mutating func showAttempt(of updated: ChapterState) {
         let gradesBeforeMove = state.run.mode.chapter?.knownGrades ?? []
         var shown = updated
-        // Close the chapter's additional text, if the user had opened it.
         shown.showsMore = false
         playFromStart(shown)
         state.notice.clear()

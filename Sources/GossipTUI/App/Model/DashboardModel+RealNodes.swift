@@ -4,44 +4,46 @@ import Engine
 /// Keeping the screen in step with *real nodes*: programs under test, which run in place of
 /// simulated nodes.
 ///
-/// The *tester* is the part of this program that starts those programs, and checks their behaviour.
-/// *Paced* nodes run at the speed of the screen, and other real nodes run in real time. The model
-/// calls `synchronizeRealNodes()` for each frame.
+/// *Paced* nodes run at the speed of the screen. Other real nodes run in real time.
 extension DashboardModel {
-    /// Sets the speed of paced nodes to the playback speed, and fetches the new events of real
-    /// nodes.
+    /// Sets the speed of paced nodes, and fetches the new events of real nodes. Call it once for
+    /// each frame.
     mutating func synchronizeRealNodes() {
         let isPaced = clusters.first.hasPacedNodes
-        // `speedOfNodes` is nil during a step or a seek, which sets no speed.
-        if isPaced, let speed = state.run.speedOfNodes {
-            clusters.first.realCluster?.run(
-                atThousandths: speed, stopAtMistake: state.run.clock.stopsAtMistake)
-        }
+        if isPaced { setSpeedOfPacedNodes() }
 
-        // If the screen shows the latest moment, it *follows* the nodes: it moves on to their new
-        // events. It can do so if the nodes are paced, or if it plays at least in real time. In
-        // slow motion or in a pause, it falls behind nodes that are not paced.
-        let isRealTime =
-            state.run.clock.playback == .playing && state.run.clock.speed.isAtLeastRealTime
-        let mistakes = clusters.first.fetchRealNodeEvents(isFollowing: isPaced || isRealTime)
+        // In slow motion or in a pause, the screen falls behind nodes that are not paced.
+        let screenClock = state.run.clock
+        let playsAtLeastRealTime =
+            screenClock.playback == .playing && screenClock.speed.isAtLeastRealTime
+        let keepsUp = isPaced || playsAtLeastRealTime
+        let mistakes = clusters.first.fetchRealNodeEvents(isFollowing: keepsUp)
 
-        // A finished run may need a second attempt. For example, the tester controls the nodes'
-        // clocks by tracing their processes, and the tracing itself may have made them fail. In
-        // that case `repeated()` starts the programs again, and the screen switches to the new run.
-        // In all other frames, it does nothing and returns nil.
-        if let (nodes, notice) = clusters.first.nodes?.repeated() {
-            clusters = Clusters(ClusterRun(nodes))
-            state.run = state.run.forNewRun(nodes.recording.scenario)
-            return announce(.long(notice))
-        }
-
+        if switchToRerunIfDue() { return }
         respond(toMistakes: mistakes)
         if !isPaced { limitSpeedToRealTime() }
     }
 
-    /// Announces the first of the new `mistakes` that the tester has found in real nodes, unless
-    /// the pane with the verdict is on the screen. Pauses playback if the nodes have stopped at a
-    /// mistake.
+    /// Passes the playback speed on to the nodes, except during a step or a seek, which has none.
+    private mutating func setSpeedOfPacedNodes() {
+        guard let speed = state.run.speedOfNodes else { return }
+        clusters.first.realCluster?.run(
+            atThousandths: speed, stopAtMistake: state.run.clock.stopsAtMistake)
+    }
+
+    /// Starts the programs again and shows their new run, if the finished run cannot be judged, as
+    /// when the control of their clocks may have made them fail. Returns true if it has done so.
+    private mutating func switchToRerunIfDue() -> Bool {
+        guard let (rerun, notice) = clusters.first.nodes?.repeated() else { return false }
+
+        clusters = Clusters(ClusterRun(rerun))
+        state.run = state.run.forNewRun(rerun.recording.scenario)
+        announce(.long(notice))
+        return true
+    }
+
+    /// Announces the first of the nodes' new `mistakes`, unless the pane with the verdict is on the
+    /// screen. Pauses playback if the nodes have stopped at a mistake.
     private mutating func respond(toMistakes mistakes: [String]) {
         var showsVerdictPane: Bool { ScreenLayout(state).hasFrame(for: .challenge) }
         let mistake = mistakes.isEmpty || showsVerdictPane ? nil : mistakes.first

@@ -30,20 +30,16 @@ extension DashboardModel {
     /// Exports the run to the file at `path`. If `path` is nil, it writes a file of each kind, such
     /// as a screenshot, a recording of the screen and a table of metrics.
     mutating func export(to path: String?) -> Notice {
-        // The recording of the last minute ends with the present screen.
         let screen = render(state)
         recentScreens.recordLast(screen, in: state.shownTheme)
 
-        // The table is made from a run's `stretches`, its statistics so far. With several clusters,
-        // as in a race, it lists them all by name. A single cluster has no name.
+        // The clusters of a race have names, and the table lists them all. One cluster has none.
         let run = clusters.first
         var table = MetricsTable(run.stretches)
         let names = state.run.mode.behavior.clusterNames
         if !names.isEmpty { table = MetricsTable(clusters.all.map(\.stretches), names: names) }
 
-        // The session and the report describe only the first cluster, so a race passes that
-        // cluster's name as the `contender`. The `store` is the folder in which real nodes' runs
-        // are kept, and nil for a simulation.
+        // The session and the report describe only the first cluster, in a race the `contender`.
         let exports = Exports(
             screen: screen, session: run.session(in: state.preferences.challenge),
             report: run.report, table: table,
@@ -52,8 +48,7 @@ extension DashboardModel {
             cast: recentScreens.cast, ownFiles: exportedFiles)
         let receipt = path.map(exports.write) ?? exports.writeAll()
 
-        // A later export may overwrite these files, its `ownFiles`. Each is remembered as a
-        // *version* (identity, size and modification time), so a file edited since then is spared.
+        // A later export may overwrite these files, unless they have been edited since.
         exportedFiles.formUnion(receipt.versions)
         return Notice(receipt.notice)
     }

@@ -5,14 +5,7 @@ import Lessons
 /// Scheduling the model's next turn, and the updates that follow the wall clock: the animation of
 /// the map, the advice on speed, an autoplaying lesson and the load test of a race.
 ///
-/// A *turn* is one call of `update`. Three kinds of simulation may go on out of sight:
-///
-/// * `paretoRuns`, the Pareto search, tries settings for the best trade-off between cost and latency.
-/// * `shrinker` reduces a failing run to a minimal run that still fails.
-/// * A race compares several clusters. Its *load test*, a `RaceLoadTest`, runs each of them under
-///   load, to get the race's statistics.
-///
-/// The clusters on the screen are advanced in `DashboardModel+Playback.swift`.
+/// A *turn* is one call of `update`.
 extension DashboardModel {
     /// The time between two frames while nothing but a clock changes.
     private static let idleFrameInterval = Duration.milliseconds(100)
@@ -24,33 +17,20 @@ extension DashboardModel {
     private static let lessonPollInterval = Duration.milliseconds(500)
     /// The polling interval for protocol files. A save should show within half a second.
     private static let protocolPollInterval = Duration.milliseconds(150)
-    /// The polling interval for the result of `shrinker`. It is long, to leave that thread the CPU.
+    /// The polling interval for the search for a minimal run. It is long, to leave that the CPU.
     private static let shrinkerPollInterval = Duration.milliseconds(200)
     /// The duration of the animation after a change of topology.
     private static let transitionDuration = Duration.milliseconds(700)
 
+    // MARK: The next turn
+
     /// Returns the time of the turn after the turn that began at `last`; nil to wait for a key.
     func nextTurnTime(since last: ContinuousClock.Instant) -> ContinuousClock.Instant? {
-        let isAnimating = transitionStart != nil
-        let isSearchingPareto = paretoRuns != nil
-        // A comparison needs its control run, a hidden run with the old settings.
-        let awaitsControlRun = state.run.cluster.comparison?.awaitsControl ?? false
-        let hasWorkForEachFrame =
-            isAnimating || isSearchingPareto || raceUnderLoadTest != nil || awaitsControlRun
-
-        // A run is idle if it plays in slow motion and no value is moving. Fewer frames then do.
-        let needsFewerFrames = !hasWorkForEachFrame && state.run.isIdle
-        let usualInterval: Duration = frameDuration
-        let frameInterval =
-            needsFewerFrames ? max(usualInterval, Self.idleFrameInterval) : usualInterval
-        let needsFrame =
-            hasWorkForEachFrame || state.run.isClockRunning || clusters.first.hasRunningNodes
         let watchesNodeProgram = clusters.first.canRebuildNodes
         let watchesProtocolFile = watchedProtocols.contains { $0 != nil }
 
-        // The next turn is due at the earliest of these times.
         let deadlines: [ContinuousClock.Instant?] = [
-            needsFrame ? last + frameInterval : nil,
+            timeUntilNextFrame.map { last + $0 },
             state.notice.deadline,
             shrinker == nil ? nil : last + Self.shrinkerPollInterval,
             autoplay?.deadline,
@@ -61,15 +41,32 @@ extension DashboardModel {
         return deadlines.compactMap(\.self).min()
     }
 
+    /// The time from this frame to the next; nil if nothing moves.
+    private var timeUntilNextFrame: Duration? {
+        if hasWorkForEachFrame { return frameDuration }
+        guard state.run.isClockRunning || clusters.first.hasRunningNodes else { return nil }
+
+        // A run is idle if it plays in slow motion and no value is moving.
+        return state.run.isIdle ? max(frameDuration, Self.idleFrameInterval) : frameDuration
+    }
+
+    /// True if an animation or a simulation out of sight goes on, even during a pause.
+    private var hasWorkForEachFrame: Bool {
+        let isAnimating = transitionStart != nil
+        let isSearchingPareto = paretoRuns != nil
+        // A comparison needs its control run, a hidden run with the old settings.
+        let awaitsControlRun = state.run.cluster.comparison?.awaitsControl ?? false
+        return isAnimating || isSearchingPareto || raceUnderLoadTest != nil || awaitsControlRun
+    }
+
     // MARK: The animation of the map
 
     /// Starts or continues the animation that moves nodes to their places in a new topology.
     /// `previous` and `nodeCount` describe the map before this turn.
     mutating func animateLayout(from previous: Overlay, nodeCount: Int) {
         let snapshot = state.run.cluster.snapshot
-        // A topology is a base, such as a grid, and the user's edits of it. Edits keep the layout,
-        // so only another base moves nodes. `hasChanged` merely saves building the bases in each
-        // frame.
+        // A topology is a base, such as a grid, and the user's edits. Only a new base moves nodes.
+        // Testing `hasChanged` first saves building the bases in each frame.
         let hasChanged = snapshot.drawnOverlay != previous
         let movesNodes =
             hasChanged && snapshot.drawnOverlay.base != previous.base
@@ -79,10 +76,9 @@ extension DashboardModel {
             transitionStart = clock.now
             state.run.views.transition = LayoutTransition(from: previous, share: 0)
         } else if let start = transitionStart {
-            // The share of the animation that has passed, from 0 to 1.
-            let share = (clock.now - start) / Self.transitionDuration
-            state.run.views.transition?.progress = share
-            if share >= 1 {
+            let progress = (clock.now - start) / Self.transitionDuration
+            state.run.views.transition?.progress = progress
+            if progress >= 1 {
                 transitionStart = nil
                 state.run.views.transition = nil
             }
@@ -94,12 +90,11 @@ extension DashboardModel {
     /// True while simulations run that are not on the map.
     var hasHiddenRuns: Bool { paretoRuns != nil || shrinker != nil || raceUnderLoadTest != nil }
 
-    /// Shows `optimizedBuildAdvice`, which says how to get an optimized build, once the user has waited long
-    /// enough for simulations. `elapsed` is the wall time of simulating since the last call.
+    /// Tells the user how to get an optimized build, once they have waited long enough for
+    /// simulations. `elapsed` is the wall time of simulating since the last call.
     mutating func adviseOnSpeed(after elapsed: Duration) {
         guard let optimizedBuildAdvice else { return }
 
-        // The user waits if playback is slower than its speed, or if a step or a seek is under way.
         // `actualSpeed` is nil while the simulation keeps up.
         let isPlayingTooSlowly = state.run.clock.actualSpeed != nil
         let isStepping = state.run.clock.playback != .playing
@@ -138,6 +133,8 @@ extension DashboardModel {
 
     // MARK: The load test of a race
 
+    // A race compares several clusters. Its *load test* runs each under load, for the statistics.
+
     /// The race whose load test is on the screen and still running; nil if there is none.
     var raceUnderLoadTest: Race? {
         guard case .race(let mode) = state.run.mode, mode.showsRunningLoadTest(in: state.run) else {
@@ -151,12 +148,10 @@ extension DashboardModel {
         guard var race = raceUnderLoadTest else { return }
 
         let deadline = clock.now + Self.loadTestBudget
-        // Between frames, the load test is kept in `clusters.loadTest`. It is taken out while it runs,
-        // so that it is not copied.
+        // Take the load test out of `clusters` while it runs, so that it is not copied.
         var loadTest = clusters.loadTest.take() ?? RaceLoadTest(race.loadTestScenarios)
         loadTest.advance { [clock] in clock.now < deadline }
 
-        // The screen gets the results so far: one snapshot for each cluster of the race.
         race.loadTests = loadTest.snapshots
         state.run.mode = .race(RaceMode(race: race))
         clusters.loadTest = loadTest

@@ -14,11 +14,9 @@ extension DashboardModel {
             return "to discard all changes, type \(context.typedCommand("reset"))"
         }
 
-        // Two keys step through a list of topologies. Besides the standard topologies, it has
-        // `loadedOrEditedGraph`: a graph that the user has loaded or edited, if any. If one step back has the same
-        // effect as the command, suggest that key instead.
-        let previousInList = scenario.topology(
-            offset: -1, own: state.run.exploration.topologies.loadedOrEditedGraph)
+        // Two keys step through a list of topologies. Prefer the key if it has the same effect.
+        let usersGraph = state.run.exploration.topologies.loadedOrEditedGraph
+        let previousInList = scenario.topology(offset: -1, own: usersGraph)
         if command == .change(.overlay(previousInList)) {
             let key = context.keys.label(for: .cluster(.previousTopology))
             return "\(key) goes back to \(previousInList.title)"
@@ -40,26 +38,25 @@ extension DashboardModel {
             case .change(let change):
                 let before = scenario
                 change.apply(to: &scenario)
-                // `a.liveChanges(from: b)` lists the changes that turn `b` into `a`. Here they lead
-                // back to `before`. `change` has set one setting, so the first is its undo.
-                //
-                // The list is nil if `change` has set the *pace*, the clients' schedule for values.
-                // `undo` then stays as it is. That is wanted, because the dashboard sets a pace by
-                // itself after a new batch interval, and the user's last change is the interval. A
-                // pace that the user types starts a new run instead.
-                if let inverse = before.liveChanges(from: scenario)?.first {
+                // The dashboard adjusts the clients' pace by itself after a new batch interval. A
+                // pace has no inverse, so the undo of the interval remains.
+                if let inverse = Self.inverse(from: scenario, backTo: before) {
                     undo = .change(inverse)
                 }
             // A fault of links is undone by healing them. Other faults have no undo.
             case .strike(let fault): undo = fault.links.map(LiveCommand.healLinks)
-            // A `.partition` has random sides, and names no links for `.healLinks`. The others end
-            // a fault. None gets an undo. The older undo is dropped too, since its change is no
-            // longer the latest.
+            // A partition names no links to heal, and the other commands end a fault.
             case .partition, .heal, .healLinks, .restart, .resume: undo = nil
             // These change neither the settings nor the faults.
             case .broadcast, .message: break
             }
         }
         return undo.map { ($0, scenario) }
+    }
+
+    /// Returns the change that restores the one setting in which `after` differs from `before`; nil
+    /// if there is no such change.
+    private static func inverse(from after: Scenario, backTo before: Scenario) -> LiveChange? {
+        before.liveChanges(from: after)?.first
     }
 }

@@ -125,8 +125,7 @@ struct DashboardModel: Sendable {
     /// A new snapshot of the first cluster. Unlike the snapshot in `state`, it includes the changes
     /// since the last `updateState`.
     var freshSnapshot: ClusterSnapshot {
-        // A snapshot lists a fixed minimum of recent values, and more if a wide screen has
-        // `columns` for them. This one is not drawn, so the minimum is enough.
+        // It is not drawn, so it needs no extra values to fill the columns of a screen.
         clusters.first.snapshot(columns: 0)
     }
 
@@ -148,22 +147,18 @@ struct DashboardModel: Sendable {
         runStack = []
     }
 
-    /// Makes the initial run's settings those to which `:reset` returns. Two flags go with them:
-    ///
-    /// * `defersAntiEntropy`: anti-entropy, the periodic repair of losses, is off until a fault
-    ///   needs it.
-    /// * `hasChosenPace`: the user has chosen how often clients send values, so the dashboard must
-    ///   not change that.
+    /// Makes the initial run's settings those to which `:reset` returns.
     mutating func rememberSettingsForReset() {
+        let exploration = state.run.exploration
         state.preferences.openingCluster = OpeningCluster(
             scenario: firstScenario, speed: state.run.clock.speed,
-            defersAntiEntropy: state.run.exploration.defersAntiEntropy,
-            hasChosenPace: state.run.exploration.hasChosenPace)
+            defersAntiEntropy: exploration.defersAntiEntropy,
+            hasChosenPace: exploration.hasChosenPace)
     }
 
     /// Shows warnings about the program's arguments, if there are any.
-    mutating func announceWarnings(_ notes: [String]) {
-        if !notes.isEmpty { announce(.long(notes.joined(separator: " "))) }
+    mutating func announceWarnings(_ warnings: [String]) {
+        if !warnings.isEmpty { announce(.long(warnings.joined(separator: " "))) }
     }
 
     /// Shows the notice of an effect or an event. Nil leaves the present notice as it is.
@@ -210,7 +205,7 @@ struct DashboardModel: Sendable {
             state.display.columns = columns
             state.display.rows = rows
         }
-        if let remark = input.noticeText { announce(Notice(remark)) }
+        if let text = input.noticeText { announce(Notice(text)) }
 
         recentScreens = input.recentScreens ?? RecentScreens()
         pressKeys(input.keys)
@@ -220,22 +215,14 @@ struct DashboardModel: Sendable {
     }
 
     /// Presses `keys`, until one of them quits.
-    ///
-    /// It also recovers a lesson's chapter whose simulation was cancelled in vain. For example:
-    ///
-    /// * Turn 1: one of `keys` opens a chapter, and so simulates it, which is slow. Meanwhile the
-    ///   user types `n`, for the next chapter. The main loop cancels the simulation, and keeps the
-    ///   `n` for turn 2. The chapter is on the screen, without results.
-    /// * Turn 2: `keys` has the `n`, which usually opens the next chapter. But if there is none,
-    ///   the cancelled chapter is still on the screen, and must be simulated again.
     private mutating func pressKeys(_ keys: [Key]) {
         guard !keys.isEmpty else { return }
 
-        // False in turn 1, where the chapter is cancelled only during the loop. True in turn 2.
         let wasCancelledBeforeKeys = showsCancelledChapter
         for key in keys where !hasQuit { press(key) }
 
-        // `openDeferredChapter` then simulates the chapter again.
+        // A key may cancel the slow runs of a chapter, and arrives here in the next turn. If it has
+        // not left the chapter after all, the chapter must be run again.
         if wasCancelledBeforeKeys, showsCancelledChapter { hasDeferredChapter = true }
     }
 
@@ -245,11 +232,10 @@ struct DashboardModel: Sendable {
     /// Lets the clusters run for the `elapsed` wall time. That time passed before this turn's keys,
     /// so it is not played if one of those keys has only just resumed playback.
     private mutating func passTime(_ elapsed: Duration, wasMoving: Bool) {
-        // Fetching the events of real nodes may move the clusters' time on. `advancePlayback` measures the
-        // nodes' speed from that movement, and so needs the time from before it.
-        let before = clusters.now
+        // Real nodes may move the clusters' time on, which counts towards the measured speed.
+        let startTime = clusters.now
         synchronizeRealNodes()
-        if wasMoving && state.run.isClockRunning { advancePlayback(by: elapsed, since: before) }
+        if wasMoving && state.run.isClockRunning { advancePlayback(by: elapsed, since: startTime) }
 
         // At the end of the intro, the default cluster starts by itself.
         if case .intro = state.run.mode, clusters.now >= Intro.end {
@@ -299,7 +285,7 @@ struct DashboardModel: Sendable {
         pollShrinker()
     }
 
-    /// Starts or stops the background runs to match the state, and collects their results.
+    /// Starts or stops the Pareto search to match the state, and collects its results.
     private mutating func pollParetoSearch() {
         if state.paretoSearch.isSearching && paretoRuns == nil {
             paretoRuns = BackgroundRuns(state.paretoSearch.remainingRuns)

@@ -13,11 +13,11 @@ struct Branches: Sendable {
         /// The time from which the two runs differ; zero after a replay.
         let forkTime: Instant
 
-        fileprivate init(_ run: WatchedRun, fork: Instant) {
+        fileprivate init(_ run: WatchedRun, forkTime: Instant) {
             self.run = run
             // Only the statistics are needed, so the snapshot lists none of the newest values.
             statistics = run.snapshot(newest: 0).statistics
-            self.forkTime = fork
+            self.forkTime = forkTime
         }
     }
 
@@ -36,7 +36,7 @@ struct Branches: Sendable {
         guard isRewound else { return }
 
         // `history.live` is the run at its recorded end, and `history.run` at the moment shown.
-        replaced = ReplacedRun(history.live, fork: history.run.now)
+        replaced = ReplacedRun(history.live, forkTime: history.run.now)
     }
 
     /// Repeats the whole `history` with another version of its protocol `file`, until `isCancelled`
@@ -49,7 +49,7 @@ struct Branches: Sendable {
 
         // A run that a mistake has stopped is not kept, so `replaced` stays as it is.
         if previous.protocolFailure == nil {
-            let candidate = ReplacedRun(previous, fork: .zero)
+            let candidate = ReplacedRun(previous, forkTime: .zero)
             let hasResults = candidate.statistics.deliveryLatencies.count > 0
             replaced = hasResults ? candidate : nil
         }

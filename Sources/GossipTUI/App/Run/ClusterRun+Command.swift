@@ -69,7 +69,7 @@ extension ClusterRun {
     /// Returns the command that reproduces the run. If there is no short command, writes the
     /// session to a file and returns a command that opens it.
     func command(in challenge: BroadcastChallenge? = nil) throws(SystemFailure) -> SharedCommand {
-        // Programs under test have already stored their run in a folder, the `resultsFolder`.
+        // Programs under test have already stored their run in a folder.
         if let resultsFolder {
             return SharedCommand(Self.command(["--replay", resultsFolder]), needing: .folder)
         }

@@ -118,19 +118,19 @@ extension ClusterRun {
     }
 
     /// Returns the arrival with which a value got across a healed cut; nil if there is none.
-    func arrivalAcrossCut(in spread: ValueArrivals) -> ValueArrivals.Arrival? {
+    func arrivalAcrossCut(in value: ValueArrivals) -> ValueArrivals.Arrival? {
         // Find the latest cut that healed while the value was spreading.
-        let lastArrivalTime = spread.arrivals[spread.arrivals.count - 1].at
+        let lastArrivalTime = value.arrivals[value.arrivals.count - 1].at
         let cuts = history.run.faultLog.cuts
         guard let cut = cuts.last(where: { $0.period.end <= lastArrivalTime }),
-            cut.period.end > spread.acceptedAt
+            cut.period.end > value.acceptedAt
         else { return nil }
 
         // Find the first arrival since then that a fault has held up, and that used a cut link.
-        return spread.arrivals.first { arrival in
+        return value.arrivals.first { arrival in
             // An arrival from a client has no source.
             let sender = arrival.source ?? arrival.node
-            return arrival.at >= cut.period.end && spread.lateNodes.contains(arrival.node)
+            return arrival.at >= cut.period.end && value.lateNodes.contains(arrival.node)
                 && cut.links.contains(from: sender, to: arrival.node)
         }
     }

@@ -8,10 +8,10 @@ import Lessons
 /// earlier than the end after a rewind. `history.run` is the cluster at the moment shown, and
 /// `history.live` is the cluster at the end.
 ///
-/// Each of the other parts has one job, and is given the history when it needs it. `Clusters` holds
-/// one `ClusterRun`, or several in a *race*, where clusters spread the same values side by side. A
-/// *protocol file* is a protocol written in Python, whose mistakes can stop the run. When the user
-/// saves a new version of that file, the run is replayed with it.
+/// Each of the other parts has one job, and is given the history when it needs it.
+///
+/// A *protocol file* is a protocol written in Python, whose mistakes can stop the run. When the
+/// user saves a new version of that file, the run is replayed with it.
 struct ClusterRun: Sendable {
     /// The number of recent values that a snapshot lists, however narrow the screen is.
     private static let minRecentValueCount = 64
@@ -20,15 +20,13 @@ struct ClusterRun: Sendable {
     /// The real nodes, which are programs under test; nil for a simulated cluster. They are *paced*
     /// if they pause and step with the screen, and otherwise run in real time.
     @Indirect var realCluster: RealCluster?
-    /// The commands of a lesson or a race.
+    /// The commands of a lesson, or of a *race*, where clusters spread values side by side.
     private var script = ScriptedCommands()
     /// Playing and stepping.
     private var stepper = Stepper()
-    /// Two things that `history` has lost. `replaced` is the run as it was before the user rewound
-    /// and changed it. `commandsOfFailedRun` has the commands of a run that a mistake in a protocol file has
-    /// stopped, to be replayed once the file is corrected.
+    /// The run before the user rewound and changed it, and the commands of a run that has failed.
     private(set) var branches = Branches()
-    /// The effect of the latest change.
+    /// Measures the effect of the latest change of settings.
     var comparisonRunner = ComparisonRunner()
 
     private var isSimulated: Bool { realCluster == nil }
@@ -53,8 +51,6 @@ struct ClusterRun: Sendable {
     /// Starts a scenario. An endless run may open with a broadcast, to show something at once.
     init(_ scenario: Scenario) {
         history = RunHistory(scenario)
-        // `openingBroadcast` is the scenario's `firstBroadcast`, except that it may start in the
-        // corner of a grid, because the middle is the grid's best case.
         if let broadcast = scenario.openingBroadcast { history.apply(broadcast) }
     }
 
@@ -76,14 +72,9 @@ struct ClusterRun: Sendable {
         realCluster = RealCluster(nodes)
     }
 
-    /// Returns a new run of `scenario`.
-    ///
-    /// A scene keeps its cues if `scenario` has the settings of the moment shown, apart from the
-    /// seed. With any other settings, the new run is a plain one, without cues.
-    ///
-    /// If the topology, the batches or the use of TCP differ, the new run keeps this run's scenario
-    /// as its `predecessor`, to be compared with it. TCP counts because opening its connections
-    /// adds to the latency.
+    /// Returns a new run of `scenario`. A scene keeps its cues if at most the seed differs. If the
+    /// topology, the batches or the use of TCP (which adds latency) differ, the new run is compared
+    /// with this one.
     func restarted(as scenario: Scenario) -> ClusterRun {
         if let realCluster { return ClusterRun(realCluster.nodes.restarted(as: scenario)) }
 
@@ -152,7 +143,7 @@ struct ClusterRun: Sendable {
         return snapshot
     }
 
-    /// Returns the comparison of `change`, as `ComparisonRunner.measure` does.
+    /// Compares the run before and after `change`, working while `shouldContinue` returns true.
     mutating func measureChange(
         _ change: LatestChange?, at snapshot: ClusterSnapshot, while shouldContinue: () -> Bool
     ) -> Comparison? {
@@ -181,39 +172,35 @@ struct ClusterRun: Sendable {
     /// Runs to `instant`, or to the end if that comes first.
     mutating func advance(to instant: Instant) { script.advance(&history, to: instant) }
 
-    // A *step* is the way to a `Waypoint`, which is a time limit and perhaps an event to stop at
-    // before it, the *milestone*. A step may take several frames. In each frame, the model calls
-    // one of the next two methods.
+    // A *step* is the way to a `Waypoint`: a time limit, and perhaps an event to stop at before it,
+    // the *milestone*. A step may take several frames. The next two methods continue it, and return
+    //
+    //     nil     while the step is under way
+    //     true    at the milestone, or at the limit of a step without a milestone
+    //     false   if the milestone has not occurred
 
-    /// Continues a step in the history, while `shouldContinue` returns true. This simulates a
-    /// simulated cluster. For real nodes, it only plays what they have recorded already.
-    ///
-    /// Returns nil while the step is under way, false if it has ended without its milestone, and
-    /// true if it has ended otherwise.
+    /// Continues a step while `shouldContinue` returns true, by simulating, or by playing what real
+    /// nodes have recorded.
     mutating func advance(to waypoint: Waypoint, while shouldContinue: (_ now: Instant) -> Bool)
         -> Bool?
     {
         var progress = stepper.advance(
             &history, to: waypoint, following: script, while: shouldContinue)
 
-        // The recording may end before the limit. If the real nodes are paced, the next frame does
-        // the rest with `runRealNodes(to:)`.
+        // If the recording ends before the limit, paced nodes run the rest with `runRealNodes`.
         if progress == .reachedLimit, hasPacedNodes, now < waypoint.limit { progress = .underWay }
         return progress.hasReached(waypoint)
     }
 
     /// Continues a step beyond the end of the recording, by making paced real nodes run. Do not
-    /// call it for a simulated cluster. Returns nil while the step is under way, false if it has
-    /// ended without its milestone, and true if it has ended otherwise.
+    /// call it for a simulated cluster.
     mutating func runRealNodes(to waypoint: Waypoint) -> Bool? {
-        // A *wave* is the messages of one hop, which arrive at nearly the same time. The milestone
-        // may be only the first of them. `rest` is the extra time that the nodes run after it, to
-        // let the others arrive.
-        let rest = history.waveDuration
-        guard let progress = realCluster?.run(to: waypoint, rest: rest) else { return nil }
+        // A *wave* is the messages of one hop, which arrive at nearly the same time. After the
+        // first of them, the nodes run on so that the others arrive too.
+        let restOfWave = history.waveDuration
+        guard let progress = realCluster?.run(to: waypoint, rest: restOfWave) else { return nil }
 
-        // A step back should undo a step to the next wave exactly. So the stepper notes both ends
-        // of such a step: `waypoint.start` and `now`.
+        // Record the step, so that a step back can return to its start.
         if progress == .foundMilestone { stepper.recordWaveStep(at: waypoint, now: now) }
         return progress.hasReached(waypoint)
     }
@@ -298,10 +285,8 @@ struct ClusterRun: Sendable {
     private mutating func alterInPast(_ record: MessageRecord, with command: MessageCommand) -> Bool
     {
         let sentAt = record.sentAt
-        // A message that has not ended at the instant of its sending is in flight at `sentAt`,
-        // where the command can reach it. That includes one that never ended (`endedAt` is nil).
-        let hadLatency = record.endedAt != sentAt
-        if hadLatency {
+        let isInFlightAfterSending = record.endedAt != sentAt
+        if isInFlightAfterSending {
             branch(at: sentAt, with: command, thenAdvanceTo: sentAt)
             return true
         }
@@ -330,7 +315,7 @@ struct ClusterRun: Sendable {
 
     // MARK: Replaying
 
-    /// Repeats the whole run with another version of its protocol file, as `Branches.replay` does.
+    /// Repeats the whole run with another version of its protocol file, unless cancelled.
     mutating func replay(with file: ProtocolFile, unless isCancelled: () -> Bool) {
         branches.replay(&history, with: file, unless: isCancelled)
         stepper.forgetSteps()

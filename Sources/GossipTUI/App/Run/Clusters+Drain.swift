@@ -4,22 +4,21 @@ import Engine
 /// *Draining*: running on until no value is spreading, so that a change of the topology or of the
 /// batch interval meets no value midway. `DrainedClusters` does this to a copy of the clusters.
 ///
-/// Such a moment comes only if the clients leave a gap between their values. That depends on their
-/// `Workload`:
+/// Such a moment comes only if the clients leave a gap between their values:
 ///
-///     they are silent (`rate` is 0)        just wait
-///     they `pauseAfterSpread` after each value         just wait, since a rest begins when a value has spread
-///     they send at most a value a second   wait briefly for a gap, and else stop them
-///     they send more                       stop them with the command `rate 0`, and wait
+///     the clients                               the drain
+///     are silent                                waits
+///     pause whenever a value has spread         waits
+///     send at most one value a second           waits briefly for a gap, or else stops them
+///     send more                                 stops them with the command `rate 0`, and waits
 ///
-/// Stopped clients stay silent here. `DrainedClusters.resuming` restarts them after the change.
+/// The caller restarts stopped clients after the change.
 extension Clusters {
     /// The things that draining has done, apart from advancing the time.
     struct DrainResult {
         /// True if the clients were stopped with `rate 0`.
         var hasStoppedClients = false
-        /// True if the user had rewound the run when `rate 0` was given. A command at a past moment
-        /// *forks* the run: it discards everything that was recorded after that moment.
+        /// True if that command came at a past moment, and so has replaced the rest of the run.
         var isFork = false
 
         /// The result of a drain that has needed no command.
@@ -55,15 +54,17 @@ extension Clusters {
             return snapshot.hasSpreadingValue ? nil : .withoutCommands
         }
 
-        // Clients that are silent, or that rest after each value, need not be stopped.
-        let restsAfterEachValue = workload.pauseAfterSpread != nil
-        let needsStopping = workload.rate > 0 && !restsAfterEachValue
+        let pausesAfterEachValue = workload.pauseAfterSpread != nil
+        let needsStopping = workload.rate > 0 && !pausesAfterEachValue
         guard needsStopping else {
             return waitForValues(stepLimit: Self.maxDrainSteps) ? .withoutCommands : nil
         }
         if advanceToGap(in: workload) { return .withoutCommands }
+        return stopClientsAndWait()
+    }
 
-        // Stop the clients. `apply` reports whether the command has discarded a recorded future.
+    /// Stops the clients, and runs until no value is spreading. Returns nil if that fails.
+    private mutating func stopClientsAndWait() -> DrainResult? {
         let isFork = apply(.change(.rate(0)))
         guard waitForValues(stepLimit: Self.maxDrainSteps) else { return nil }
         return DrainResult(hasStoppedClients: true, isFork: isFork)
@@ -79,11 +80,9 @@ extension Clusters {
     /// Runs to the next gap between the values of a light load. Returns false and changes nothing
     /// if the load is not light, if a past moment is shown, or if no gap comes soon.
     ///
-    /// On exit, the dashboard prints a shell command that repeats the run with all its commands.
-    /// Using a gap keeps that short, because the clients need not be stopped and restarted.
+    /// A gap needs no commands to the clients, which keeps the shell command for the run short.
     private mutating func advanceToGap(in workload: Workload) -> Bool {
-        let valuesPerSecond = workload.valueRate
-        let isLightLoad = valuesPerSecond <= Self.maxLightValueRate
+        let isLightLoad = workload.valueRate <= Self.maxLightValueRate
         guard isLightLoad, first.history.isLive else { return false }
 
         var copy = self
@@ -95,10 +94,10 @@ extension Clusters {
     /// Runs in short steps until no value is spreading. Returns false if that takes more than
     /// `stepLimit` steps, if the run ends, or if a value waits for a paused node.
     private mutating func waitForValues(stepLimit: Int) -> Bool {
-        // A step that is longer than the clients' rest between two values could miss that gap.
+        // A step that is longer than the clients' pause between two values could miss that gap.
         var step = Self.longestDrainStep
-        if let rest = first.scenario.workload.pauseAfterSpread {
-            step = max(Self.shortestDrainStep, min(step, rest))
+        if let pause = first.scenario.workload.pauseAfterSpread {
+            step = max(Self.shortestDrainStep, min(step, pause))
         }
 
         for _ in 0..<stepLimit {
@@ -119,11 +118,8 @@ extension Clusters {
 }
 
 extension ClusterSnapshot {
-    /// True if a drain must still wait for some value.
-    ///
-    /// A value is *under way* while it is in a message, or waits to be sent. If it waits for a
-    /// repair, because ordinary dissemination has missed some node, it is also *stranded*. A drain
-    /// does not wait for that repair.
+    /// True if some value is in a message or waits to be sent. A *stranded* value, which has missed
+    /// a node and waits for a repair, does not count.
     var hasSpreadingValue: Bool {
         valueStates.incomplete.contains { $0.state.isUnderWay && !$0.state.isStranded }
     }

@@ -9,34 +9,33 @@ extension Clusters {
     /// Starts the next heat if one is due. If a lap has just been completed, pauses playback on its
     /// result instead, and returns a notice about that. In all other cases, returns nil.
     mutating func beginHeatIfDue(in state: inout DashboardState) -> Notice? {
-        guard case .race(var racing) = state.run.mode else { return nil }
-        guard let dueTime = racing.nextValueTime(in: state), protocolFailure == nil, now >= dueTime
-        else {
-            return nil
-        }
-        // `racing` is a copy of the mode's state, so it is written back.
-        defer { state.run.mode = .race(racing) }
+        guard case .race(var mode) = state.run.mode, let dueTime = mode.nextValueTime(in: state),
+            protocolFailure == nil, now >= dueTime
+        else { return nil }
+        defer { state.run.mode = .race(mode) }
 
         // After a rewind and a new command, laps that had ended later no longer count.
-        racing.race.course.lapEnds.removeAll { $0 > now }
+        mode.race.course.lapEnds.removeAll { $0 > now }
 
-        // If another lap is complete, pause on its result. The new count is stored, so the next
-        // call starts a heat.
-        let previousCount = racing.race.lapCount
-        racing.race.lapCount = racing.race.course.lapCount(in: state.run.cluster.snapshot)
-        if racing.race.lapCount > previousCount {
-            racing.race.course.lapEnds.append(now)
-            racing.race.lapPauseTime = now
-            state.run.clock.playback = .paused
-            let key = state.keys.label(for: .time(.togglePause))
-            // Without a duration, the notice stays until the next key.
-            return Notice("every origin has raced; \(key) starts another lap", for: nil)
+        let previousLapCount = mode.race.lapCount
+        mode.race.lapCount = mode.race.course.lapCount(in: state.run.cluster.snapshot)
+        if mode.race.lapCount > previousLapCount {
+            return pauseAfterLap(of: &mode.race, in: &state)
         }
 
-        // Start the next heat, which ends any pause on the result of a lap.
-        racing.race.lapPauseTime = nil
-        racing.race.latestValueRequestTime = now
-        startRaceValue(at: racing.race.course.nextOrigin(in: state.run.cluster.snapshot))
+        mode.race.lapPauseTime = nil
+        mode.race.latestValueRequestTime = now
+        startRaceValue(at: mode.race.course.nextOrigin(in: state.run.cluster.snapshot))
         return nil
+    }
+
+    /// Records the end of a lap, and pauses. Returns a notice that stays until the next key.
+    private func pauseAfterLap(of race: inout Race, in state: inout DashboardState) -> Notice {
+        race.course.lapEnds.append(now)
+        race.lapPauseTime = now
+        state.run.clock.playback = .paused
+
+        let key = state.keys.label(for: .time(.togglePause))
+        return Notice("every origin has raced; \(key) starts another lap", for: nil)
     }
 }

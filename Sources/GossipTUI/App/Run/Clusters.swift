@@ -115,16 +115,16 @@ struct Clusters: Sendable {
         let latest = now
         guard first.now < latest, let leader = rivals.firstIndex(where: { $0.now == latest }) else {
             // No rival is ahead of the first cluster.
-            let isReached = first.stepBack(unit)
+            let hasStepped = first.stepBack(unit)
             for index in rivals.indices { rivals[index].seek(to: first.now) }
-            return isReached
+            return hasStepped
         }
 
-        let isReached = rivals[leader].stepBack(unit)
+        let hasStepped = rivals[leader].stepBack(unit)
         let instant = rivals[leader].now
         first.seek(to: instant)
         for index in rivals.indices where index != leader { rivals[index].seek(to: instant) }
-        return isReached
+        return hasStepped
     }
 
     // MARK: Commands
@@ -206,9 +206,8 @@ struct Clusters: Sendable {
         return failureTimes
     }
 
-    /// Discards the replaced runs, if this is a race. When a command in the past replaces the rest
-    /// of a run, the cluster keeps the old run for the charts to show beside the new one. The
-    /// charts of a race show the rivals instead, and so have no use for it.
+    /// Discards the runs that a command in the past or a replay has replaced, if this is a race.
+    /// Its charts show the rivals instead.
     private mutating func discardReplacedRunsInRace() {
         if !rivals.isEmpty { changeAll { $0.hideEarlierRun() } }
     }
