@@ -1,31 +1,29 @@
 /// One side of a `ControlledExperiment`, with or without the changed setting: a cluster that nobody
 /// watches, and a `ValueRecord` for each of its values.
 ///
-/// `PairedRun` drives two arms. It advances each with `run`, calls `giveUpIdleValues` to close the
-/// records of values that no longer spread, and removes finished records with `takeRecords` once
-/// `hasSettled` is true.
+/// `PairedRun` advances each side with `run`, closes the records of values that no longer spread
+/// with `giveUpIdleValues`, and removes records with `takeRecords` once `hasSettled` is true.
 ///
-/// A value that meets a *fault* is left out of the comparison. Faults are cuts, pauses and the
-/// like, and also the user's *message commands*, such as "drop the next message from n1 to n2". A
-/// crash or a restart affects the values that are spreading at that moment. Values that begin at a
-/// running node while another is down are compared: both sides simply have one node less.
+/// A value that meets a *fault* is marked as disturbed and left out of the comparison. Faults are
+/// cuts, pauses and the like, and the user's commands for single messages, such as "drop the next
+/// message from n1 to n2". A node that stays down is no fault: both sides have one node less.
 ///
-/// Some methods that only read are `mutating`, for speed. A mutating method works in place, whereas
-/// an unoptimized build makes a temporary copy of the large `cluster` struct to read from it.
+/// Some methods that only read are `mutating`, or an unoptimized build would copy `cluster`.
 struct ExperimentSide: Sendable {
-    /// The time without a delivery after which the arm checks whether a value can still spread.
+    /// The time without a delivery after which the side checks whether a value can still spread.
     private static let idleTime = TimeSpan.milliseconds(500)
-    /// The time without a delivery after which a value counts as stalled. It depends on whether the
-    /// value is known to be under way, or its state is unknown.
-    private static let stallTime = (underWay: TimeSpan.seconds(120), unknown: TimeSpan.seconds(10))
+    /// The time without a delivery after which a value that is under way counts as stalled.
+    private static let stallTime = TimeSpan.seconds(120)
+    /// Like `stallTime`, for a value whose state is unknown.
+    private static let stallTimeIfUnknown = TimeSpan.seconds(10)
     /// The most events that one call of `run` handles. A protocol file gets fewer, because each of
     /// its events runs the user's Python code, which may be slow.
-    private static let stepLengths = (builtIn: 64, protocolFile: 2)
+    private static let eventLimits = (builtIn: 64, protocolFile: 2)
 
     var cluster: SimulatedCluster
     var recorder: ValueRecorder
-    /// The entry of `stepLengths` for this cluster's protocol.
-    private let stepLength: Int
+    /// The entry of `eventLimits` for this cluster's protocol.
+    private let eventLimit: Int
 
     /// Continues a copy of the dashboard's cluster, without the measurements that only the
     /// dashboard needs.
@@ -46,31 +44,28 @@ struct ExperimentSide: Sendable {
         self.cluster = cluster
         recorder = ValueRecorder(after: checker, in: cluster.phase)
         let isProtocolFile = cluster.current.broadcastProtocol.traits.file != nil
-        stepLength = isProtocolFile ? Self.stepLengths.protocolFile : Self.stepLengths.builtIn
+        eventLimit = isProtocolFile ? Self.eventLimits.protocolFile : Self.eventLimits.builtIn
         updateConditions()
     }
 
     /// Handles some of the events up to `instant`. Returns true if none is left, and the clock is
     /// then at `instant`. Returns false if it must be called again.
     mutating func run(until instant: Instant) -> Bool {
-        // `faultChangeCount` grows whenever a fault begins or ends. The loop then stops, so that the
-        // recorder's conditions are updated before the next value begins.
+        // Pause when a fault begins or ends, so that the next value meets the new conditions.
         let faultCountBefore = cluster.simulation.workCounts.faultChangeCount
         var handledCount = 0
         var mustPause = false
         while !mustPause, cluster.step(until: instant) {
             handledCount += 1
             mustPause =
-                handledCount == stepLength
+                handledCount == eventLimit
                 || cluster.simulation.workCounts.faultChangeCount != faultCountBefore
         }
 
         readTrace()
         let haveFaultsChanged = cluster.simulation.workCounts.faultChangeCount != faultCountBefore
-        // A message command ends when its message comes, and `faultChangeCount` does not show that. So as
-        // long as the recorder knows of any fault, look again after every call.
-        let mayFaultHaveEnded = recorder.conditions.hasFault
-        if haveFaultsChanged || mayFaultHaveEnded { updateConditions() }
+        // A command such as "drop" ends without changing the count, so look again during any fault.
+        if haveFaultsChanged || recorder.conditions.hasFault { updateConditions() }
 
         if mustPause { return false }
         cluster.moveClock(to: instant)
@@ -97,14 +92,11 @@ struct ExperimentSide: Sendable {
         }
         // A command such as "drop" may still be waiting for its message.
         let hasMessageCommand = !cluster.simulation.pendingMessageCommands.isEmpty
-        // The screen points out when anti-entropy has overtaken the protocol's own forwarding, as
-        // that helps to explain the latencies. So the recorder watches for it, unless the protocol
-        // forwards nothing that could be overtaken.
+
+        // The recorder notes where anti-entropy overtakes the protocol's own forwarding, if any.
         let forwardsValues = !broadcastProtocol.rule.sendsNothing
         let antiEntropyBesideForwarding = forwardsValues ? broadcastProtocol.antiEntropy : nil
 
-        // In a *stream*, clients send values at a short fixed interval. The recorder then charges
-        // messages to values in another way.
         recorder.conditions = ValueRecorder.Conditions(
             nodeStates: cluster.simulation.outages.states,
             hasFault: hasFaultOtherThanKill || hasMessageCommand,
@@ -115,7 +107,7 @@ struct ExperimentSide: Sendable {
     // MARK: Closing records
 
     /// Gives up the values that have made no progress for `idleTime`: as stopped if they cannot get
-    /// any further, or as stalled once their `timeout` has passed.
+    /// any further, or as stalled once their `stallTimeout` has passed.
     mutating func giveUpIdleValues(at now: Instant) {
         let isFinished = cluster.simulation.phase == .finished
         let idle = recorder.records.filter { record in
@@ -132,22 +124,18 @@ struct ExperimentSide: Sendable {
             let state = states.state(of: record.value)
             let mayContinue = state.isUnderWay || state == .unknown
             let hasStopped = isFinished || !mayContinue
-            guard hasStopped || now >= record.lastDeliveryAt + timeout(in: state) else { continue }
+            guard hasStopped || now >= record.lastDeliveryAt + stallTimeout(in: state) else {
+                continue
+            }
 
             recorder.records[index].outcome = hasStopped ? .stopped : .stalled
             recorder.records[index].givenUpAt = now
         }
     }
 
-    /// Returns the state of each value of `records`, such as in flight or blocked. `ValueSurvey`
-    /// works that out from the cluster's messages and nodes.
-    ///
-    /// It also serves the dashboard, and so takes two inputs that do not matter here:
-    ///
-    /// * The time of a value's acceptance, with which it searches the log of past faults. An arm
-    ///   passes an empty log, so the time of the request will do.
-    /// * The number of accepted values, which it merely copies into its result.
+    /// Returns the state of each value of `records`, such as in flight or blocked.
     private mutating func surveyStates(of records: [ValueRecord]) -> ValueStates {
+        // Only the log of past faults needs the exact `acceptedAt`, and that log is empty here.
         let spreads = records.map {
             ValueSpread(
                 value: $0.value, origin: $0.origin, acceptedAt: $0.requestedAt,
@@ -160,8 +148,8 @@ struct ExperimentSide: Sendable {
     /// Returns the time without a delivery after which a value in `state` counts as stalled. Values
     /// are compared in order, so without a timeout one value could hold up all later values for
     /// ever.
-    private mutating func timeout(in state: ValueState) -> TimeSpan {
-        let stallTime = state == .unknown ? Self.stallTime.unknown : Self.stallTime.underWay
+    private mutating func stallTimeout(in state: ValueState) -> TimeSpan {
+        let stallTime = state == .unknown ? Self.stallTimeIfUnknown : Self.stallTime
 
         // Add the time of one hop, which is long in itself with slow links or rare batches.
         let latency = cluster.simulation.currentScenario.network.meanLatencies.upperBound

@@ -8,7 +8,7 @@
 /// node. The result does not depend on how the steps are spread over frames.
 ///
 ///     ────────┬──────────────┬──────────────┬───────────┬────▶ simulated time
-///        collectedUntil   baseline's now  changed's now  horizon
+///      collectedUntil  baseline's now  changed's now   horizon
 ///
 /// * The `valueGroups` have all values that began before `collectedUntil`, except those that were
 ///   omitted. The screen can therefore show any earlier moment.
@@ -16,14 +16,14 @@
 /// * Neither side passes `horizon`, so a command after `horizon` leaves the whole pair valid. That
 ///   is why a copy of the pair can serve as a checkpoint.
 ///
-/// A value is *omitted* from the samples if it meets a fault, such as a partition, because its
+/// A value is *omitted* from the groups if it meets a fault, such as a partition, because its
 /// latency then says little about the setting.
 ///
 /// This file advances the two sides. `PairedRun+ValueGroups.swift` collects their finished values.
 struct PairedRun: Sendable {
     /// The simulated time between two looks for finished values.
     private static let slice = TimeSpan.milliseconds(100)
-    /// The number of values and the `work` (events and messages) at which the runs halt.
+    /// The number of values and the `work` (events and messages) at which the sides halt.
     /// They bound the memory, and the time that it takes to catch up after a seek.
     static let limit = (valueCount: 2_000, work: 4_000_000)
 
@@ -42,29 +42,25 @@ struct PairedRun: Sendable {
     var valueCount = 0
     /// The start of the first value that was omitted from `valueGroups`; nil if none was.
     var firstOmissionTime: Instant?
-    /// The time before which every value is in a sample or omitted. It is the start of the oldest
+    /// The time before which every value is in a group or omitted. It is the start of the oldest
     /// value that is still open or, without such a value, the end of the latest slice.
     var collectedUntil = Instant.zero
-    /// The first samples, from which the screen predicts the messages per value on each side. The
-    /// sides are simulated ahead to fill it, until it has enough values or they have used up its
-    /// *allowance* of `work`. The allowance is a hundredth of `limit.work`. Using it up ends only
-    /// this simulating ahead, whereas reaching the `limit` halts the sides for good.
+    /// The choice of the first groups, from which the screen predicts the messages per value. It
+    /// grows until it has enough values, or has used up its own, smaller allowance of `work`.
     var costForecast = CostForecast()
 
-    /// True if the runs will go no further: they have reached the `limit`, or a protocol file (a
+    /// True if the sides will go no further: they have reached the `limit`, or a protocol file (a
     /// protocol that the user has written in Python) has failed.
     var isHalted = false
     /// The `work` from which the `limit` counts.
     private var workAtChange = 0
 
-    /// Prepares both runs at a moment of `history` before the `change`.
+    /// Prepares both sides at a moment of `history` before the `change`.
     init(of change: SettingChange, in history: RunHistory) {
         self.change = change
         let scenario = history.run.scenario
-        // The commands that made the change, as a range of indices into the history's commands.
-        let commandIndices = change.commandIndices
-        let checkpoint = history.checkpoint(beforeCommand: commandIndices.lowerBound)
-        let isNewRun = commandIndices.isEmpty
+        let checkpoint = history.checkpoint(beforeCommand: change.commandIndices.lowerBound)
+        let isNewRun = change.commandIndices.isEmpty
         // Copies of a protocol file's node would all share one object in the Python process.
         let canCopyNodes = scenario.broadcastProtocol.traits.file == nil
 
@@ -77,9 +73,9 @@ struct PairedRun: Sendable {
             appliedCommandCount = 0
         } else if canCopyNodes, let watched = checkpoint.run.cluster as? SimulatedCluster {
             // Both sides continue from the checkpoint. The change will come as a command.
-            let arm = ExperimentSide(continuing: watched)
-            baseline = arm
-            changed = arm
+            let side = ExperimentSide(continuing: watched)
+            baseline = side
+            changed = side
             appliedCommandCount = checkpoint.commandCount
             start = watched.now
         } else {
@@ -90,7 +86,7 @@ struct PairedRun: Sendable {
         }
 
         // Round `start` up to a whole number of slices, at least one. The slices then end at the
-        // same times, whichever checkpoint the runs have started from.
+        // same times, whichever checkpoint the sides have started from.
         let sliceLength = Self.slice.microseconds
         let sliceCount = max(1, (start.microseconds + sliceLength - 1) / sliceLength)
         horizon = .zero + Self.slice * sliceCount
@@ -103,14 +99,13 @@ struct PairedRun: Sendable {
         if changed.recorder.isRecording, work - workAtChange > Self.limit.work { isHalted = true }
     }
 
-    /// Goes through four stages, and returns early where a stage has to be continued by the next
-    /// call. A side's `run` does a bounded amount of work, and returns false if it has not reached
-    /// its target yet.
+    /// Takes the following steps in order, as far as one call gets. A side's `run` does a bounded
+    /// amount of work, and returns false if it has not reached its target yet.
     private mutating func advance(through commands: [RunHistory.Entry]) {
-        let nextCommand =
+        let nextCommandTime =
             appliedCommandCount < commands.count
             ? commands[appliedCommandCount].moment.instant : .distantFuture
-        let end = min(nextCommand, horizon)
+        let end = min(nextCommandTime, horizon)
 
         // 1. Hand over the oldest request, once the baseline has reached its time.
         if let request = changed.recorder.requests.first {
@@ -127,7 +122,7 @@ struct PairedRun: Sendable {
         guard baseline.run(until: end) else { return }
 
         // 4. Both are at `end`, which is the time of a command or the end of the slice.
-        if nextCommand == end {
+        if nextCommandTime == end {
             apply(commands[appliedCommandCount].liveCommand)
         } else {
             endSlice()
@@ -136,8 +131,7 @@ struct PairedRun: Sendable {
 
     /// The events and messages so far. Slices count too, so that an idle run reaches the limits.
     ///
-    /// The getter is mutating so that it reads in place. An unoptimized build would otherwise make
-    /// temporary copies of the clusters.
+    /// The getter is mutating, or an unoptimized build would copy the clusters.
     var work: Int {
         mutating get {
             changed.work + baseline.work + Int(horizon.microseconds / Self.slice.microseconds)
@@ -157,58 +151,46 @@ struct PairedRun: Sendable {
             return
         }
 
-        // The command may start a value right now, as a broadcast does. The forecast may need that
-        // value, and `collectedUntil` must not be later than its start. The end of the slice works
-        // both out again.
+        // The command may start a value right now, which is neither collected nor in the forecast.
         costForecast.isComplete = false
         collectedUntil = min(collectedUntil, changed.cluster.now)
 
-        // A broadcast reaches the baseline as a request, like those of the clients. It ends no
-        // fault, and is never one of the change's commands, so nothing below applies to it.
+        // A broadcast reaches the baseline as a request, like those of the clients.
         if case .broadcast = command { return }
         if let counterpart = counterpart(of: command) { baseline.apply(counterpart) }
 
-        // Suppose that this command ends a long partition. The values of the partition were
-        // omitted, but simulating them has used up the allowance of work. The forecast would then
-        // take none of the values that follow. So renew the allowance.
+        // The command may end a long partition, whose omitted values have used up the allowance.
         costForecast.renewWorkAllowance(at: work)
 
         let isLastOfChange = appliedCommandCount == change.commandIndices.upperBound
-        if isLastOfChange {
-            // Give the nodes of both sides the same random numbers and align their batch timers, so
-            // that the sides do not differ by chance, for example in their gossip peers.
-            let twin = changed.cluster
-            baseline.cluster.synchronizeNodes(with: twin)
-            beginRecording()
-        }
+        guard isLastOfChange else { return }
+
+        // Give the nodes of both sides the same random numbers and align their batch timers, so
+        // that the sides do not differ by chance, for example in their gossip peers.
+        let changedCluster = changed.cluster
+        baseline.cluster.synchronizeNodes(with: changedCluster)
+        beginRecording()
     }
 
     /// Returns what the baseline gets for a `command` that the changed side has just had, from the
     /// change on; nil if it gets nothing.
     private mutating func counterpart(of command: LiveCommand) -> LiveCommand? {
         switch command {
-        // The baseline has no clients of its own. A command for a single message names a message of
-        // the changed side, which the baseline does not have. (`apply` never passes a broadcast; it
-        // is listed to make the switch exhaustive.)
+        // The baseline has neither clients of its own nor the messages of the changed side.
         case .broadcast, .change(.rate), .change(.pace), .message: return nil
         // The baseline keeps the old topology and network.
         case .change(.overlay), .change(.network): return nil
-        // It also keeps the old protocol, except that it may have to gain anti-entropy.
         case .change(.broadcastProtocol): return protocolChangeForBaseline()
         case .change(.nemesis), .partition, .strike, .heal, .healLinks, .restart, .resume:
             return command
         }
     }
 
-    /// Returns the command that gives the baseline the protocol that it should have, now that the
-    /// changed side has switched its own; nil if the baseline has that protocol already.
+    /// Returns the command that brings the baseline's protocol up to date after the changed side
+    /// has switched its own; nil if none is needed.
     ///
-    /// The baseline keeps the protocol from before the measured `change`, with one exception. If
-    /// the changed side has added anti-entropy and kept its rule of spreading, the baseline gets
-    /// the anti-entropy too, because the dashboard adds it by itself at the first fault.
-    ///
-    /// For example, the user changes the topology, and later crashes a node. The baseline keeps the
-    /// old topology, but both sides gain anti-entropy.
+    /// The baseline keeps the protocol from before the measured `change`. But if the changed side
+    /// has added anti-entropy to the same rule of spreading, `difference` gives it to both sides.
     private mutating func protocolChangeForBaseline() -> LiveCommand? {
         let difference = change.difference(in: changed.cluster.current)
         let dueProtocol = difference.scenarios.baseline.broadcastProtocol
@@ -226,7 +208,7 @@ struct PairedRun: Sendable {
 
     // MARK: Slices
 
-    /// Takes the samples that have finished in this slice, and moves the horizon to the next slice.
+    /// Takes the groups that have finished in this slice, and moves the horizon to the next slice.
     private mutating func endSlice() {
         let now = horizon
         horizon = now + Self.slice

@@ -35,16 +35,15 @@ struct ValueRecord: Hashable, Sendable {
     var stableLatency = TimeSpan.zero
     /// The nodes whose path from the origin includes a message of anti-entropy.
     var reachedByGossip = NodeSet()
-    /// True if the latest node to get the value is in `reachedByGossip`.
+    /// True if the path to the latest node that got the value includes anti-entropy.
     var isLastByGossip = false
     var cost = SpreadingCost(valueCount: 1)
 
     /// The time at which it reached its latest node; the time of the request if no node has it.
     var lastDeliveryAt: Instant { (acceptedAt ?? requestedAt) + (latencies.last ?? .zero) }
 
-    /// Returns true if giving the value up has turned out to be wrong: it was given up by `now`,
-    /// and yet has moved on in the run that the user watches. `states` are those of that run's
-    /// values.
+    /// Returns true if the value was given up by `now`, and yet has moved on in the run that the
+    /// user watches. `states` are those of that run's values.
     func isOutdated(by states: ValueStates, at now: Instant) -> Bool {
         guard let givenUpAt, givenUpAt <= now, acceptedAt != nil else { return false }
 

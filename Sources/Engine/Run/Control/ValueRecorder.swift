@@ -1,16 +1,11 @@
 /// Reads the trace of a simulated cluster, and keeps a `ValueRecord`, with latencies and costs, for
 /// each value that is broadcast while `isRecording`.
 ///
-/// The records serve to measure the effect of a changed setting. Two copies of a cluster, the
-/// *sides*, get the same requests: one has the old setting, and one the new. Each side has a
-/// recorder. The recorder's owner passes every event to `fold`, keeps `conditions` up to date, and
-/// takes finished `records` from the front. The `requests` of the side with the new setting are
-/// repeated on the other side.
+/// To measure the effect of a changed setting, two copies of a cluster get the same requests: one
+/// *side* has the old setting, and one the new. Each side owns a recorder. It passes every event to
+/// `fold`, keeps `conditions` up to date, and takes finished `records` from the front.
 ///
-/// In this type, "gossip" means anti-entropy, as opposed to the dissemination of new values.
-///
-/// `index(of:)` and `isGossip` only read. They are `mutating` for speed: a mutating method works in
-/// place, whereas an unoptimized build may copy the whole recorder to call any other method.
+/// Some methods that only read are `mutating`, or an unoptimized build may copy the recorder.
 struct ValueRecorder: Sendable {
     /// The state of the cluster that a new value meets.
     struct Conditions: Sendable {
@@ -29,8 +24,8 @@ struct ValueRecorder: Sendable {
     var isRecording = false
     /// The records that the owner has not taken yet. Their values are consecutive.
     var records: [ValueRecord] = []
-    /// The requests that the owner has not taken yet. The *final reads*, with which a run ends
-    /// after the clients have stopped, are left out.
+    /// The requests that the owner has yet to take, to repeat them on the other side. The *final
+    /// reads*, with which a run ends, are left out: each side makes its own.
     var requests: [(instant: Instant, operation: ClientOperation)] = []
 
     /// Maelstrom's checker, which estimates a value's *stable latency*, the time until all nodes
@@ -39,7 +34,7 @@ struct ValueRecorder: Sendable {
     private var haveClientsStopped: Bool
     /// True if the latest delivered message was anti-entropy. In the trace, a delivery is followed
     /// by the values that the receiver learns from it.
-    private var isCarrierGossip = false
+    private var isLatestDeliveryAntiEntropy = false
 
     /// Creates a recorder that continues a run in `phase`, whose reads so far are in `checker`.
     init(after checker: SetFullChecker, in phase: RunPhase) {
@@ -51,15 +46,15 @@ struct ValueRecorder: Sendable {
     mutating func fold(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .sent(let message): charge(message.content)
-        case .delivered(let message): isCarrierGossip = isGossip(message.content)
+        case .delivered(let message): isLatestDeliveryAntiEntropy = isAntiEntropy(message.content)
         case .learned(let node, let value, let source):
             checker.learn(value, at: node)
-            learn(value, at: node, from: source, instant: instant)
+            recordLearning(value, at: node, from: source, instant: instant)
         case .invoked(let operation):
             checker.recordRequest(operation, at: instant)
-            if isRecording { invoke(operation, at: instant) }
+            if isRecording { recordRequest(operation, at: instant) }
         case .completed(let operation): checker.recordReply(operation, at: instant)
-        case .timedOut, .failed: checker.skipHistoryEvent()  // the checker only counts such an event
+        case .timedOut, .failed: checker.skipHistoryEvent()
         case .cut, .impaired, .nodes: disturbSpreadingValues()
         case .entered(let phase): haveClientsStopped = phase != .operating
         case .dropped, .duplicated, .believed, .changed: break
@@ -83,7 +78,7 @@ struct ValueRecorder: Sendable {
 
     /// Records a client's request. A broadcast begins a new record, and any request counts as an
     /// operation of the newest value.
-    private mutating func invoke(_ operation: ClientOperation, at instant: Instant) {
+    private mutating func recordRequest(_ operation: ClientOperation, at instant: Instant) {
         if case .broadcast(let value) = operation.action {
             let states = conditions.nodeStates
             let liveCount = states.count { $0 != .down }
@@ -96,30 +91,26 @@ struct ValueRecorder: Sendable {
             records.append(record)
         }
 
-        // Each side makes its own final reads, so they must not be repeated on the other side. They
-        // still count as operations, for the messages per operation.
         let isFinalRead = haveClientsStopped && operation.action == .read
         if !isFinalRead { requests.append((instant, operation)) }
         if !records.isEmpty { records[records.count - 1].cost.operationCount += 1 }
     }
 
     /// Records that `node` has learned `value`. The first such node is the origin.
-    private mutating func learn(
+    private mutating func recordLearning(
         _ value: ValueID, at node: NodeID, from source: NodeID?, instant: Instant
     ) {
         guard let index = index(of: value), case .spreading = records[index].outcome else { return }
 
         if let start = records[index].acceptedAt {
             records[index].latencies.append(instant - start)
-            // A node counts as reached by gossip if the last hop was gossip, or if the sender was
-            // itself reached by gossip.
-            //
-            // If the sender is unknown, `source` is nil, and `node` stands in for it. The answer is
-            // then a guess, because `isCarrierGossip` may describe an unrelated delivery.
+            // Anti-entropy has reached a node if it made any hop of the value's path to that node.
+            // If the sender is unknown (`source` is nil), the result is only a guess.
             let sender = source ?? node
-            let isByGossip = isCarrierGossip || records[index].reachedByGossip.contains(sender)
-            if isByGossip { records[index].reachedByGossip.insert(node) }
-            records[index].isLastByGossip = isByGossip
+            let isByAntiEntropy =
+                isLatestDeliveryAntiEntropy || records[index].reachedByGossip.contains(sender)
+            if isByAntiEntropy { records[index].reachedByGossip.insert(node) }
+            records[index].isLastByGossip = isByAntiEntropy
         } else {
             records[index].acceptedAt = instant
         }
@@ -129,14 +120,8 @@ struct ValueRecorder: Sendable {
         records[index].stableLatency = checker.stableLatency(ofComplete: value)
     }
 
-    /// Adds a message to the cost of at most one value:
-    ///
-    /// * A message that disseminates no particular value, such as gossip, is charged to the newest
-    ///   record.
-    /// * A message that disseminates a value is charged to that value's record, or in a stream to
-    ///   the newest record. If the value has no record, the message is not counted.
-    ///
-    /// A batch is treated as if it carried only its first value.
+    /// Adds a message to the cost of the value that it disseminates; for a batch, the first value.
+    /// Any other message, such as one of anti-entropy, is charged to the newest value.
     private mutating func charge(_ content: Message.Content) {
         let newest = records.count - 1
         guard newest >= 0 else { return }
@@ -145,29 +130,23 @@ struct ValueRecorder: Sendable {
             records[newest].cost.messageCount += 1
             return
         }
-        // First decide whether the message counts at all. Its value has no record if it began
-        // before the recording, or if the owner has taken the record.
+        // Ignore a value that began before the recording, or whose record has been taken.
         guard let index = index(of: value) else { return }
 
-        // Then choose the record that pays. In a stream, many values share a batch. If the batch's
-        // first value paid, a few values would cost much and the others nothing. So the newest
-        // value pays instead: each value then costs the messages sent until the next value begins.
+        // In a stream, many values share a batch, so the few that lead batches would bear all the
+        // cost. There, each value pays for the messages sent until the next value begins.
         records[conditions.isStream ? newest : index].cost.messageCount += 1
     }
 
     /// Returns true if a message belongs to the anti-entropy that runs beside the dissemination.
-    private mutating func isGossip(_ content: Message.Content) -> Bool {
-        // `kind` tells only dissemination from all the rest, which is sorted out below.
+    private mutating func isAntiEntropy(_ content: Message.Content) -> Bool {
         if case .dissemination = content.kind { return false }
-        guard let gossip = conditions.antiEntropy else { return false }
+        guard let antiEntropy = conditions.antiEntropy else { return false }
 
-        // A control message is a verb of the protocol with its arguments. The standard anti-entropy
-        // sends plain values and digests, without one.
+        // The standard anti-entropy sends only plain values and digests.
         if content.controlMessage == nil { return true }
 
-        // Anti-entropy with version vectors does use verbs (`compare` and `tell`). `purpose()`
-        // looks up what the protocol declares a verb to be for. Any verb for repair counts here, so
-        // the protocol's other repairs are not told apart from anti-entropy.
-        return gossip.usesVectors && content.purpose() == .repair
+        // With version vectors, it sends control messages. Any that serves for repair counts.
+        return antiEntropy.usesVectors && content.purpose() == .repair
     }
 }

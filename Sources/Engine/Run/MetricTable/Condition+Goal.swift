@@ -5,16 +5,8 @@ package typealias Goal = Condition
 /// steps:
 ///
 /// 1. `Quantity.estimate(in:)` sums up the runs in one *typical value* for each side of the
-///    condition: a mean, a median or a percentile. A `MeanEstimate` holds it, often with a
-///    confidence interval.
+///    condition: a mean, a median or a percentile, often with a confidence interval.
 /// 2. `limitRatio` says how near those estimates are to meeting the goal.
-///
-/// An estimate is in one of three states:
-///
-///     count     mean       typicalValue   meaning
-///     0         nil        not used       not measured, which fails the goal
-///     above 0   nil        infinity       for example, the time for a value that never arrives
-///     above 0   a number   that number    an ordinary result
 extension Condition {
     /// The metric on the left side.
     package var metric: Metric { quantity.metric }
@@ -44,7 +36,6 @@ extension Condition {
         -> Double
     {
         let left = estimate(quantity)
-        // A fixed limit such as 500 becomes an estimate too: the mean of that one number.
         let right =
             switch bound {
             case .number(let number): MeanEstimate(meanAllowingInfinity: [number])
@@ -103,7 +94,7 @@ extension Quantity {
     ///
     /// The estimate is empty unless every run has a value.
     package func estimate(in outcomes: [RunOutcome]) -> MeanEstimate {
-        let values = outcomes.compactMap { judgedValue(in: $0) }
+        let values = outcomes.compactMap { valueForGoal(in: $0) }
         guard values.count == outcomes.count else { return MeanEstimate(of: []) }
 
         if metric == .detectionTime { return MeanEstimate(detectionTimes: values) }
@@ -113,26 +104,16 @@ extension Quantity {
 
     /// Returns the value of this quantity in one run. An expression such as `max / median` is
     /// computed from its operands; any other quantity is its own single operand.
-    private func judgedValue(in run: RunOutcome) -> Double? {
-        func readOperand(_ operand: Quantity) -> Double? {
-            // A run whose values miss some nodes must not look fast. For such an invalid run,
-            // `quantityForGoal` picks a variant of a latency in which a missing delivery is infinitely late.
-            run.value(of: run.quantityForGoal(operand))
-        }
-        // The method `Quantity.value(from:)` reads each operand with this closure, and combines
-        // them.
-        return value { readOperand($0) }
+    private func valueForGoal(in run: RunOutcome) -> Double? {
+        // A run whose values miss some nodes must not look fast. In such a run, `quantityForGoal`
+        // replaces a latency with one that counts a missing delivery as infinitely late.
+        self.value(from: { operand in run.value(of: run.quantityForGoal(operand)) })
     }
 }
 
-/// The three states of an estimate, as in the table at the top of this file.
 extension MeanEstimate {
-    /// Creates the 95th percentile of the times until all nodes knew of a crash.
-    ///
-    /// `times` is empty if a caller lists the crashes of runs that had none. Nothing was detected
-    /// late then, so the result is a measured 0, which meets an upper limit.
-    /// `Quantity.estimate(in:)` is stricter: if a run has no detection time, it returns "not
-    /// measured" without calling this.
+    /// Creates the 95th percentile of the times until all nodes knew of a crash; 0 if `times` is
+    /// empty.
     package init(detectionTimes times: [Double]) {
         let p95 = times.isEmpty ? 0 : times.sorted()[(times.count - 1) * 95 / 100]
         self.init(withoutInterval: p95, count: 1)
@@ -154,9 +135,11 @@ extension MeanEstimate {
         interval = nil
     }
 
+    /// True if the estimate is not empty.
     fileprivate var isMeasuredForGoal: Bool { count > 0 }
 
-    /// The estimated number of a sample that is not empty; it may be infinite.
+    /// The number of a measured estimate. It is infinite if there is no `mean`, as with the time
+    /// for a value that never arrives.
     fileprivate var typicalValue: Double { mean ?? .infinity }
 }
 

@@ -21,10 +21,9 @@ extension Metric {
     /// All metrics, in the order of the guide.
     package static let all: [Metric] =
         [
-            ofTime, coverageColumns, deliveryMetrics, ofTraffic, ofOutcomes, messageKindMetrics,
-            reachMetrics,
-            ofProtocols,
-            detectorMetrics, graphMetrics, puzzleMoveMetrics,
+            timeMetrics, coverageColumns, deliveryMetrics, trafficMetrics, messageOutcomeMetrics,
+            messageKindMetrics, reachMetrics, protocolDefinedMetrics, detectorMetrics, graphMetrics,
+            puzzleMoveMetrics,
         ].flatMap { (metrics: [Metric]) in metrics }
 
     /// The metrics that a sweep keeps of each run: those of its JSON report.
@@ -48,14 +47,12 @@ extension Metric {
     static let medianStableLatency = stableLatency(0.5)
     static let maxStableLatency = stableLatency(1)
 
-    private static let ofTime: [Metric] =
+    private static let timeMetrics: [Metric] =
         quantilesAboveMinimum.map(timeToAllNodes) + quantilesAboveMinimum.map(timeToNearlyAllNodes)
         + Quantiles<Int>.shares.map(latency) + Quantiles<Int>.shares.map(stableLatency) + [rounds]
 
-    /// Returns the quantile `share`, over all values, of the time until all nodes have a value.
-    ///
-    /// A report has these times twice. Its `timesToAllNodes` cover all values, with `never` for a value that
-    /// has missed a node, whereas its `latencies` leave such a value out.
+    /// Returns the quantile `share`, over all values, of the time until all live nodes have a
+    /// value.
     package static func timeToAllNodes(_ share: Double) -> Metric {
         Metric(
             share.quantileName, .milliseconds, "\(share.quantileName) time to all nodes",
@@ -103,7 +100,7 @@ extension Metric {
 
     // MARK: Traffic
 
-    private static let ofTraffic: [Metric] = [
+    private static let trafficMetrics: [Metric] = [
         messages, messagesPerOperation, bytesPerOperation, messagesPerBroadcast, messagesPerValue,
         messagesPerSecond, bytes,
         Metric(
@@ -120,7 +117,7 @@ extension Metric {
             .statistics { Double($0.traffic.operationCount) }),
     ]
 
-    private static let ofOutcomes: [Metric] = MessageOutcome.allCases.map(perOperation)
+    private static let messageOutcomeMetrics: [Metric] = MessageOutcome.allCases.map(perOperation)
 
     /// Returns the part of `messagesPerOperation` that has `outcome`.
     package static func perOperation(_ outcome: MessageOutcome) -> Metric {
@@ -155,12 +152,8 @@ extension Metric {
         "All messages divided by all broadcasts. It is too low while values are spreading.",
         .statistics { $0.traffic.messagesPerBroadcast })
 
-    /// `messagesPerBroadcast`, corrected for use in the middle of a run. A value that is still
-    /// spreading has caused only some of its messages, so it is left out. A value that is stuck
-    /// behind a fault is counted.
-    ///
-    /// At the end of a run the two metrics are equal. The JSON report therefore has one number for
-    /// both, and both rows have its path.
+    /// `messagesPerBroadcast`, corrected for use in the middle of a run. At the end of a run the
+    /// two are equal, so they share one number in the JSON report.
     package static let messagesPerValue = Metric(
         "msgs/value", .number, "messages per value", of: .valueCosts,
         path: messagesPerBroadcast.jsonPath,
@@ -206,8 +199,6 @@ extension Metric {
         "missing", .count, "values still missing", "The values that a live node lacks.",
         .statistics { Double($0.missingCount) })
 
-    /// Unlike `missing`, this makes every value count while a node is down. A run until convergence
-    /// ignores the nodes that are down.
     package static let incomplete = Metric(
         "incomplete", .count, "incomplete values", path: ["propagation", "incomplete-count"],
         "The values that any node lacks. A node that is down lacks all, except in a run until "
@@ -232,8 +223,9 @@ extension Metric {
 
     package static let deliveredShare = Metric(
         "delivered-share", .share, "deliveries made", path: ["propagation", "delivered-share"],
-        "The share of the nodes that got a value, among those that were up when it was accepted. A later "
-            + "crash does not undo a delivery.", .report { $0.deliveredShare })
+        "The share of the nodes that got a value, among those that were up when it was accepted. "
+            + "A later crash does not undo a delivery.",
+        .report { $0.deliveredShare })
 
     package static let down = Metric(
         "down", .count, "nodes down", path: ["propagation", "down-count"],
@@ -241,9 +233,8 @@ extension Metric {
 
     // MARK: Protocols
 
-    private static let ofProtocols: [Metric] = DisseminationRule.all.flatMap(\.metrics).map {
-        Metric.of($0)
-    }
+    private static let protocolDefinedMetrics: [Metric] =
+        DisseminationRule.all.flatMap(\.metrics).map { Metric.of($0) }
 
     /// Returns the row for a metric that a protocol defines itself. Its name also serves as its
     /// title.

@@ -6,7 +6,7 @@
 extension Metric {
     // MARK: Failure detection
 
-    // `membership` has the nodes' present beliefs, and `run.detector` their record over the run.
+    // `membership` has the nodes' present beliefs, and `detectorLog` their record over the run.
     // Both are nil without a failure detector.
     static let detectorMetrics: [Metric] = [
         Metric(

@@ -33,7 +33,6 @@ extension Metric {
         path: ["propagation", "duplicates-per-node"],
         "The redundant copies per node and value, without nodes that never ran.",
         .statistics { run in
-            // The statistics' `nodeCount` already leaves out the nodes that never ran.
             let pairCount = run.nodeCount * run.traffic.broadcastCount
             return pairCount == 0 ? nil : Double(run.traffic.redundantCopies) / Double(pairCount)
         })

@@ -5,13 +5,9 @@
 /// Most latencies cover only the deliveries that have happened, so settings that reach just the
 /// nearest nodes would meet it easily.
 ///
-/// This file prevents that with *variants*. A latency's variant counts a missing delivery as
-/// infinitely late. At the end of an invalid run, such as one whose values have missed nodes, a
-/// goal reads the variant in place of the latency (`RunOutcome.quantityForGoal`). So `latency <= 500` fails
-/// if too many values have missed a node.
-///
-/// A goal on a cost, such as the messages per operation, has no variant. If no goal demands any
-/// reach (`demandsReachAsGoal`), the search keeps only the settings within 1 % of the highest reach.
+/// So such a latency has a *variant with misses*, which counts a missing delivery as infinitely
+/// late. At the end of an invalid run, such as one whose values have missed nodes, a goal reads the
+/// variant in place of the latency.
 ///
 /// In this file, `share` means a quantile: 0.5 for the median, and 1 for the maximum.
 extension Metric {
@@ -20,42 +16,34 @@ extension Metric {
         min(one, other) >= 0.99 * max(one, other)
     }
 
-    /// True if a goal on this metric is taken to demand some reach by itself. The search then need
-    /// not restrict itself to the settings with the highest reach.
+    /// True if a goal on this metric demands some reach by itself. If none of the user's goals
+    /// does, only the settings with the highest reach can be the answer.
     ///
-    /// A limitation: this is also true for a goal on a latency at an instant before the run's end.
-    /// Such a goal reads no variant, so settings with a low reach can meet it.
+    /// The goal's time is ignored, although only a goal for the end of a run reads a variant.
     package var demandsReachAsGoal: Bool {
-        // `reachMetrics` has counts of nodes and values, such as `reached`. `coverageColumns` has the
-        // time, the rounds and the messages until 90 % or 95 % of the live nodes have a value.
+        // These count nodes and values, or measure the way to 90 % or 95 % of the live nodes.
         if Self.reachMetrics.contains(self) || Self.coverageColumns.contains(self) { return true }
 
-        // A goal on such a latency demands reach through the variant.
-        let hasVariantWithMisses = Self.variantsWithMisses[self] != nil
-        if hasVariantWithMisses { return true }
+        if Self.variantsWithMisses[self] != nil { return true }
 
-        // `timeToAllNodes` is the time until all live nodes have a value, and `timeToNearlyAllNodes` until 99 %
-        // have it. Both already count a miss as infinitely late. Neither has a minimum.
+        // These times already count a miss as infinitely late.
         return Self.quantilesAboveMinimum.contains { share in
             self == Self.timeToAllNodes(share) || self == Self.timeToNearlyAllNodes(share)
         }
     }
 
-    /// The variant of each metric that leaves out missing deliveries:
+    /// The variant with misses for each of these metrics, which leave out missing deliveries:
     ///
-    ///     latency(share)    the time until all live nodes have a value, if they ever do
-    ///     stable(share)     the time until clients' reads keep showing a value
-    ///     delivery(share)   the time until one node has a value
-    ///     meanDeliveryLatency      the mean of those times
-    ///     rounds            the gossip rounds until convergence
+    ///     latency               the time until all live nodes have a value, if they ever do
+    ///     stableLatency         the time until clients' reads keep showing a value
+    ///     deliveryLatency       the time until one node has a value
+    ///     meanDeliveryLatency   the mean of those times
+    ///     rounds                the gossip rounds until convergence
     fileprivate static let variantsWithMisses: [Metric: Metric] = {
         var variants: [Metric: Metric] = [:]
         func addVariant(of metric: Metric, _ value: @escaping @Sendable (RunReport) -> Double?) {
-            // The user's guide does not list these variants, so the text that would define them
-            // there is empty (`noDefinition`).
-            variants[metric] = Metric(
-                "\(metric.name) with misses", metric.unit, metric.title, noDefinition,
-                .report(value))
+            let name = "\(metric.name) with misses"
+            variants[metric] = Metric(name, metric.unit, metric.title, noDefinition, .report(value))
         }
 
         addVariant(of: meanDeliveryLatency) { report in
@@ -67,7 +55,7 @@ extension Metric {
         }
 
         for share in quantilesAboveMinimum {
-            // `latency` needs no new variant, because `timeToAllNodes` is just that.
+            // `timeToAllNodes` is `latency` with the misses counted.
             variants[latency(share)] = timeToAllNodes(share)
             addVariant(of: stableLatency(share)) { report in
                 report.isNeverComplete(at: share)

@@ -26,9 +26,8 @@ protocol RunStatistics {
 }
 
 extension RunReport: RunStatistics {
-    /// The report has already listed the values that some node lacks. For a run that is judged by
-    /// its live nodes alone (`Scenario.convergesOnLiveNodes`), it has ignored the nodes that are down.
-    /// For such a run, this count therefore equals `missingCount`.
+    /// The number of values that some node lacks. A run that is judged by its live nodes alone
+    /// (`Scenario.convergesOnLiveNodes`) ignores the nodes that are down even here.
     var incompleteAtAnyNodeCount: Int { propagation.incomplete.count }
 
     func latency(at share: Double) -> Double? { propagation.latencies[share]?.inMilliseconds }
@@ -39,18 +38,11 @@ extension RunReport: RunStatistics {
 }
 
 extension RunFigures: RunStatistics {
-    /// The number of values that some live node lacks. Unlike `incompleteAtAnyNodeCount`, the
-    /// `incompleteCount` of `RunFigures` ignores nodes that are down.
     var missingCount: Int { incompleteCount }
 
-    var incompleteAtAnyNodeCount: Int {
-        // A node that is down lacks every accepted value. `missingAtDownNodesCount` is the number of
-        // accepted values in that case, and nil if all nodes are live.
-        if let acceptedValueCount = missingAtDownNodesCount { return acceptedValueCount }
-
-        // All nodes are live, so the two counts agree.
-        return missingCount
-    }
+    /// The number of values that a down node lacks, which is all of them; `missingCount` if no node
+    /// is down.
+    var incompleteAtAnyNodeCount: Int { missingAtDownNodesCount ?? missingCount }
 
     func latency(at share: Double) -> Double? { propagation.quantile(share)?.inMilliseconds }
 

@@ -3,7 +3,7 @@
 ///
 /// It does no I/O. Its owner, such as the tester, repeats these steps:
 ///
-/// 1. Call `advance` with the present time, and pass the deliveries that it returns to the nodes.
+/// 1. Call `advance` with the present time, and pass the inputs that it returns to the nodes.
 /// 2. Report the nodes' outputs: `send` for a message, and `complete` or `fail` for a reply.
 /// 3. Wait for further output, but no longer than until `nextInstant`.
 ///
@@ -13,7 +13,7 @@
 /// A run has three phases: clients operate; the nodes *recover* without faults; and after each
 /// client's *final read*, the run is finished.
 package struct LiveSimulation: Sendable {
-    /// An event that is now due at a node.
+    /// An input that is now due at a node.
     package enum DueInput: Hashable, Sendable {
         /// The message with this number reaches its receiver, a node or a service.
         case message(number: Int, from: NodeID, to: NodeID)
@@ -58,7 +58,7 @@ package struct LiveSimulation: Sendable {
     /// True if `LiveCommand.heal` would end at least one of the `faults`.
     package var isHealable: Bool { simulation.activeFaults.contains(where: \.isManuallyHealable) }
 
-    /// True if clients time out after 5 s. Otherwise, they wait for `timeOut`.
+    /// True if clients time out after 5 s. Otherwise, they wait until the owner calls `timeOut`.
     package var doClientsTimeOut: Bool {
         get { simulation.schedulesClientTimeouts }
         set { simulation.schedulesClientTimeouts = newValue }
@@ -96,7 +96,7 @@ package struct LiveSimulation: Sendable {
         return nodes.dueInputs
     }
 
-    /// Runs the events up to `now`, whose deliveries collect in `nodes`.
+    /// Runs the events up to `now`, and collects the inputs that become due in `nodes`.
     private mutating func moveClock(to now: Instant) {
         while phase != .finished, simulation.step(until: now, &nodes) {}
         simulation.now = max(simulation.now, now)

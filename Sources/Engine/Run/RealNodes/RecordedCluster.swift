@@ -114,14 +114,11 @@ struct RecordedCluster: WatchedCluster {
 
     /// Updates all fields with the next event of the recording.
     private mutating func replay(_ next: RecordedEvent) {
-        // `applyChange` asks the measurements whether the topology has changed before. It must do
-        // so before `measurements.fold` below, or it would find this very change.
+        // This comes first, because `applyChange` looks for earlier changes in `measurements`.
         if case .changed(let change) = next.event { applyChange(change) }
 
-        // The measurements work out which nodes a fault cuts off from a value, by following the
-        // *routes*, the links that values take. They do so when a fault begins or ends, and when a
-        // client brings a new value (which is learned from no node). The routes must be current
-        // then.
+        // The measurements need the current routes to find the nodes that a fault cuts off from a
+        // value: when a fault begins or ends, and when a client brings a new value (from no node).
         switch next.event {
         case .cut, .impaired, .nodes, .learned(_, _, from: nil): updateRoutes()
         default: break
@@ -169,8 +166,8 @@ struct RecordedCluster: WatchedCluster {
         }
     }
 
-    /// Tells the log of late deliveries which links values take. Real nodes are assumed to use all
-    /// links of their topology; once they use another link, their routes are unknown.
+    /// Tells the measurements the *routes*, the links that values take. Real nodes are assumed to
+    /// use all links of their topology; once they use another link, their routes are unknown.
     private mutating func updateRoutes() {
         let areRoutesKnown = recording.hasTopology && usedLinks.followsSuggestion
         let routeLinks = areRoutesKnown ? usedLinks.suggested : nil
@@ -192,14 +189,10 @@ struct RecordedCluster: WatchedCluster {
         change.apply(to: &current)
         guard change.overlay != nil else { return }
 
-        // The measurements divide the run into periods. Each earlier change of settings has ended
-        // one, and is stored with it.
+        // Each earlier change of settings has ended a period of the measurements.
         let hasTopologyChangedBefore = measurements.periods.ended.contains { period in
             period.change.overlay != nil
         }
-
-        // If the nodes have ignored their first topology, that counts for the whole run (see
-        // `ignoresTopology`). Save the finding before `usedLinks` forgets it.
         if !hasTopologyChangedBefore { hasIgnoredFirstTopology = !usedLinks.followsSuggestion }
         usedLinks = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)
     }
