@@ -7,8 +7,7 @@ package struct MessageCommand: Hashable, Sendable {
     package enum Effect: Hashable, Sendable {
         /// The message is lost.
         case drop
-        /// A copy arrives after the message, later by the link's mean latency, but by at least 1
-        /// ms.
+        /// A copy follows the message after the link's mean latency, but at least 1 ms.
         case duplicate
         /// The message arrives this much later.
         case delay(TimeSpan)

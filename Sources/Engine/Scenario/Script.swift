@@ -20,8 +20,8 @@ package struct Script: Hashable, Sendable {
 
     /// The whole script, as a file stores it. Only this text counts for equality and hashing.
     package let text: String
-    /// The parts of `text` that are commands or the end, one per entry and each with its time, for
-    /// listing them. Empty if the script has neither, or was created without this list.
+    /// The commands and the end as text, one per entry and each with its time, for listing them.
+    /// Empty if the script was created without this list.
     package let lines: [String]
     /// The commands in order.
     package var steps: [Step]
@@ -30,20 +30,13 @@ package struct Script: Hashable, Sendable {
     /// The number of events after which the run stops, even if more are due at its `end`; nil to
     /// run them all. A stored session may have ended between two events of one instant.
     package var eventCountAtEnd: Int?
-    /// The time after which the run may treat the faults of commands as permanent; nil if the
-    /// script allows no such time.
+    /// The time after which the run treats the faults of commands as permanent; nil if it never
+    /// does. After `kill 30%@0s` as the last command, the run need not wait for a restart.
     ///
-    /// After `kill 30%@0s` as the last command, no command will restart those nodes. Once the clock
-    /// has passed this time (`areCommandsOver`), the run need not wait for them, and may end
-    /// sooner.
-    ///
-    /// A live session of the dashboard has to wait, because its user could still heal the fault.
-    /// The replay of that session must wait just as long, although all its commands are known. Such
-    /// a session is saved with an `end`. So the initializer sets nil if there is an `end`, and
-    /// otherwise the time of the last step.
-    ///
-    /// A replay must follow the original run in this. `RunFile` therefore sets nil when it loads a
-    /// session that did not treat its faults as permanent.
+    /// It is initially the time of the last step, but nil for a script with an `end`, such as a
+    /// stored session of the dashboard. That session kept waiting, because its user could still
+    /// heal the fault, and its replay must wait just as long. Likewise, `RunFile` sets nil when it
+    /// loads a session that did not treat its faults as permanent.
     package var faultsPermanentAfter: Instant?
 
     package init(_ text: String, lines: [String] = [], steps: [Step], end: Instant?) {
@@ -57,7 +50,7 @@ package struct Script: Hashable, Sendable {
     /// True if the seed chooses the nodes or links of a command.
     package var dependsOnSeed: Bool { steps.contains(where: \.command.dependsOnSeed) }
 
-    /// The last instant whose events all run; nil if there is no `end`. With a `eventCountAtEnd`,
+    /// The last instant whose events all run; nil if there is no `end`. With an `eventCountAtEnd`,
     /// only some of the events at `end` may run, so this is the instant before it.
     var lastWholeInstant: Instant? {
         guard let end else { return nil }
@@ -91,16 +84,11 @@ extension Scenario {
         return resolved
     }
 
-    /// True if the script starts faults, and the run may treat them as permanent after the last
-    /// command.
-    ///
-    /// This is false unless the run `convergesOnLiveNodes`. Such a run broadcasts one value, and ignores
-    /// the nodes that are down. It can end once each other node has the value or can never get it.
-    /// After `kill 30%@0s`, it need not wait for a restart.
+    /// True if the script starts faults that the run treats as permanent after the last command.
+    /// This applies only to a run that ends when its value has reached the live nodes.
     package var hasPermanentScriptedFaults: Bool {
         guard convergesOnLiveNodes, let script else { return false }
-        let isLastCommandKnown = script.faultsPermanentAfter != nil
-        return isLastCommandKnown && script.steps.contains(where: \.command.isFault)
+        return script.faultsPermanentAfter != nil && script.steps.contains(where: \.command.isFault)
     }
 
     /// Returns the script for a variant of this run with the same seed. Each resolved command is
@@ -126,4 +114,7 @@ package struct ScriptResult: Sendable {
     package var endsEarly = false
     /// The commands that had no effect, because the message that they name was never sent.
     package var unusedCommands: [MessageCommand] = []
+
+    /// The number of commands that have been given.
+    var givenCommandCount: Int { eventCountsAtCommands.count }
 }

@@ -9,7 +9,7 @@
 package enum ScriptCommand: Hashable, Sendable {
     /// A command that is the same in every run.
     case fixed(LiveCommand)
-    /// The broadcast at the scenario's `defaultOrigin`, with which a run without a time limit begins.
+    /// The broadcast that begins a run without a time limit, at the scenario's `defaultOrigin`.
     case firstBroadcast
     /// Adds or removes a link of a random topology. The seed decides whether the topology has that
     /// link, so the resulting topology must be computed for each run.

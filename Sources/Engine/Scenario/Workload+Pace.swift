@@ -11,13 +11,11 @@ extension Workload {
         case interval(TimeSpan)
     }
 
-    /// The longest interval at which values count as a *stream*, in which they overlap. At the
-    /// default latency, a value takes several hops of 100 ms, so it is still spreading when the
-    /// next value begins.
-    private static let longestStreamInterval = TimeSpan.milliseconds(200)
+    /// The longest interval that counts as rapid. At the default latency, a value takes several
+    /// hops of 100 ms, so it is still spreading when the next value begins.
+    private static let longestRapidInterval = TimeSpan.milliseconds(200)
 
-    /// The schedule, which is stored in `pauseAfterSpread` and `valueInterval`; nil for requests at random
-    /// times.
+    /// The schedule of the broadcasts; nil for requests at random times.
     package var pace: Pace? {
         get {
             if let valueInterval { return .interval(valueInterval) }
@@ -34,13 +32,12 @@ extension Workload {
     /// True if clients broadcast at a fixed interval that is too short to watch each value.
     package var isRapidlyPaced: Bool {
         guard rate > 0, let valueInterval else { return false }
-        return valueInterval <= Self.longestStreamInterval
+        return valueInterval <= Self.longestRapidInterval
     }
 
     /// True if clients broadcast at a fixed interval that is long enough to watch each value.
     package var hasSlowFixedInterval: Bool { valueInterval != nil && !isRapidlyPaced }
 
-    /// True if values may overlap, because they come at random times (`sendsAtRandomTimes`) or in a
-    /// stream.
+    /// True if values may overlap, because they come at random times or at a rapid pace.
     package var mayOverlapValues: Bool { sendsAtRandomTimes || isRapidlyPaced }
 }

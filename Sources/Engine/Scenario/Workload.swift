@@ -3,7 +3,7 @@
 /// By default, clients send requests at random times to the nodes in turn, and half are broadcasts
 /// and half are reads. Inside the package, there are three other modes, which only broadcast:
 ///
-///     rest               one value at a time, with a pause after it has reached every node
+///     pauseAfterSpread   one value at a time, with a pause after it has reached every node
 ///     valueInterval      values at a fixed interval
 ///     isUntilConverged   a single value, after which the run ends
 public struct Workload: Hashable, Sendable {
@@ -50,7 +50,7 @@ public struct Workload: Hashable, Sendable {
     /// True if clients send requests at the rate, without waiting for earlier values to spread.
     package var sendsAtRandomTimes: Bool { rate > 0 && !isPaced && !isUntilConverged }
 
-    /// True if clients broadcast by a schedule (`pauseAfterSpread` or `valueInterval`), and not at the rate.
+    /// True if clients broadcast by a schedule, and not at the rate.
     package var isPaced: Bool { pauseAfterSpread != nil || valueInterval != nil }
 
     /// The approximate number of values that clients broadcast per second. Without a

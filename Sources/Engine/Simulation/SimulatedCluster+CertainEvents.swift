@@ -1,5 +1,5 @@
-/// The search for the coming events of a protocol file (a protocol written in Python). `ClusterLookahead`
-/// sends the events that are found to Python together, in a single round trip.
+/// The search for the coming events of a protocol file (a protocol written in Python), so that they
+/// can be sent to Python together, in a single round trip.
 ///
 /// The search is a *dry run*: a copy of the cluster lists its events, but calls no handlers, and so
 /// sends none of their messages. A message takes at least `lookaheadSpan` to arrive. The events
@@ -15,45 +15,39 @@ extension SimulatedCluster {
 
     /// Returns the certain events up to `limit`.
     ///
-    /// On Maelstrom's network, the caller must make sure that every node's `Inbox` is *busy*, that
-    /// is, waiting to deliver a message. `ClusterLookahead.requestPrefetchIfDue` tests this.
-    ///
-    /// The reason is that all inboxes draw small delays from one random stream. A busy inbox merely
-    /// queues a new message, but an idle inbox draws a delay at once. The dry run omits the
-    /// message, so it would miss that draw. Its later draws, and so its event times, would then be
-    /// wrong.
+    /// On Maelstrom's network, every node's `Inbox` must be *busy*, that is, waiting to deliver a
+    /// message. A busy inbox merely queues a new message, but an idle one draws a delay from a
+    /// random stream that all inboxes share. The dry run sends no messages, so it would miss that
+    /// draw, and its later event times would be wrong.
     func certainEvents(atMost count: Int, until limit: Instant) -> CertainEvents {
         guard let span = simulation.lookaheadSpan, let start = nextInstant else {
             return CertainEvents()
         }
 
-        // The dry run lists its events in `expectedEvents`.
-        var future = self
-        future.beginDryRun()
+        var dryRun = self
+        dryRun.beginDryRun()
 
         var eventCountAfter: [Int] = []
-        while eventCountAfter.count < count, future.step(until: min(limit, start + span)) {
+        while eventCountAfter.count < count, dryRun.step(until: min(limit, start + span)) {
             // A new phase, a fault or the end of a round may change any node, so stop there.
-            guard future.simulation.phase == phase,
-                future.simulation.workCounts.faultChangeCount
+            guard dryRun.simulation.phase == phase,
+                dryRun.simulation.workCounts.faultChangeCount
                     == simulation.workCounts.faultChangeCount,
-                future.simulation.workCounts.roundCount == simulation.workCounts.roundCount
+                dryRun.simulation.workCounts.roundCount == simulation.workCounts.roundCount
             else { break }
 
             // One step may have listed any number of events.
-            let listedCount = future.simulation.expectedEvents?.count ?? 0
+            let listedCount = dryRun.simulation.expectedEvents?.count ?? 0
             while eventCountAfter.count < listedCount {
-                eventCountAfter.append(future.simulation.eventCount)
+                eventCountAfter.append(dryRun.simulation.eventCount)
             }
 
-            // The dry run is right only while all inboxes are busy. A delivery may have emptied the
-            // inbox of the node that has just acted, so test that inbox. The other kind of network,
-            // the ideal one, has no inboxes.
-            let node = future.simulation.actingNode
-            if !simulation.isNetworkIdeal, !future.simulation.inboxes[node.index].isBusy { break }
+            // Stop if a delivery has left the inbox of the acting node idle.
+            let node = dryRun.simulation.actingNode
+            if !simulation.isNetworkIdeal, !dryRun.simulation.inboxes[node.index].isBusy { break }
         }
 
-        let events = (future.simulation.expectedEvents ?? []).prefix(eventCountAfter.count)
+        let events = (dryRun.simulation.expectedEvents ?? []).prefix(eventCountAfter.count)
         return CertainEvents(events: Array(events), eventCountAfter: eventCountAfter)
     }
 }

@@ -15,8 +15,7 @@ struct SimulatedCluster: Sendable {
     private(set) var simulation: Simulation
     private(set) var nodes: SimulatedNodes
     private let scriptedCommands: [ScriptedCommand]
-    /// The course of the script so far. Each command that is given appends one entry to
-    /// `eventCountsAtCommands`, so the length of that list is the number of commands given.
+    /// The course of the script so far.
     private var scriptProgress = ScriptResult()
     /// The time of the script's next command, or of its end; `.distantFuture` if there is neither.
     private var nextCommandTime = Instant.distantFuture
@@ -38,9 +37,8 @@ struct SimulatedCluster: Sendable {
         let nodeCount = simulation.initialScenario.nodeCount
         simulation.measurements.lateDeliveryLog = LateDeliveryLog(nodeCount: nodeCount)
 
-        // The log judges whether a delivery is late. The measurements keep a list of latencies for
-        // each value, from its acceptance on, and discard it at the first late delivery. `init` may
-        // already have broadcast a value, so begin its list here.
+        // The measurements collect the latencies of each value until its first late delivery.
+        // `init` may already have broadcast a value, so begin its collection here.
         for spread in simulation.measurements.ledger.incompleteSpreads() {
             simulation.measurements.timelyLatencyBuffer.begin(spread.value, nodeCount: nodeCount)
         }
@@ -59,12 +57,12 @@ struct SimulatedCluster: Sendable {
 
     /// The approximate size of the nodes' protocol state and of the messages in flight, in bytes.
     var protocolBytes: Int {
-        let kept = nodes.all.reduce(0) { $0 + $1.estimatedBytes }
+        let inNodes = nodes.all.reduce(0) { $0 + $1.estimatedBytes }
         let stored = simulation.durableStores.reduce(0) { $0 + $1.estimatedBytes }
         let queued = simulation.inboxes.reduce(simulation.queue.estimatedBytes) {
             $0 + $1.estimatedBytes
         }
-        return kept + stored + queued + simulation.relayBatches.estimatedBytes
+        return inNodes + stored + queued + simulation.relayBatches.estimatedBytes
             + simulation.messageStore.estimatedBytes + simulation.watchLog.uplinks.estimatedBytes
             + simulation.outages.heldForPausedNodes.bufferBytes
     }
@@ -103,7 +101,6 @@ struct SimulatedCluster: Sendable {
         guard simulation.phase != .finished else { return false }
 
         while true {
-            // `convergence` holds the protocol's monitor, and the time of its next sample.
             let nextSample = simulation.convergence.nextSampleTime
             if simulation.step(until: min(limit, min(nextCommandTime, nextSample)), &nodes) {
                 break
@@ -129,26 +126,22 @@ struct SimulatedCluster: Sendable {
     }
 
     /// Handles all events that are due at `instant` or before, and moves the clock there.
-    ///
-    /// The three loops below handle the events. A run of a built-in protocol that has neither a
-    /// script nor samples goes straight to the third, which is the fastest.
     mutating func run(until instant: Instant) {
-        // 1. A protocol file looks ahead. This loop handles all due events.
-        //    An observed run skips this, because on the dashboard a command may come at any time.
+        // A protocol file handles all due events here. An observed run does not look ahead, because
+        // the user may give a command at any time.
         if !simulation.isObserved,
             let runner = simulation.currentScenario.broadcastProtocol.traits.file?.runner
         {
             runWithLookahead(by: runner, until: instant)
         }
 
-        // 2. The cluster's own `step` also takes samples and gives commands. Use it until no sample
-        //    is due before `instant`, and the script has neither a command nor its end left.
+        // Only the cluster's own `step` takes samples and follows the script.
         while simulation.convergence.nextSampleTime < instant || nextCommandTime < .distantFuture {
             guard step(until: instant) else { break }
         }
 
-        // 3. Once loop 2 has no such work left, the simulation can handle the remaining events
-        //    alone. `allowsFastFlood` lets it deliver many messages of a flood in a single step.
+        // Any events that are still due need neither, so the simulation handles them alone. That is
+        // faster: it may deliver many messages of a flood in a single step.
         while simulation.phase != .finished {
             guard simulation.step(until: instant, allowsFastFlood: true, &nodes) else { break }
         }
@@ -196,12 +189,8 @@ struct SimulatedCluster: Sendable {
 
     /// Sets `nextCommandTime` to the time of the next command or, after the last, to the script's
     /// end.
-    ///
-    /// The script's `lastWholeInstant` is the last instant whose events all belong to the run. That
-    /// is normally its `end`. For the exception, see `stopAtEnd(of:)` below.
     private mutating func scheduleNextCommand() {
-        let givenCount = scriptProgress.eventCountsAtCommands.count
-        let next = scriptedCommands.dropFirst(givenCount).first?.instant
+        let next = scriptedCommands.dropFirst(scriptProgress.givenCommandCount).first?.instant
         nextCommandTime =
             next ?? simulation.initialScenario.script?.lastWholeInstant ?? .distantFuture
     }
@@ -211,7 +200,7 @@ struct SimulatedCluster: Sendable {
         guard let script = simulation.initialScenario.script else { return }
         moveClock(to: nextCommandTime)
 
-        let givenCount = scriptProgress.eventCountsAtCommands.count
+        let givenCount = scriptProgress.givenCommandCount
         if givenCount < scriptedCommands.count {
             scriptProgress.eventCountsAtCommands.append(eventCount)
             apply(scriptedCommands[givenCount].command)
@@ -224,15 +213,13 @@ struct SimulatedCluster: Sendable {
     /// Finishes the run at the end of `script`, whose commands have all been given.
     ///
     /// A stored session of the dashboard may have ended within an instant, say after two of the
-    /// five events at 3 s. This method is then called at 2.999999 s, the `lastWholeInstant`, and
-    /// runs just those two events.
+    /// five events at 3 s. This method is then called at 2.999999 s, the script's
+    /// `lastWholeInstant`, and runs just those two events.
     private mutating func stopAtEnd(of script: Script) {
-        // Only a stored session has a `eventCountAtEnd`. `run` calls `step`, and `step` calls this
-        // method whenever the script's end is due. So clear `nextCommandTime` first, to avoid an
-        // endless recursion.
-        if let end = script.end, let lastEventCount = script.eventCountAtEnd {
+        if let end = script.end, let eventCountAtEnd = script.eventCountAtEnd {
+            // Take the end off the schedule, or the steps of `run` would call this method again.
             nextCommandTime = .distantFuture
-            run(to: end, eventCount: lastEventCount)
+            run(to: end, eventCount: eventCountAtEnd)
         }
 
         // Set the phase directly. `Simulation.enter` would add an event to the trace, and the
@@ -244,15 +231,12 @@ struct SimulatedCluster: Sendable {
     // MARK: Protocol files
 
     /// Handles the events of a protocol file. A round trip to Python is slow, so between the steps
-    /// `lookahead` predicts coming events. The `runner` computes several of them in one trip, and
-    /// keeps the results until the events happen. There are two ways to predict:
-    ///
-    /// - `prefetch` finds the coming events of the whole cluster, in a dry run on a copy of it.
-    ///   `update` returns true when it is time for that.
-    /// - In between, `update` reads the next event of single nodes from their timers and inboxes.
-    ///   Those events may be computed out of order. That is safe only if the handlers have no side
-    ///   effects, which is one condition of `allowsNodeLookahead`.
+    /// `lookahead` predicts coming events: those of single nodes in `update`, and those of the
+    /// whole cluster in `prefetch`. The `runner` computes several of them in one trip, and keeps
+    /// the results until the events happen.
     private mutating func runWithLookahead(by runner: any ProtocolRunner, until instant: Instant) {
+        // The events of single nodes may be computed out of order, which is safe only if the file's
+        // handlers have no side effects.
         let allowsNodeLookahead = simulation.allowsNodeLookahead
         while step(until: instant) {
             let shouldPrefetch = lookahead.update(
@@ -292,8 +276,8 @@ extension SimulatedCluster {
 
     /// Stops the cluster's own requests, apart from the final reads.
     mutating func stopClientRequests() {
-        // A request can come from three sources: the schedule of values that are sent one at a time
-        // (`pacer`), the next queued request, and a request that waits for a free client.
+        // Clear the schedule of paced values, the next request, and a request that waits for an
+        // idle client.
         simulation.pacer = nil
         simulation.nextOperationTime = nil
         simulation.isOperationOverdue = false

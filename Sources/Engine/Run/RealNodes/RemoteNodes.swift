@@ -1,6 +1,6 @@
 /// The stand-in for real nodes inside a `LiveSimulation`.
 ///
-/// Where a simulated node would handle an input, this type only collects it as a delivery, for the
+/// Where a simulated node would handle an input, this type only collects it in `dueInputs`, for the
 /// owner of the simulation to pass on. The nodes' values are known only from their messages and
 /// replies.
 struct RemoteNodes: ClusterNodes {

@@ -1,6 +1,5 @@
-/// The clients of a run, which decide when and where requests are sent. `Simulation` asks for the
-/// time of the `drawNextOperationTime`, calls `beginOperation` at that time, and calls `end` on the reply
-/// or the time-out.
+/// The clients of a run, which decide when and where requests are sent. `Simulation` calls
+/// `drawNextOperationTime`, then `beginOperation` at that time, and `end` on the reply or time-out.
 ///
 /// Each regular client always talks to the same node, and has at most one open request. Requests
 /// outside the workload's random schedule, such as a broadcast by the user, come from *extra*
@@ -150,13 +149,7 @@ struct Clients: Sendable {
     /// Begins the final read of every client whose node `isAsked`, in random order. If such a
     /// client still waits for a reply, it abandons that operation.
     ///
-    /// The clients that are not asked must be idle, because `openRegularOperationCount` is set to the number of
-    /// reads. The simulation ensures that:
-    ///
-    /// * With real nodes, it waits for all clients before the final reads.
-    /// * With simulated nodes, it skips clients only in a run that spreads a single value and then
-    ///   ends. An extra client broadcasts that value, so the regular clients have had no
-    ///   operations.
+    /// The clients that are not asked must be idle, because only the reads then count as open.
     mutating func beginFinalReads(
         where isAsked: (NodeID) -> Bool = { _ in true }
     ) -> [ClientOperation] {
@@ -243,9 +236,8 @@ struct Clients: Sendable {
     mutating func end(_ request: RequestID, at node: NodeID) -> ClientOperation? {
         for client in stride(from: node.index, to: openOperations.count, by: nodeCount) {
             guard let operation = openOperations[client], operation.number == request.rawValue
-            else {
-                continue
-            }
+            else { continue }
+
             openOperations[client] = nil
             openRegularOperationCount -= 1
             return operation
@@ -256,7 +248,6 @@ struct Clients: Sendable {
         guard let index else { return nil }
         return extraOperations.remove(at: index)
     }
-
 }
 
 extension RandomStream {

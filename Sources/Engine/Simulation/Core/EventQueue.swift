@@ -250,7 +250,6 @@ struct EventQueue: Sendable {
         spareStorage.append(currentEntries)
         currentEntries = sorted
     }
-
 }
 
 extension EventQueue {

@@ -20,7 +20,7 @@ enum PendingEvent: Hashable, Sendable {
     case timeout(ClientOperation)
     /// A durable node, which writes its clients' values to disk, has finished writing this value.
     case endOfStoring(ClientOperation)
-    /// A restarted node starts although nothing has reached it; see `Simulation.dormancy`.
+    /// A restarted node starts although nothing has reached it; see `Simulation.dormancyDuration`.
     case endOfDormancy(NodeID)
     /// A fault begins or ends.
     case fault(FaultEvent)

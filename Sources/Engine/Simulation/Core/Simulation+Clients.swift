@@ -1,11 +1,12 @@
 /// The operations of clients, from the request to the reply.
 ///
-///     scheduleOperation -> operate -> invoke -> submit -> serve -> complete, fail or timeOut
+///     scheduleOperation -> beginDueOperation -> invoke -> submit -> serve
+///         -> complete, fail or timeOut
 ///
 /// A run gets its operations in one of three ways:
 ///
 /// - Normally, they come at random times from the regular `clients`.
-/// - A `pacer` (a `ValuePacer`) has values broadcast one at a time, or in short bursts to one node.
+/// - A `pacer` schedules broadcasts one at a time, or in short bursts to one node.
 /// - A simulated run that ends at convergence broadcasts a single value.
 ///
 /// The last two, and broadcasts by the user, come from *extra* clients, which are created as needed
@@ -24,8 +25,8 @@ extension Simulation {
 
         let limit = initialScenario.workload.timeLimit
         if let next = pacer?.nextValueTime {
-            let isInTime = if let limit { next.sinceStart < limit } else { true }
-            nextOperationTime = isInTime ? next : nil
+            let isBeforeLimit = if let limit { next.sinceStart < limit } else { true }
+            nextOperationTime = isBeforeLimit ? next : nil
         } else {
             nextOperationTime = clients.drawNextOperationTime(before: limit)
         }
@@ -44,16 +45,14 @@ extension Simulation {
     mutating func beginDueOperation(_ nodes: inout some ClusterNodes) {
         guard phase == .operating, nextOperationTime == now else { return }
 
-        // `startRounds` has queued this event for the end of the warm-up. No other follows it.
         if sendsSingleValue {
             nextOperationTime = nil
-            return broadcastAtRunningNode(&nodes)
+            return broadcastSingleValue(&nodes)
         }
 
         if let pacer {
-            // A pacer that waits for its latest value to spread moves `nextValueTime` whenever that value
-            // reaches another node. If `nextValueTime` is now later than this event, only schedule it again.
-            if pacer.nextValueTime <= now { sendNextValue(&nodes) }
+            // The pacer may have postponed the value since this event was queued.
+            if pacer.nextValueTime <= now { broadcastPacedValue(&nodes) }
             return scheduleOperation()
         }
 
@@ -66,7 +65,7 @@ extension Simulation {
     }
 
     /// Broadcasts the next paced value at a running node.
-    private mutating func sendNextValue(_ nodes: inout some ClusterNodes) {
+    private mutating func broadcastPacedValue(_ nodes: inout some ClusterNodes) {
         let running = runningNodes
         guard !running.isEmpty else {
             pacer?.restartWait(at: now)
@@ -78,7 +77,7 @@ extension Simulation {
     }
 
     /// Broadcasts the only value of a run, after its warm-up. If no node is running, n0 gets it.
-    private mutating func broadcastAtRunningNode(_ nodes: inout some ClusterNodes) {
+    private mutating func broadcastSingleValue(_ nodes: inout some ClusterNodes) {
         let running = runningNodes
         let origin = running.isEmpty ? 0 : clients.drawNode(among: running)
         broadcastFromExtraClient(NodeID(origin), &nodes)
@@ -91,7 +90,7 @@ extension Simulation {
 
     /// Tells the pacer, after a value was sent to `node`, whether more may follow there in a burst.
     /// Bursts are sent only if nodes batch their values, because single values would leave them
-    /// nothing to batch. The caller then queues the next value with `scheduleOperation`.
+    /// nothing to batch.
     private mutating func updateBurst(at node: NodeID) {
         if currentScenario.broadcastProtocol.batching == .eager {
             pacer?.endBurst()
@@ -105,10 +104,9 @@ extension Simulation {
         broadcastFromExtraClient(node, &nodes)
         reportManualBroadcast(at: node, &nodes)
 
-        // The user's value is now the pacer's latest value, so the schedule continues from it.
-        let isPaced = pacer != nil
-        guard isPaced, phase == .operating else { return }
-        // It replaces a burst that is under way, and may begin a new burst.
+        guard pacer != nil, phase == .operating else { return }
+
+        // The pacer continues from the user's value, which ends any burst and may begin a new one.
         pacer?.endBurst()
         updateBurst(at: node)
         scheduleOperation()
@@ -129,7 +127,7 @@ extension Simulation {
         // On an ideal network, a running simulated node is sure to reply. `handleAtStoppedNode`
         // schedules the time-out if the node turns out to be stopped.
         let needsTimeout = !isNetworkIdeal || hasRealNodes
-        // `schedulesClientTimeouts` is false for the tester of real nodes, which calls `timeOut` itself.
+        // The tester of real nodes turns off `schedulesClientTimeouts`, and calls `timeOut` itself.
         if schedulesClientTimeouts && needsTimeout {
             queue.insert(.timeout(operation), at: now + Self.clientTimeout)
         }

@@ -10,9 +10,8 @@ extension Simulation {
         case .change(let change):
             changeScenario(change, &nodes)
         case .partition(let kind):
-            // The new partition replaces the cuts that `heal` would end. Remove them from `activeFaults`
-            // without updating the network. `begin` does that next, so that the links go from the
-            // old partition to the new one in a single change.
+            // The new partition replaces the cuts that `heal` would end. They are removed without
+            // updating the network, so that `begin` changes the links in a single step.
             activeFaults.removeAll { $0.blockedLinks != nil && $0.isManuallyHealable }
             begin(.partition(kind), cause: .command, &nodes)
         case .strike(let fault):
@@ -40,8 +39,7 @@ extension Simulation {
     private mutating func release(
         _ node: NodeID, from stoppage: ActiveFault.Stoppage, _ nodes: inout some ClusterNodes
     ) {
-        // The command `restart` without a node calls this method once for every node. The work
-        // below is O(nodes), so skip it for the nodes that are running.
+        // The work below is O(nodes), and a `restart` of all nodes calls this for each of them.
         guard outages.isStopped(node) else { return }
 
         for index in activeFaults.indices {
@@ -49,17 +47,14 @@ extension Simulation {
         }
         activeFaults.removeAll(where: \.isEmpty)
 
-        // The dashboard marks the deliveries that a fault delays. For that it needs the *routes*,
-        // the links that values take while nothing goes wrong. A protocol may choose new links at
-        // any time, without a change of settings. So read the routes again whenever the faults
-        // change.
+        // To tell which deliveries a fault delays, the dashboard needs the links that values take.
         updateRoutes(of: nodes)
         applyNodeFaults(&nodes)
     }
 
     // MARK: Changes of settings
 
-    /// Changes a setting of the `currentScenario` scenario, and puts it into effect.
+    /// Changes a setting of `currentScenario`, and puts it into effect.
     private mutating func changeScenario(_ change: LiveChange, _ nodes: inout some ClusterNodes) {
         let previousOverlay = currentScenario.overlay
         let previousProtocol = currentScenario.broadcastProtocol
@@ -96,18 +91,14 @@ extension Simulation {
 
     /// Times the operations by the current workload. The wait for the next operation begins now.
     private mutating func adoptWorkload() {
-        // A *pacer* schedules values that are sent one at a time. It is nil for other workloads.
+        // The pacer schedules values that are sent one at a time; it is nil for other workloads.
+        // A new pacer assumes the start of a run, so give it the present time and nodes.
         pacer = ValuePacer(currentScenario)
-        // A new pacer assumes the start of a run, so let its wait begin now.
         pacer?.restartWait(at: now)
-        // A pacer may wait until its latest value has reached all live nodes. So it counts the live
-        // nodes, and the holders of that value. A new pacer has no such value, and so no holders.
         pacer?.recountNodes(outages.states, holdings)
         clients.setRate(currentScenario.workload.rate, at: now)
 
-        // Queue the next operation. One that was queued for another time will then be ignored. If
-        // an operation is already overdue because all clients are busy, there is nothing to do: it
-        // begins when a client is free, and then queues the next by the new workload.
+        // An overdue operation begins when a client becomes idle, and then schedules the next.
         if phase == .operating && !isOperationOverdue { scheduleOperation() }
     }
 

@@ -1,7 +1,8 @@
 /// The test that ends a run whose only value can get no further because of faults.
 ///
 /// It applies to a run that waits until the value has reached the *live* nodes, those that are not
-/// down. The *holders* are the nodes that have the value. Faults are *final* if none is due to end.
+/// down. The *holders* are the nodes that have the value. Faults are *permanent* if none is due
+/// to end.
 extension Simulation {
     /// Returns the ending of a run whose value can get no further because of faults; nil if the
     /// value may still reach another node, or has reached all live nodes.
@@ -9,8 +10,7 @@ extension Simulation {
     /// The value has died out if no node holds it. The ending is `.unreachable` if its holders
     /// cannot pass it on. The numbered steps are the ways in which the value may still spread.
     func endingByDeadEnd() -> RunEnding? {
-        // The value is broadcast by an *extra* client, one that is created for a single request.
-        // Until that client has its reply, the value may not have reached its first node.
+        // Until its client has the reply, the value may not have reached its first node.
         let isBroadcastOpen = clients.openExtraOperationCount > 0
         let hasHadFault = workCounts.faultChangeCount > 0
         guard initialScenario.convergesOnLiveNodes, hasHadFault, !isBroadcastOpen else {
@@ -18,22 +18,22 @@ extension Simulation {
         }
 
         let value = ValueID(0)
-        let isFinal = areFaultsPermanent
+        let areFaultsPermanent = self.areFaultsPermanent
         let holders = holdings.holders(of: value)
 
         // 1. A durable node recovers the value from its disk when it starts again. A dormant node
         //    has restarted, but has yet to start its code.
-        let mayNodeStartAgain = !isFinal || !dormantNodes.isEmpty
+        let mayNodeStartAgain = !areFaultsPermanent || !dormantNodes.isEmpty
         let areNodesDurable = !durableStores.isEmpty
         if areNodesDurable && mayNodeStartAgain { return nil }
 
         // 2. A holder may pass the value on, now or after a fault has ended.
-        if !holders.isEmpty && (!isFinal || canSpread(from: holders)) { return nil }
+        if !holders.isEmpty && (!areFaultsPermanent || canSpread(from: holders)) { return nil }
 
         // 3. A message in flight may bring the value to another node.
         let isOnItsWay = messagesInFlight().messages.contains { transfer in
             let receiver = transfer.message.destination
-            let isStoppedForGood = isFinal && outages.isStopped(receiver)
+            let isStoppedForGood = areFaultsPermanent && outages.isStopped(receiver)
             return transfer.message.content.carries(value) && !holders.contains(receiver)
                 && !isStoppedForGood
         }
@@ -60,9 +60,8 @@ extension Simulation {
         let repairOnlyPushes = antiEntropyMode == .push
         let othersPull = broadcastProtocol.hasFullLossRepair && !repairOnlyPushes
 
-        // `canTransferValue` tries the pairs of running nodes of which just one is a holder, and in which
-        // the first, the initiator, can send to the second. If the initiator is the holder, it must
-        // push the value. Otherwise it must pull it, which also needs the link back for the reply.
+        // Try each contact between a holder and another node. If the holder initiates it, it must
+        // push the value. Otherwise the initiator must pull it, which needs the link back as well.
         return canTransferValue(across: holders) { isInitiatorHolder, canReply in
             isInitiatorHolder ? holdersPush : (othersPull && canReply)
         }

@@ -1,11 +1,10 @@
 /// The path of a message: sent, queued, then delivered or dropped.
 ///
-///     send -> dispatch -> enqueue -+-> event queue -> arrive -+-> deliver
-///                                  +-> post -> Inbox -> wake -+
+///     send -> dispatch -> enqueue -+-> event queue -> arrive -----------+-> deliver
+///                                  +-> postToInbox -> deliverFromInbox -+
 ///
 /// The upper path is that of the ideal network, where each message is an event. The lower path
-/// imitates Maelstrom, where each receiver has an `Inbox` and a simulated thread that delivers its
-/// messages one by one; `postToInbox` and `wake` are in `Simulation+DeliveryThreads.swift`.
+/// imitates Maelstrom, where each receiver has an `Inbox` that delivers its messages one by one.
 ///
 /// Three faults recur below. A cut blocks a link, a clog adds a delay to it, and a stopped node is
 /// either paused or down.
@@ -144,7 +143,7 @@ extension Simulation {
         makeActingNode(receiver, of: &nodes)
 
         // Nearly all messages carry a single value, which `message` holds itself. Any other content
-        // must be taken out of the store `messages`.
+        // must be taken out of `messageStore`.
         if let value = message.content.value {
             recordDelivery(of: value, in: message)
             nodes.receive(
@@ -193,7 +192,6 @@ extension Simulation {
     mutating func drop(_ message: QueuedMessage, _ reason: DropReason) {
         record(.dropped(Message(message, messageStore.remove(message.content)), reason))
     }
-
 }
 
 extension Message {

@@ -19,11 +19,11 @@ extension Simulation {
     @inline(never)
     mutating func wakeIdleThread(_ node: NodeID) {
         guard let instant = takeNext(for: node, wasIdle: true) else { return }
-        scheduleWaking(of: node, at: instant)
+        scheduleDelivery(to: node, at: instant)
     }
 
     @inline(__always)
-    private mutating func scheduleWaking(of node: NodeID, at instant: Instant) {
+    private mutating func scheduleDelivery(to node: NodeID, at instant: Instant) {
         inboxes[node.index].wakeTime = instant
         queue.insert(.inboxDelivery(node), at: instant)
     }
@@ -40,7 +40,7 @@ extension Simulation {
             }
 
             guard let next = takeNext(for: node) else { return }
-            if next > now { return scheduleWaking(of: node, at: next) }
+            if next > now { return scheduleDelivery(to: node, at: next) }
         }
     }
 

@@ -12,11 +12,9 @@ extension Simulation {
         }
 
         // Events at the same instant are handled in the order in which they are queued here.
-        // First comes the first request of a client.
         scheduleOperation()
 
-        // The nemesis, the source of random faults, has independent timelines. At each
-        // turn of a timeline, it begins or ends a fault, and queues the next turn.
+        // The nemesis, the source of random faults, gets the first turn on each of its timelines.
         for timeline in nemesisTimelines.indices {
             queue.insert(.fault(.nemesisTurn(timeline)), at: .zero)
         }
@@ -43,10 +41,9 @@ extension Simulation {
 
     /// Handles the next event if it is due at `limit` or before. Returns false if there is none.
     ///
-    /// When a relay batch leaves the queue, it becomes the `arrivingBatch` batch, whose messages are
-    /// delivered one per step before the queue is read again. With `allowsFastFlood`, a single step
-    /// may deliver them all, provided that nothing needs to see single messages (`canDeliverBatchInBulk`).
-    /// Each message still adds one to `eventCount`.
+    /// A relay batch that leaves the queue becomes the `arrivingBatch`. Its messages are delivered
+    /// one per step, before the queue is read again. With `allowsFastFlood`, a single step may
+    /// deliver them all. Each message still adds one to `eventCount`.
     @inline(__always)
     mutating func step(
         until limit: Instant, allowsFastFlood: Bool = false, _ nodes: inout some ClusterNodes

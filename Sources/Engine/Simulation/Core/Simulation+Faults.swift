@@ -5,9 +5,8 @@
 /// partitions and one for crashes and pauses. At each *turn* of a timeline, a fault begins or ends.
 ///
 /// Faults may overlap, so ending a fault does not simply undo it. Instead, `begin` and `endFaults`
-/// edit the list `faults`, and `applyFaults` derives from the whole list the blocked links, the
-/// impaired links (loss, duplication, delay) and the states of the nodes (in
-/// `Simulation+NodeFaults.swift`).
+/// edit `activeFaults`, and `applyFaults` derives from the whole list the blocked links, the
+/// impaired links (loss, duplication, delay) and the states of the nodes.
 extension Simulation {
     /// Schedules the faults of the scenario. All starts are queued before all ends. If one fault
     /// ends at the instant when another begins, the two then overlap, and leave no gap.
@@ -23,9 +22,7 @@ extension Simulation {
     /// Begins or ends a fault of the schedule or the nemesis, unless the time for operations is
     /// over.
     mutating func handle(_ event: FaultEvent, _ nodes: inout some ClusterNodes) {
-        // With real nodes, the phase `.operating` can outlast the time limit (see `endOperations`).
-        // `isEndOfOperationsOverdue` is true during that extra time, in which faults stay as they
-        // are.
+        // While the end of the operations is overdue, the faults stay as they are.
         guard phase == .operating, !isEndOfOperationsOverdue else { return }
         switch event {
         case .beginning(let number):
@@ -40,7 +37,7 @@ extension Simulation {
         }
     }
 
-    /// Lets the nemesis begin or end a fault on one of its `nemesisTimelines`, and queues its next turn.
+    /// Lets the nemesis begin or end a fault on `timeline`, and queues the next turn.
     private mutating func takeTurn(on timeline: Int, _ nodes: inout some ClusterNodes) {
         // A *family* is a kind of fault, such as partitions, crashes or pauses.
         let (family, startsFault) = nemesisTimelines[timeline].takeTurn(random: &faultRandom)
@@ -79,7 +76,6 @@ extension Simulation {
     /// Updates links and nodes to the combined effect of the active faults, after those in
     /// `changed` have begun or ended.
     private mutating func applyFaults(_ changed: [ActiveFault], _ nodes: inout some ClusterNodes) {
-        // Count the change for the estimate of the run's work. An end costs work as a start does.
         workCounts.faultChangeCount += 1
 
         // To tell which deliveries a fault delays, the dashboard needs the links that values take.
@@ -101,14 +97,12 @@ extension Simulation {
         // `connectionVersion` numbers the changes of links and of the nodes' states.
         connectionVersion += 1
 
-        // A cut closes the standing connections of a protocol with a mesh, such as GossipSub. A
-        // node checks its connections only now and then, so a cut may come and go unseen. The
-        // history therefore keeps past cuts, each with the version at which it ended. If a cut ends
-        // at version 6, a node that last checked at version 4 knows that it has missed the cut.
-        // `recordEnd` does nothing if no links were blocked.
+        // A cut closes the connections of a protocol with a mesh, such as GossipSub. A node checks
+        // its connections only now and then, so the history keeps past cuts. If a cut ended at
+        // version 6, a node that last checked at version 4 learns that it has missed the cut.
         if currentScenario.broadcastProtocol.traits.sending.hasMesh {
-            let previousLinks = network.blockedLinks
-            connectionHistory.recordEnd(of: previousLinks, at: connectionVersion)
+            let endingCut = network.blockedLinks
+            connectionHistory.recordEnd(of: endingCut, at: connectionVersion)
         }
 
         network.blockedLinks = links
@@ -123,32 +117,31 @@ extension Simulation {
 
     // MARK: The end of the operations
 
-    /// Stops the clients at the time limit. The rest depends on the run:
-    ///
-    /// - Without final reads, the faults stay, and the run finishes with the last reply.
-    /// - With final reads, the *recovery* begins, the quiet time before those reads. All faults
-    ///   end, unless the report is to show the cluster with its faults (`keepsFaultsForFinalReads`).
+    /// Stops the clients at the time limit, and begins the *recovery*, the quiet time before the
+    /// final reads. A run without final reads keeps its faults, and finishes with the last reply.
     mutating func endOperations(_ nodes: inout some ClusterNodes) {
         guard initialScenario.workload.hasFinalReads else { return awaitLastReplies() }
 
-        // For simulated nodes, `start` has queued the final reads in advance. Real nodes are actual
-        // processes, for which we do as Maelstrom does: the recovery begins only when every client
-        // has its reply or has timed out.
+        // Simulated nodes have their final reads queued from the start. With real nodes, as in
+        // Maelstrom, the recovery begins only when no client waits for a reply. Until then the end
+        // is overdue; the last reply or time-out queues it again.
         if hasRealNodes {
-            // If a client still waits, stay in the phase `.operating`. This method is called again
-            // when the last client is done.
             isEndOfOperationsOverdue = clients.openRegularOperationCount > 0
             if isEndOfOperationsOverdue { return }
             queue.insert(.finalReads, at: now + initialScenario.recovery)
         }
+        beginRecovery(&nodes)
+    }
 
-        // Without a recovery period, a node that is down now cannot catch up before the final
-        // reads, even if it restarts below. Note these nodes, so that `NodeCensus` leaves them out
-        // of its statistics. With `keepsFaultsForFinalReads` they stay down, and the note does no harm.
+    /// Enters the recovery, and ends all faults unless the run keeps them for the final reads.
+    private mutating func beginRecovery(_ nodes: inout some ClusterNodes) {
+        // With no time to recover, a node that is down now cannot catch up before the final reads.
+        // The statistics leave these nodes out.
         if initialScenario.recovery == .zero {
             convergence.nodesDownUntilFinalReads = nodeSet(
                 of: activeFaults.compactMap(\.killedNodes))
         }
+
         if !keepsFaultsForFinalReads {
             // Note for the report that faults were cut short, unless all of them are faults of the
             // nemesis, which would have ended them anyway.

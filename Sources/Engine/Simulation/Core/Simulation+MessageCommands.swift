@@ -1,9 +1,9 @@
 /// The commands that drop, duplicate or delay a single message. A `MessageCommand` selects its
 /// message by number, or as the next message on a link.
 ///
-/// The event loop has no check for these commands. A message in flight is taken out of its queue
-/// (`alterMessage`). A command for a later message waits in `pendingMessageCommands`. While one waits, all
-/// messages take the slower path for faulty links, and that path calls `intercept`.
+/// `alterMessage` applies a command to a message in flight. A command for a later message waits in
+/// `pendingMessageCommands`. While any command waits, each message that is sent goes through
+/// `intercept`.
 extension Simulation {
     /// Applies `command` to its message in flight, or keeps it until the message is sent. Does
     /// nothing if the message has arrived or is lost. O(pending events).
@@ -102,12 +102,11 @@ extension Simulation {
         // 1. It has reached a paused node, and waits in `outages` for the node to resume.
         if outages.withdraw(message) { return }
 
-        // 2. On Maelstrom's network, it may be in the `Inbox` of its receiver. An inbox takes one
-        //    message at a time from its queue, and delivers it at a `.inboxDelivery` event.
+        // 2. On Maelstrom's network, it may be in the `Inbox` of its receiver.
         if !isNetworkIdeal {
             let receiver = message.destination
             if inboxes[receiver.index].taken?.message == message {
-                // Cancel the delivery. `wakeIdleThread` makes the inbox take its next message instead.
+                // It is the inbox's next delivery. Cancel that, and let the inbox take another.
                 removeFirstEvent { event, _ in event == .inboxDelivery(receiver) }
                 return wakeIdleThread(receiver)
             }
@@ -125,7 +124,7 @@ extension Simulation {
         // The newest batch is still open for further messages. Its event is about to leave the
         // queue, so close it: later messages must begin a new batch.
         relayBatches.close()
-        var previous = queue
+        var oldQueue = queue
         queue = EventQueue()
 
         var isRemoved = false
@@ -147,9 +146,9 @@ extension Simulation {
                 requeueUnlessMatch(.arrival(next), at: relayBatches.arrivingBatch.due, in: &queue)
             }
 
-            guard let (instant, event) = previous.popNext(until: .distantFuture) else { return }
+            guard let (instant, event) = oldQueue.popNext(until: .distantFuture) else { return }
             if case .relayBatch(let slot) = event {
-                // This makes the batch the `arrivingBatch` one, which the next pass of the loop unpacks.
+                // It becomes the `arrivingBatch`, which the next pass of the loop unpacks.
                 relayBatches.beginArrival(slot)
             } else {
                 requeueUnlessMatch(event, at: instant, in: &queue)

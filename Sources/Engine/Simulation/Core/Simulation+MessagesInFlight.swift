@@ -19,16 +19,16 @@ extension Simulation {
     /// Returns the messages in flight, sampled evenly down to about `limit`, in no particular
     /// order.
     func messagesInFlight(atMost limit: Int = .max) -> (messages: [Transfer], omittedCount: Int) {
-        let queued = undeliveredMessages
+        let all = undeliveredMessages
 
         // Keep every `stride`-th message number. The stride is count / limit, rounded up, and at
         // least 1.
-        let stride = max(0, queued.count - 1) / limit + 1
-        let shown = queued.filter { $0.message.number % stride == 0 }.map { entry in
+        let stride = max(0, all.count - 1) / limit + 1
+        let shown = all.filter { $0.message.number % stride == 0 }.map { entry in
             let message = Message(entry.message, messageStore.content(entry.message.content))
             return Transfer(message: message, arrivesAt: entry.due, canBeCut: entry.canBeCut)
         }
-        return (shown, queued.count - shown.count)
+        return (shown, all.count - shown.count)
     }
 
     /// True if values are held up by a bandwidth limit: a message with values is in flight, and its
@@ -60,8 +60,7 @@ extension Simulation {
             }
         }
 
-        // A batch leaves the queue when it is due, and is then delivered one message per step.
-        // `arrivingBatch` has the undelivered rest of that batch.
+        // The rest of the batch that has left the queue, and is being delivered one by one.
         found += relayBatches.arrivingBatch.map {
             UndeliveredMessage(message: $0, due: relayBatches.arrivingBatch.due, canBeCut: true)
         }
@@ -72,19 +71,18 @@ extension Simulation {
             found += inbox.queued.map {
                 UndeliveredMessage(message: $0.message, due: $0.due, canBeCut: true)
             }
-            // An inbox delivers in two stages: it *takes* its next message, and hands it to the
-            // node when the message is due. It checks for a cut only at the first stage.
+            // An inbox *takes* its next message, and holds it until it is due. It checks for a cut
+            // only when it takes the message.
             if let taken = inbox.taken {
                 found.append(
                     UndeliveredMessage(message: taken.message, due: taken.due, canBeCut: false))
             }
         }
 
-        // So far, `found` may include placeholders for the requests of clients.
+        // Inboxes also hold the requests of clients.
         found.removeAll(where: \.message.isRequest)
 
-        // Messages that have reached a paused node. Here a client's request is a separate case of
-        // `item`, which the guard skips.
+        // Messages that have reached a paused node.
         for delivery in outages.heldForPausedNodes {
             guard case .message(let message) = delivery.item else { continue }
             found.append(
