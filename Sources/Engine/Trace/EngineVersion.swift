@@ -1,9 +1,9 @@
 /// The version of the simulation engine. A stored run records it, so that a later engine knows how
 /// to replay that run, and whether to compare its *digest*, the hash of its events.
 ///
-/// The number increases when a scenario and its commands, entered again, give other events or
-/// another digest than before. A mere correction of a bug in one protocol keeps the number. A new
-/// meaning of a protocol's options does not, because a replay must know which meaning applies.
+/// The number increases when the same scenario and commands give other events or another digest.
+/// A new meaning of a protocol's options counts as such a change; a bug fix in one protocol does
+/// not.
 ///
 ///     engine   first release   change from the engine before
 ///     1        0.4.0
@@ -11,14 +11,11 @@
 ///     3        0.6.0           the options of the memberlist protocol have a new meaning
 ///     4        0.7.0           those options have a new meaning again
 ///
-/// A new number need not make stored runs unusable. Two engines *have the same events* if the later
-/// one can replay the files of the earlier one with their original events. Engines 1 to 4 all do:
-/// the present engine still knows the earlier meanings of the options, and picks one by the number
-/// in the file.
+/// This engine still knows the earlier meanings. It therefore replays the files of engines 1 to 4
+/// with their original events, and these engines count as having the *same events*.
 ///
-/// A file may also come from a future engine, which counts as having other events. It is replayed
-/// with a notice, and its digest is not compared. A sweep (a series of runs) from such an engine
-/// cannot be resumed, because its averages would mix two engines.
+/// A file from an engine with other events is replayed with a notice, and its digest is not
+/// compared. Its sweep (a series of runs) cannot be resumed: the averages would mix two engines.
 public struct EngineVersion: Hashable, Sendable {
     /// The number, from 1.
     public let number: Int
@@ -45,8 +42,7 @@ public struct EngineVersion: Hashable, Sendable {
             && min(number, other.number) >= Self.firstWithComparableDigests
     }
 
-    /// The earliest engine whose digests later engines promise to reproduce. A file of engine 1 or
-    /// 2 is replayed without comparing its digest.
+    /// The earliest engine whose digests are compared with those of later engines.
     private static let firstWithComparableDigests = 3
 
     /// The latest engine that counts as having the same events as engine 1.

@@ -77,9 +77,8 @@ public struct Journal: Sendable {
         }
     }
 
-    // The simulation also reports the three most frequent events directly through the next methods,
-    // which saves creating a `RunEvent`. They use only the header of a `QueuedMessage` (its number,
-    // time, sender and receiver), and take the content as an argument of its own.
+    // The simulation calls the next three methods directly, which saves creating a `RunEvent`. Of a
+    // `QueuedMessage`, they use only the header: its number, time, sender and receiver.
 
     @inline(__always)
     mutating func recordSending(

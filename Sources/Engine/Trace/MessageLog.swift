@@ -19,9 +19,8 @@ package struct MessageLog: Sendable {
     private var messages = MessageRecordPages(capacity: capacity)
     /// The requests of clients and the replies to them, in order. A quarter as many are kept.
     private var clientMessages = MessageRecordPages(capacity: capacity / 4)
-    /// The number of the message that was delivered last; nil before the first delivery. A
-    /// `learned` event does not say which message brought the value. But it follows the delivery of
-    /// that message, so the value is credited to this message.
+    /// The number of the message that was delivered last; nil before the first delivery. The
+    /// `learned` events that follow a delivery are credited to this message.
     private var lastDelivered: Int?
 
     package init() {}
@@ -234,15 +233,15 @@ package struct MessageLog: Sendable {
         return min(firstEvent(in: messages), firstEvent(in: clientMessages))
     }
 
-    /// The event number at which the log becomes complete: the messages of this event and of all
-    /// later events are still kept. It is 0 if no message has been discarded.
+    /// The number of the event from which on all messages are still kept; 0 if no message has been
+    /// discarded.
     var firstFullyKeptEvent: Int {
-        func firstCompleteEvent(in pages: MessageRecordPages) -> Int {
+        func firstKeptEvent(in pages: MessageRecordPages) -> Int {
             let isTruncated = pages.start > 0
             let hasRecords = pages.start < pages.end
             return isTruncated && hasRecords ? pages[pages.start].eventNumber : 0
         }
-        return max(firstCompleteEvent(in: messages), firstCompleteEvent(in: clientMessages))
+        return max(firstKeptEvent(in: messages), firstKeptEvent(in: clientMessages))
     }
 
     /// Returns the approximate size of the pages with the records that were added since `previous`,

@@ -45,8 +45,8 @@ struct Dashboard: ~Copyable {
     private let openingTime: ContinuousClock.Instant
     /// The screens of the last minute, which a key may export as a replay.
     private var replayBuffer = RecentScreens()
-    /// Draws the frames. Until it is invalidated, it may reuse the last frame and only move the
-    /// messages in flight.
+    /// The painter of the frames. Until it is invalidated, it may reuse the last frame and only
+    /// move the messages in flight.
     private var painter = ScreenPainter()
     private var crashReport: CrashReport
     /// The time to wait for the next turn of the model.
@@ -54,8 +54,7 @@ struct Dashboard: ~Copyable {
     /// The scenario and the commands up to the latest turn, for `stuckMessage`. It is nil unless
     /// the run uses a protocol file, the user's own Python code.
     private var protocolFileSession: Session?
-    /// Writes every screen of the session to a file, if the user has asked for that; otherwise nil.
-    /// If writing fails, `input.noticeText` gets a message, which the model shows as a notice.
+    /// The writer of every screen to a file; nil unless the user has asked for a recording.
     var recorder: Recorder?
 
     init(terminal: Terminal, _ model: DashboardModel) {
@@ -89,8 +88,7 @@ struct Dashboard: ~Copyable {
             }
 
             let now = clock.now
-            // After a suspension (Ctrl-Z), the clusters must not run to catch up with the lost
-            // time.
+            // After a suspension (Ctrl-Z), the clusters must not catch up with the lost time.
             input.elapsed = input.hasResumed ? .zero : now - lastTurnStart
             lastTurnStart = now
         }
@@ -99,7 +97,7 @@ struct Dashboard: ~Copyable {
     /// Waits for terminal events until the next turn is due; without a limit if `deadline` is nil.
     /// Returns the signal number if a signal ends the program.
     private mutating func waitForEvents(until deadline: ContinuousClock.Instant?) -> Int32? {
-        // A remark says that `recorder` has failed. Do not wait, so that the user sees it at once.
+        // Do not wait if there is a notice to show.
         if input.noticeText != nil { return takeEvents(waitingAtMost: .zero) }
         return takeEvents(waitingAtMost: deadline.map { max(.zero, $0 - clock.now) })
     }
@@ -148,12 +146,10 @@ struct Dashboard: ~Copyable {
         -> Turn
     {
         var keys = sentKeys
-        // Only new keys may interrupt. Suppose that one of `sentKeys` goes from chapter 1 to 2. In
-        // this loop's state it leaves a chapter, but the model is already simulating chapter 2,
-        // which the user wants to see.
+        // The `sentKeys` must not interrupt: the model is simulating the chapter that they chose.
         var mayInterrupt = false
         var nextProgressTime = turnStart + Self.progressInterval
-        // The notice of the latest key, which the progress must not hide.
+        // The notice with which the latest key was answered. The progress must not hide it.
         var response: String?
 
         while true {

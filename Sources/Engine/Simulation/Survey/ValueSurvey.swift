@@ -2,15 +2,12 @@
 /// is blocked by a fault, has died out, and so on (`ValueState`). Snapshots and reports get their
 /// states from here. It is the only place that decides them, and it uses no time-outs.
 ///
-/// A survey looks at one moment of a run. It first collects `ValueEvidence` from the messages in
-/// flight and from the nodes' *plans*, the values that they will send on a timer. It then weighs
-/// that evidence against the faults and the protocol's repair. `ValueReachability` tells it where a value
-/// can still get to.
+/// A survey looks at one moment of a run. It first collects evidence from the messages in flight
+/// and from the nodes' *plans*, the values that they will send on a timer. It then weighs that
+/// evidence against the faults and the protocol's *repair*, its way to recover missed values.
 ///
-/// The *holders* of a value are the nodes that have it, and the `others` are those that lack it. A
-/// value is *incomplete* while one of the others is live (running or paused, but not down). A *cut*
-/// is a fault that blocks links. A *repair* is a protocol's way to recover missed values. A
-/// *protocol file* is a protocol in Python, whose reactions the survey cannot foresee.
+/// The *holders* of a value are the nodes that have it, and the *others* are those that lack it. A
+/// value is *incomplete* while one of the others is live (running or paused, but not down).
 ///
 /// It is a class so that the compiler does not copy it, with its simulation, for each call.
 final class ValueSurvey {
@@ -43,9 +40,8 @@ final class ValueSurvey {
             ? survey.conclude(on: incomplete, faultLog: faults) : survey.evidence.entries
         var states = ValueStates(entries, acceptedCount: acceptedCount)
 
-        // The entries describe each value as a whole. But a value that is in flight on one side of
-        // a partition is still blocked for the other side. So also record the groups of nodes that
-        // no message can enter (`isolatedParts`), and for each group the kind of fault that is to blame.
+        // A value that is in flight on one side of a partition is still blocked for the other side.
+        // So also record the groups of nodes that no message can enter, and the obstacle for each.
         if !cluster.simulation.activeFaults.isEmpty, let activeObstacle = survey.activeObstacle {
             states.isolatedParts = survey.reach.closedParts
             states.obstacles = states.isolatedParts.map {
@@ -79,8 +75,8 @@ final class ValueSurvey {
     /// Returns the state of a value, given the `apparentState` that the evidence suggests. That is
     /// `.inFlight`, `.waiting`, `.blocked` or, without any evidence, `.unknown`.
     ///
-    /// The first rule that applies decides. The rules go from the surest sign of progress to the
-    /// weakest, so that a value counts as stopped only when nothing else can move it.
+    /// The first rule that applies decides. Signs of progress come first, so that a value counts as
+    /// stopped only when nothing can move it.
     private func state(
         of spread: ValueSpread, apparently apparentState: ValueState, _ faultLog: FaultLog
     ) -> ValueState {
@@ -100,10 +96,8 @@ final class ValueSurvey {
         // 3. The protocol's repair may spread the value without any plan.
         if let state = stateUnderRepair(holders: spread.holders, others: others) { return state }
 
-        // 4. A plan has the value, but at present skips the reachable peers that lack it. Such a
-        //    plan does not make the value `.waiting`, so rule 2 has not applied. But GossipSub, for
-        //    example, may choose a skipped peer by the time its timer fires. So the value may
-        //    spread, even if rule 5 would find another of its paths blocked.
+        // 4. A plan has the value, but at present not for the peers that lack it. It may yet choose
+        //    one of them before its timer fires.
         if evidence.valuesForSkippedPeers.contains(spread.value) { return .unknown }
 
         // 5. A fault holds up a message or a plan.
@@ -137,41 +131,30 @@ final class ValueSurvey {
         return protocolInUse.antiEntropy != nil ? .antiEntropy : .hubLeader
     }
 
-    /// Returns the state of a value that only the protocol's repair can spread.
-    ///
-    /// Nil means that no repair will spread the value, so the caller goes on to its next rule.
-    /// `.unknown` is a final state: the repair may or may not spread the value.
+    /// Returns the state of a value that only the protocol's repair can spread: `.unknown` if the
+    /// repair may or may not spread it, and nil if the repair plays no part.
     private func stateUnderRepair(holders: NodeSet, others: NodeSet) -> ValueState? {
         guard let repair = repairKind, !holders.isEmpty else { return nil }
 
-        // In a *split brain*, the holders and the others have declared each other dead.
-        // `splitBrainState` is nil without one. Otherwise it is `.waiting` if a timer will reunite
-        // the sides, `.unknown` if chance may, and `.splitBrain` if neither will.
+        // In a *split brain*, the holders and the others have declared each other dead. Its state
+        // is `.splitBrain` if neither a timer nor chance will reunite them, and nil without one.
         let splitBrainState = reach.stateInSplitBrain(of: holders)
-        let isSplitForGood = splitBrainState == .splitBrain && !evidence.hasUnforeseeableSends
-        if isSplitForGood { return .splitBrain }
+        if splitBrainState == .splitBrain, !evidence.hasUnforeseeableSends { return .splitBrain }
 
-        // Can the repair get from a holder to any other node?
+        // Can the repair get from a holder to one of the others?
         switch reach.canExchange(from: holders) {
-        // `reach` cannot tell, for example because the cluster is too large to examine.
-        case .unknown:
-            return .unknown
+        case .yes:
+            if isUnpredictable(repair, holders: holders) { return .unknown }
+            // The repair waits for the end of a split brain, or else for its own timer.
+            if let splitBrainState { return splitBrainState }
+            return .waiting(for: spreadsByExchanges ? .round : .antiEntropy)
 
         case .no:
             if let obstacle = obstacle(before: others) { return .blocked(by: obstacle) }
-
-            // No fault is in the way, so the end of a fault cannot help the repair. Only something
-            // that the survey cannot predict could still move the value.
             return isUnpredictable(repair, holders: holders) ? .unknown : nil
 
-        case .yes:
-            if isUnpredictable(repair, holders: holders) { return .unknown }
-
-            // The links are open, but a split brain has to end first. `splitBrainState` cannot be
-            // `.splitBrain` here. Without unforeseeable sends, `isSplitForGood` has caught that
-            // state. With them, `isUnpredictable` was true.
-            if let splitBrainState { return splitBrainState }
-            return .waiting(for: spreadsByExchanges ? .round : .antiEntropy)
+        case .unknown:
+            return .unknown
         }
     }
 
@@ -234,7 +217,7 @@ final class ValueSurvey {
         return reach.isEnclosedByTopology(spread.holders) ? .unreachable : lostOrDiedOut
     }
 
-    /// True if the nodes run a protocol file, and the clients are still sending requests.
+    /// True if the nodes run a protocol file (in Python), and the clients are still sending.
     private var mayFileSendWithLaterValues: Bool {
         let runsProtocolFile = protocolInUse.traits.file != nil
         return runsProtocolFile && simulation.phase == .operating
@@ -243,7 +226,8 @@ final class ValueSurvey {
 
     // MARK: Faults
 
-    /// The first of these faults that is active anywhere: a cut, a pause, a crash; nil if none is.
+    /// The first of these faults that is active anywhere: a cut (blocked links), a pause, a crash;
+    /// nil if none is.
     private var activeObstacle: ValueState.Obstacle? {
         if !simulation.network.blockedLinks.isEmpty { return .cut }
         guard simulation.outages.areAnyStopped else { return nil }
@@ -251,13 +235,12 @@ final class ValueSurvey {
     }
 
     /// Returns the kind of fault that keeps an incomplete value from the `others`; nil if no fault
-    /// is active. Since the value is incomplete, at least one of the others is live.
+    /// is active.
     private func obstacle(before others: NodeSet) -> ValueState.Obstacle? {
         isHeldUpByPause(others) ? .pause : activeObstacle
     }
 
-    /// Returns true if all live nodes of `group` are paused. The group must have a live node. Its
-    /// nodes that are down do not matter, since a value can be complete without them.
+    /// Returns true if all live nodes of `group` are paused. The group must have a live node.
     private func isHeldUpByPause(_ group: NodeSet) -> Bool {
         group.allSatisfy(simulation.outages.isStopped)
     }

@@ -25,34 +25,34 @@ extension ParetoPlan {
         if Self.usesChallengePlan(scenario) {
             self = .challenge
         } else {
-            self = ParetoPlan(subject: Self.baseScenario(of: scenario))
+            self = ParetoPlan(varying: Self.baseScenario(of: scenario))
         }
     }
 
-    /// Creates the plan that varies the settings of `subject`, the scenario to be tuned.
-    private init(subject: Scenario) {
-        let axes = Self.axes(for: subject)
-        let own = Self.withShortRun(subject)
+    /// Creates the plan that varies the settings of `base`.
+    private init(varying base: Scenario) {
+        let axes = Self.axes(for: base)
+        let own = Self.withShortRun(base)
         let combinations = Self.combinations(of: axes)
-            .compactMap { Self.scenario($0, base: subject) }
+            .compactMap { Self.scenario($0, base: base) }
             .map(Self.withShortRun)
 
         self.init(
-            baseScenario: subject, scenarios: [own] + combinations.filter { $0 != own },
+            baseScenario: base, scenarios: [own] + combinations.filter { $0 != own },
             seedCount: 3,
             axes: axes.map {
-                Axis(name: $0.name, title: SearchSpace.name(of: $0.name, for: subject))
+                Axis(name: $0.name, title: SearchSpace.name(of: $0.name, for: base))
             })
     }
 
     /// Returns the settings to vary, with their values. The interval comes first.
-    private static func axes(for subject: Scenario) -> [SearchSpace.Axis] {
+    private static func axes(for base: Scenario) -> [SearchSpace.Axis] {
         // The space offers the interval as its `period`, and the remaining settings as `others`.
-        let space = SearchSpace(for: subject, given: [])
+        let space = SearchSpace(for: base, given: [])
 
         // Also try no batches at all, if the protocol can do without them.
         let intervalName = space.period.name
-        let canSendAtOnce = !subject.broadcastProtocol.traits.sending.alwaysBatches
+        let canSendAtOnce = !base.broadcastProtocol.traits.sending.alwaysBatches
         var intervals = Self.intervals
         if intervalName == "batch-interval", canSendAtOnce { intervals.insert("0ms", at: 0) }
         let intervalAxis = SearchSpace.Axis(name: intervalName, values: intervals)
@@ -60,7 +60,7 @@ extension ParetoPlan {
         // A setting with only one value stays as it is, and needs no axis.
         let varying = space.others.filter { $0.values.count > 1 }
         let others = varying.map { axis in
-            guard subject.nodeCount > maxFullMeshSize else { return axis }
+            guard base.nodeCount > maxFullMeshSize else { return axis }
             let withoutFullMesh = axis.values.filter { $0 != Overlay.total.name }
             return SearchSpace.Axis(name: axis.name, values: withoutFullMesh)
         }
@@ -142,11 +142,11 @@ extension ParetoPlan {
 
     /// Returns the interval at which a node passes values on; zero if it does so at once. Values
     /// travel in batches or, if the dissemination rule sends nothing, by anti-entropy.
-    private static func sendingInterval(of spreading: BroadcastProtocol) -> TimeSpan {
-        if spreading.rule.sendsNothing, let antiEntropy = spreading.antiEntropy {
+    private static func sendingInterval(of broadcastProtocol: BroadcastProtocol) -> TimeSpan {
+        if broadcastProtocol.rule.sendsNothing, let antiEntropy = broadcastProtocol.antiEntropy {
             return antiEntropy.interval
         }
-        return spreading.batching.interval ?? .zero
+        return broadcastProtocol.batching.interval ?? .zero
     }
 
     /// Returns the time for which the clients send requests: enough for a sample of values and for

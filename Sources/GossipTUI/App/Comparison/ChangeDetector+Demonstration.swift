@@ -4,14 +4,13 @@ import Formats
 
 /// Finding the value that the map follows after a change: its `Demonstration`.
 ///
-/// A new topology or a partition is visible only when a value spreads through it. So the dashboard
-/// may add a broadcast to the user's command, at the same instant. The map follows the latest
-/// broadcast since the change, whether it was added in that way or made by the user. If there is
-/// none, it follows the first value since the change or, after a healing, a value from before it.
+/// A new topology or a partition is visible only when a value spreads through it. The map follows
+/// the user's latest broadcast since the change. This includes a broadcast that the dashboard has
+/// added to the user's command, at the same instant. Without a broadcast, the map follows the
+/// first value since the change or, after a healing, a value from before it.
 ///
 /// If the demonstration has a `readingTime`, playback pauses for that long once the value has
-/// spread, so that the user can read the map. While it `isBeingRepaired`, after a partition has
-/// healed, playback may fast-forward through the wait for the repair.
+/// spread. While it `isBeingRepaired`, after a healing, playback may fast-forward.
 extension ChangeDetector {
     /// Returns the value that shows the `change` of the latest command, or that the user has
     /// broadcast since; nil if there is none.
@@ -34,46 +33,52 @@ extension ChangeDetector {
         return shown
     }
 
-    /// Returns the demonstration for each kind of change; nil if a healing has no value to repair,
-    /// and the user has broadcast none.
+    /// Returns the demonstration that suits the kind of `change`; nil if a healing has no value to
+    /// repair, and the user has broadcast none.
     private func demonstrationByKind(of change: LatestChange) -> Demonstration? {
-        // A change is identified by its place in the run, which includes its time.
         let start = change.id.start
 
         switch change.kind {
         case .topology(let topologies):
-            // Each topology has a node from which a value spreads most slowly. `topologies.origin`
-            // is that node for the slower of the old and the new topology. A value from there shows
-            // their difference best.
-            var shown = latestBroadcast ?? firstValue(since: start, from: topologies.origin)
-
-            // Playback pauses for a wholly new topology, but not for an edit such as an added link.
-            let beganWithChange = shown.start == start
-            if beganWithChange, change.difference.replacesTopology {
-                shown.readingTime = Demonstration.floodReadingTime
-            }
-            return shown
-
+            return topologyDemonstration(of: change, slowestOrigin: topologies.origin)
         case .partition:
-            guard var shown = latestBroadcast else { return firstValue(since: start, from: nil) }
-
-            // Playback pauses for a broadcast at the instant of the partition. That value has
-            // filled its side of the partition once it stops spreading.
-            let beganWithChange = shown.start == start
-            if beganWithChange {
-                shown.readingTime = Demonstration.partitionReadingTime
-                shown.hasSpreadUpToCut = shown.value.map(hasStoppedSpreading) ?? false
-            }
-            return shown
-
+            return partitionDemonstration(at: start)
         case .healing(let healing):
             if let broadcast = latestBroadcast { return broadcast }
             guard let value = healing.value else { return nil }
             return repairDemonstration(of: healing, with: value, at: start)
-
         case .batching, .settings:
             return latestBroadcast ?? firstValue(since: start, from: nil)
         }
+    }
+
+    /// Returns the demonstration of a new topology. `slowestOrigin` is the node from which a value
+    /// takes longest to spread, in the old or the new topology.
+    private func topologyDemonstration(of change: LatestChange, slowestOrigin: NodeID?)
+        -> Demonstration
+    {
+        let start = change.id.start
+        var shown = latestBroadcast ?? firstValue(since: start, from: slowestOrigin)
+
+        // Playback pauses for a wholly new topology, but not for an edit such as an added link.
+        let beganWithChange = shown.start == start
+        if beganWithChange, change.difference.replacesTopology {
+            shown.readingTime = Demonstration.floodReadingTime
+        }
+        return shown
+    }
+
+    /// Returns the demonstration of a partition that began at `start`.
+    private func partitionDemonstration(at start: Instant) -> Demonstration {
+        guard var shown = latestBroadcast else { return firstValue(since: start, from: nil) }
+
+        // Playback pauses for a broadcast at the instant of the partition.
+        let beganWithChange = shown.start == start
+        if beganWithChange {
+            shown.readingTime = Demonstration.partitionReadingTime
+            shown.hasSpreadUpToCut = shown.value.map(hasStoppedSpreading) ?? false
+        }
+        return shown
     }
 
     /// Returns the demonstration of the first value since `start`, from `origin` unless it is nil.
@@ -87,23 +92,18 @@ extension ChangeDetector {
 
     // MARK: Broadcasts
 
-    /// The demonstration of the run's first value; nil unless the dashboard has moved its origin to
-    /// the corner of a grid, it plays in slow motion, and no other command has followed.
-    ///
-    /// This is the opening of the dashboard. The user's next topology will be compared with this
-    /// grid. So playback pauses on the finished flood, to let the user read the grid's result.
+    /// The demonstration with which the dashboard opens: the run's first value floods a grid from
+    /// its corner, in slow motion. Nil for any other opening, or once another command has followed.
     private var openingDemonstration: Demonstration? {
         let scenario = run.scenario
         let isSlowMotion = !state.clock.speed.isAtLeastRealTime
         guard commands.count == 1, isSlowMotion else { return nil }
 
-        // By default, a run begins with a broadcast at its usual origin (`firstBroadcast`). On a
-        // plain grid, the dashboard begins in the corner instead (`openingBroadcast`). If the usual
-        // origin is already that corner, the two are equal, and there is no demonstration.
-        let opensInCorner = scenario.openingBroadcast != scenario.firstBroadcast
-        guard opensInCorner, commands.first?.liveCommand == scenario.openingBroadcast else {
-            return nil
-        }
+        // The dashboard's opening differs from the usual one only in having the corner as origin.
+        let usualOpening = scenario.firstBroadcast
+        let opening = scenario.openingBroadcast
+        guard opening != usualOpening, commands.first?.liveCommand == opening else { return nil }
+
         return Demonstration(
             start: .zero, value: ValueID(0), readingTime: Demonstration.floodReadingTime)
     }
@@ -111,22 +111,17 @@ extension ChangeDetector {
     /// The value of the user's latest broadcast; nil if there was none since the last
     /// *intervention*, which is a new setting, a fault, or the end of a fault.
     ///
-    /// A broadcast that the dashboard adds to a command counts as the user's. The broadcast with
-    /// which the run opens does not, and neither do those scripted by a lesson or a race.
+    /// The run's opening broadcast and those scripted by a lesson or a race are not the user's.
     private var latestBroadcast: Demonstration? {
-        // `commandCount` is the number of commands up to and including the intervention. If the
-        // dashboard has added a broadcast to the intervention, it comes next, and so is not
-        // dropped.
-        let commandsSinceChange = commands.dropFirst(commandSummary.lastIntervention.commandCount)
-        for entry in commandsSinceChange.reversed() {
+        let laterCommands = commands.dropFirst(commandSummary.lastIntervention.commandCount)
+        for entry in laterCommands.reversed() {
             guard case .broadcast(let origin) = entry.liveCommand, cluster.isByUser(entry) else {
                 continue
             }
             let start = entry.moment.instant
 
-            // While the clock is paused, the user can repeat a broadcast. If n0 broadcasts three
-            // times at 2 s, the latest command has made the third of the values that n0 begins from
-            // 2 s on.
+            // While the clock is paused, the user can repeat a broadcast. The third such command
+            // has made the third value from that origin and time.
             let repeatCount = commands.count {
                 $0.moment.instant == start && $0.liveCommand == entry.liveCommand
             }

@@ -5,19 +5,16 @@ import Formats
 /// Following the repair after a partition has healed, to find out when playback should pause on
 /// the repaired map.
 ///
-/// This code only describes the moment shown, and runs again for each frame. `Pacing` acts on the
-/// result: it may fast-forward while the demonstration `isBeingRepaired`, and it pauses playback a
-/// `delayBeforeReadingPause` after the demonstration's `convergenceTime`.
+/// The *old* values are those from before the healing. Clients keep sending during their repair, so
+/// the pause also waits for the *later* values, and then for redundant copies to arrive:
 ///
-/// The *old* values are those from before the healing. They are all complete at `repairEnd`. The
-/// *later* values begin between the healing and a *cutoff*, which is `repairEnd + delayBeforeReadingPause`.
-/// The *agreement* is the moment when both kinds have finished spreading. The `delayBeforeReadingPause` then
-/// lets their redundant copies arrive, so that the paused map is quiet:
+///     ────┬──────────────┬─────────────────┬──────────────────────┬────▶ simulated time
+///       start        repairEnd      convergenceTime    convergenceTime + pauseDelay
+///      (healed)     (old values      (later values      (`isBeingRepaired` ends,
+///                    are complete)    have spread)       and playback pauses)
 ///
-///     ────┬─────────────┬───────────────────┬─────────────────┬────▶ simulated time
-///       start       repairEnd           agreement    agreement + delayBeforeReadingPause
-///      (healed)    (old values        (later values   (`isBeingRepaired` ends,
-///                   are complete)      have spread)    and playback pauses)
+/// The demonstration describes the moment shown, and is computed again for each frame. Playback
+/// may fast-forward while it `isBeingRepaired`.
 extension ChangeDetector {
     /// Returns the demonstration of a `healing` at `start`, in which the map follows `value`.
     func repairDemonstration(
@@ -33,34 +30,32 @@ extension ChangeDetector {
             return shown
         }
 
-        // The pause must fall into the clients' rest between two values, so `delayBeforeReadingPause` is 4/5
-        // of that rest. If the clients are stopped or take no rest, there is no pause to plan, and
-        // the repair is over.
+        // The pause must fall into the clients' rest between two values. If they are stopped or
+        // take no rest, there is no `pauseDelay`, and nothing more to wait for.
         guard let repairEnd = healing.latestCompletion,
-            let settlingTime = snapshot.delayBeforeReadingPause
+            let pauseDelay = snapshot.delayBeforeReadingPause
         else {
             return shown
         }
 
-        // The cutoff is the earliest time at which playback could pause. A value that begins by
-        // then would be on the paused map, so the pause waits for it. Values after the cutoff are
-        // ignored, because the clients keep sending and the wait might never end.
-        let earliestPause = repairEnd + settlingTime
+        // A value that begins by the earliest possible pause would be on the paused map, so the
+        // pause waits for it. Any value after that is ignored, which bounds the wait.
+        let earliestPause = repairEnd + pauseDelay
         let laterValues = snapshot.recentValues.filter {
             $0.acceptedAt >= start && $0.acceptedAt <= earliestPause
         }.map(\.value)
 
-        // Between `repairEnd` and the agreement: a later value is still spreading.
+        // Before `convergenceTime`: a later value is still spreading.
         if laterValues.contains(where: { snapshot.valueStates.state(of: $0).isUnderWay }) {
             shown.isBeingRepaired = true
             return shown
         }
 
-        // After the agreement: only the settling time remains.
+        // After `convergenceTime`: only the delay remains.
         let lastArrivals = laterValues.compactMap { run.arrivals(of: $0)?.arrivals.last?.at }
-        let agreement = lastArrivals.reduce(repairEnd, max)
-        shown.convergenceTime = agreement
-        shown.isBeingRepaired = snapshot.now <= agreement + settlingTime
+        let convergenceTime = lastArrivals.reduce(repairEnd, max)
+        shown.convergenceTime = convergenceTime
+        shown.isBeingRepaired = snapshot.now <= convergenceTime + pauseDelay
         return shown
     }
 }

@@ -5,35 +5,27 @@ import Formats
 /// Finds the user's latest change in the history of a run, such as a new topology or a partition.
 ///
 /// The screen shows the effect of that change in two ways. A *comparison* has the latencies with
-/// and without the change, and `ComparisonRunner` measures it. A `Demonstration` is a value that
-/// the map follows. The detector only chooses the change and the value, and returns them as its
-/// `findings`. It is created again for each update of the state, and keeps nothing.
+/// and without the change. A `Demonstration` is a value that the map follows. The detector chooses
+/// the change and the value, and returns them as its `findings`. It is created again for each
+/// update of the state.
 ///
-/// A comparison opens with its change, and stays until the user closes it, or until the next
-/// *intervention*: a new setting, a fault, or the end of a fault. The comparison of a setting also
-/// ends with a new load.
-///
-/// There is one exception. A setting that was changed during a fault is compared again after the
-/// command that ends a fault. After a healing, it first waits for the repair. In the playground:
+/// A comparison stays until the user closes it, or until the next *intervention*: a new setting, a
+/// fault, or the end of a fault. The comparison of a setting also ends when the clients' load
+/// changes. A setting that was changed during a fault is compared again after that fault:
 ///
 ///     what happens                             what is compared
 ///     `partition`                              the partition
 ///     `topology heap`                          the topology
 ///     `heal`                                   the healing
 ///     the repair ends, and a new value begins  the topology again
-///
-/// This file chooses among the changes. `ChangeDetector+Settings.swift` and
-/// `ChangeDetector+Partition.swift` describe each kind.
 struct ChangeDetector {
     @Indirect private(set) var cluster: ClusterRun
     @Indirect private(set) var snapshot: ClusterSnapshot
-    /// The state of the screen. The extensions read its speed, and its table of the topologies
-    /// tried so far, which must already include those of `cluster`.
+    /// The state of the screen. Its table of tried topologies must include those of `cluster`.
     @Indirect private(set) var state: RunState
     /// The commands up to the moment shown.
     let commands: ArraySlice<RunHistory.Entry>
-    /// A summary of those commands: the user's last intervention (a new setting, a fault, or the
-    /// end of a fault), and the latest change of a setting, which faults may have followed.
+    /// The last intervention and the latest change of a setting among those commands.
     let commandSummary: CommandSummary
 
     var run: WatchedRun { cluster.history.run }
@@ -50,8 +42,7 @@ struct ChangeDetector {
         self.state = state
         commands = cluster.pastCommands
 
-        // Some settings can only be changed by starting a new run, which replaces the old one.
-        // `comparisonRunner.facts` has what the commands cannot tell, such as that old scenario.
+        // Some changes of settings start a new run, and so are not among its commands.
         let scenarioOfReplacedRun = cluster.comparisonRunner.facts.predecessor
         commandSummary = CommandSummary(
             commands, in: cluster.history.run.scenario, after: scenarioOfReplacedRun)
@@ -60,36 +51,16 @@ struct ChangeDetector {
     // MARK: Findings
 
     /// The change to compare, and the value for the map to follow.
-    ///
-    ///     last intervention        its kind       the change to compare
-    ///     a setting                .settings      that setting
-    ///     a partition              .cutOrHealing  that partition
-    ///     a healing                .cutOrHealing  it, then a setting made during the partition
-    ///     another fault            .otherFault    none
-    ///     the end of such a fault  .otherFault    the latest setting, if no fault has begun since
-    ///
-    /// After a fault or its end, `comparedAfterFault` decides whether a setting is compared.
-    ///
-    /// A partition or a healing is compared only if `isPlainPlayground`. A comparison that the user
-    /// has closed is not shown again.
     var findings: (change: LatestChange?, demonstration: Demonstration?) {
         let change = latestChange
         let demonstration = demonstration(of: change)
 
-        switch commandSummary.lastIntervention.kind {
-        case .settings:
-            return (isClosed(change) ? nil : change, demonstration)
+        // If the user has closed the latest comparison, no earlier one takes its place.
+        if isClosed(change) { return (nil, demonstration) }
 
-        case .cutOrHealing, .otherFault:
-            // Here `change` is a partition, a healing, or nil for any other fault. If the user has
-            // closed its comparison, no setting takes its place.
-            if isClosed(change) { return (nil, demonstration) }
-
-            // `shown` may be an earlier setting, whose comparison the user may have closed too.
-            let shown = comparedAfterFault(
-                partition: change, isBeingRepaired: demonstration?.isBeingRepaired ?? false)
-            return (isClosed(shown) ? nil : shown, demonstration)
-        }
+        let compared = changeToCompare(
+            latest: change, isBeingRepaired: demonstration?.isBeingRepaired ?? false)
+        return (isClosed(compared) ? nil : compared, demonstration)
     }
 
     /// The change that the last intervention has made; nil if there is nothing to compare.
@@ -102,69 +73,60 @@ struct ChangeDetector {
         }
     }
 
+    /// Chooses between the `latest` change and a setting that was changed during a fault.
+    private func changeToCompare(latest: LatestChange?, isBeingRepaired: Bool) -> LatestChange? {
+        if commandSummary.lastIntervention.kind == .settings { return latest }
+
+        // The intervention has begun or ended a fault. Only a partition or its healing has a
+        // comparison of its own.
+        guard let partitionOrHealing = latest else { return settingAfterEndOfFault }
+
+        if !isBeingRepaired, wasSettingChangedDuringPartition,
+            hasRecovered(after: partitionOrHealing), let setting = changeOfSettings
+        {
+            return setting
+        }
+        return isPlainPlayground ? partitionOrHealing : nil
+    }
+
     /// Returns true if the user has closed the comparison of `change`.
     private func isClosed(_ change: LatestChange?) -> Bool {
         guard let change else { return false }
         return change.id == cluster.comparisonRunner.facts.closedChange
     }
 
-    // MARK: After a fault
+    // MARK: A setting that was changed during a fault
 
-    /// Returns the change to compare when the last intervention has begun or ended a fault. That is
-    /// the latest setting if its comparison should come back, and otherwise `partition`.
+    /// The latest change of settings; nil if a fault has begun since then.
     ///
-    /// Here and below, `partition` is `latestChange`, the intervention's own change. Of all faults
-    /// only a partition has such a change, both when it begins and when it heals. For other faults,
-    /// `partition` is nil.
-    private func comparedAfterFault(partition: LatestChange?, isBeingRepaired: Bool)
-        -> LatestChange?
-    {
-        if !isBeingRepaired, hasSettingOutlastedFault(partition: partition),
-            let setting = changeOfSettings
-        {
-            return setting
-        }
-        return isPlainPlayground ? partition : nil
+    ///     crash, new topology, restart    the topology
+    ///     new topology, crash, restart    nil: the crash has ended the comparison
+    private var settingAfterEndOfFault: LatestChange? {
+        guard commandSummary.latestSettingChange != nil, !commandSummary.hasFaultSinceSetting
+        else { return nil }
+        return changeOfSettings
     }
 
-    /// Returns true if the comparison of the latest setting should come back. Call this only if the
-    /// last intervention has begun or ended a fault.
-    private func hasSettingOutlastedFault(partition: LatestChange?) -> Bool {
-        guard let setting = commandSummary.latestSettingChange else { return false }
+    /// True if the latest partition had already begun at the latest change of a setting.
+    private var wasSettingChangedDuringPartition: Bool {
+        guard let setting = commandSummary.latestSettingChange,
+            let partitionStart = run.latestPartition?.periodSinceCut.start
+        else { return false }
+        if setting.start > partitionStart { return true }
 
-        // A partition has a comparison of its own, so the setting waits until the repair is over.
-        if let partition { return wasMadeDuringCut(setting) && hasRecovered(from: partition) }
-
-        // Other faults have no comparison to wait for. The last intervention came after the
-        // setting, and has either begun or ended a fault. So if no fault has begun since the
-        // setting, it has ended one. Other faults may still be active; that does not matter.
-        //
-        //     crash, new topology, restart    true: no fault has begun since the setting
-        //     new topology, crash, restart    false: the crash has ended the comparison
+        // Commands share one time while the clock is paused, so their order decides.
         return !commandSummary.hasFaultSinceSetting
     }
 
-    /// Returns true if the latest partition had already begun when `setting` was changed.
-    private func wasMadeDuringCut(_ setting: SettingChange) -> Bool {
-        guard let cutStart = run.latestPartition?.periodSinceCut.start else { return false }
-        // The setting has the later time, so the cut came first, whatever faults have followed.
-        if setting.start > cutStart { return true }
-
-        // The setting has an earlier time than the cut, or the same time because the clock was
-        // paused. In both cases the order of the commands decides. A command that made the cut
-        // after the setting counts as a fault since the setting, and so gives false.
-        return !commandSummary.hasFaultSinceSetting
-    }
-
-    /// Returns true if `partition` has healed, the values from before the healing have stopped
-    /// moving, and a new value has begun.
-    private func hasRecovered(from partition: LatestChange) -> Bool {
-        guard let healing = partition.healing,
+    /// Returns true if `change` is a healing, the values from before it have stopped moving, and a
+    /// new value has begun.
+    private func hasRecovered(after change: LatestChange) -> Bool {
+        guard let healing = change.healing,
             let valueCountAtHealing = run.latestPartition?.valueCountAtHealing
         else { return false }
 
-        let haveOldValuesStopped = healing.unrepairedValues.incomplete.allSatisfy(
-            \.state.hasStopped)
+        let oldValues = healing.unrepairedValues.incomplete
+        let haveOldValuesStopped = oldValues.allSatisfy(\.state.hasStopped)
         let hasNewValue = snapshot.valueCount > valueCountAtHealing
         return haveOldValuesStopped && hasNewValue
     }
