@@ -1,11 +1,17 @@
 import Engine
 
-/// One pass over the commands of a run, which finds two things: the user's `lastIntervention`, and
-/// the latest change of a `latestSettingChange`. `ChangeDetector` uses them to decide what the screen compares.
+/// The user's last intervention in a run, and the latest change of a setting, as found in the run's
+/// commands. `ChangeDetector` decides from them what the screen compares.
 ///
-/// The two differ when a fault, or the end of a fault, has followed the setting. After the commands
-/// `topology heap`, `partition` and `heal`, the last intervention is the healing, and `latestSettingChange` is
-/// still the change of topology.
+/// After the commands `topology heap`, `partition` and `heal`, the last intervention is the
+/// healing, and the latest change of a setting is the new topology.
+///
+/// Three changes count as neither a setting nor an intervention:
+///
+/// * a new load from the clients;
+/// * new options for the injection of faults at random times;
+/// * adding anti-entropy, the periodic repair of losses, to a protocol that spreads values without
+///   it.
 struct CommandSummary {
     /// A command, or a group of simultaneous commands, that changes a setting, or that starts or
     /// ends a fault.
@@ -33,15 +39,15 @@ struct CommandSummary {
     /// The number of commands up to and including the latest command that started a fault.
     private var faultCommandCount = 0
 
-    /// True if a command has started a fault since the `latestSettingChange`, or at all if there is no setting.
+    /// True if a command has started a fault since `latestSettingChange`, or at all if that is nil.
     var hasFaultSinceSetting: Bool {
         faultCommandCount > (latestSettingChange?.commandIndices.upperBound ?? 0)
     }
 
     /// Reads the `commands` of a run of `scenario`. The slice must start at index 0.
     ///
-    /// Some changes of settings start a new run. `predecessor` is then the scenario of the previous
-    /// run, and the step from it to `scenario` is the first `latestSettingChange`.
+    /// If a change of settings has started this run, `predecessor` is the scenario before that
+    /// change.
     init(
         _ commands: ArraySlice<RunHistory.Entry>, in scenario: Scenario,
         after predecessor: Scenario?
@@ -85,18 +91,9 @@ struct CommandSummary {
     ) {
         let previous = scenario
 
-        // Three kinds of change do not count as a setting, and so are no intervention:
-        //
-        // * a new load from the clients;
-        // * new options for the *nemesis*, which injects faults at random times;
-        // * merely adding anti-entropy, the periodic repair of missed values, to a protocol that
-        //   spreads values without it.
-        //
-        // `changesLoad` is true for the first kind. `beginsPeriod` is false for exactly the other
-        // two kinds, and serves here only to recognize them.
         var changesSetting = false
         for change in group.compactMap(\.liveCommand.change) {
-            if !change.changesLoad, change.beginsPeriod(in: scenario) { changesSetting = true }
+            if change.countsAsSetting(in: scenario) { changesSetting = true }
             change.apply(to: &scenario)
         }
 
@@ -112,28 +109,30 @@ struct CommandSummary {
             return
         }
 
-        // The group has changed no setting, but may end the comparison of the earlier one. Values
-        // sent under a new load differ from the earlier values in more than that setting. Clients
-        // that merely stop (rate 0) send no such values, so the comparison can stay.
+        // A new load ends the comparison of the earlier setting, because later values differ in
+        // more than that setting. Clients that merely stop (rate 0) send no such values.
         let hasActiveClients = scenario.workload.rate > 0
         let hasNewLoad = hasActiveClients && scenario.workload != previous.workload
         if hasNewLoad { latestSettingChange = nil }
-        if startsAntiEntropy, !staysFair(withAntiEntropyIn: scenario) { latestSettingChange = nil }
+
+        // So does anti-entropy that only the new setting has, which would get the credit for the
+        // repairs.
+        if startsAntiEntropy, !baselineGetsAntiEntropy(of: scenario) { latestSettingChange = nil }
     }
 
-    /// Returns true if the comparison of `latestSettingChange` stays fair, now that a later command has
-    /// switched anti-entropy on in `scenario`.
-    ///
-    /// The comparison sets `scenario` against a *baseline*. The baseline takes its topology,
-    /// network and whole protocol from before the setting. Anti-entropy is a part of the protocol,
-    /// so the baseline may lack it. The setting would then get the credit for the repairs.
-    private func staysFair(withAntiEntropyIn scenario: Scenario) -> Bool {
+    /// Returns true if the anti-entropy of `scenario` is also added to the *baseline*, the side of
+    /// the comparison that has the settings from before `latestSettingChange`. That happens if the
+    /// baseline has none, and spreads values by the same rule as `scenario`.
+    private func baselineGetsAntiEntropy(of scenario: Scenario) -> Bool {
         guard let latestSettingChange else { return false }
+        return latestSettingChange.difference(in: scenario).addsRepair
+    }
+}
 
-        // `addsRepair` is true if the protocol from before the setting lacks anti-entropy, but
-        // spreads values by the same rule as `scenario`. The anti-entropy is then copied into the
-        // baseline, so that both sides have it.
-        let baselineGetsAntiEntropy = latestSettingChange.difference(in: scenario).addsRepair
-        return baselineGetsAntiEntropy
+extension LiveChange {
+    /// Returns true if this changes a setting of `scenario`: it makes the run's statistics start
+    /// again, and is not a new load.
+    fileprivate func countsAsSetting(in scenario: Scenario) -> Bool {
+        !changesLoad && beginsPeriod(in: scenario)
     }
 }

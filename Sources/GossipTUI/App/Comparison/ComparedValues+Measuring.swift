@@ -3,18 +3,14 @@ import Engine
 
 /// Measuring one side of a comparison, which the screen shows as a histogram of latencies.
 ///
-/// A *period* is a part of a run, with the values that were broadcast in it. A *delivery* is the
-/// arrival of a value at one node. The *backlog* counts the deliveries that have not happened.
-///
-/// A delivery is *late* if a fault has held it up, and *timely* otherwise. A side's `deliveries`
-/// are timely ones. The late ones are counted apart, in its `period`.
-///
-/// A value is *undisturbed* if no fault has held it up at any node. Suppose that a value reaches
-/// three nodes in time, and a fourth node late. The selection `all` takes its three timely
-/// deliveries. The selection `undisturbed` leaves out the whole value.
+/// The histogram counts *deliveries*: the arrivals of a value at a node. It leaves out those that a
+/// fault has delayed. The *backlog* counts the deliveries that have not happened yet.
 extension ComparedValues {
-    /// Measures a `selection` of the values of a `period` of `run`, whose state is `snapshot`:
-    /// either `all` of them, or the `undisturbed` ones.
+    /// Measures the values that were broadcast in one `period` of `run`, whose state is `snapshot`.
+    ///
+    /// Suppose that a value reaches three nodes in time, and a fault delays it at a fourth. The
+    /// `selection` `.all` counts its three timely deliveries. `.undisturbed` leaves out the whole
+    /// value.
     init(
         _ selection: Selection, of period: RunPeriod, in run: WatchedRun,
         _ snapshot: ClusterSnapshot
@@ -26,8 +22,6 @@ extension ComparedValues {
         let backlog: Backlog
         if selection == .all {
             valueCount = values.count
-
-            // This includes the timely deliveries of values that were late at other nodes.
             deliveries = period.timely.deliveries
             backlog = run.backlog(of: values, in: snapshot)
         } else {
@@ -44,8 +38,7 @@ extension ComparedValues {
         // for the user's own code, in real nodes or a protocol file, which may never send it.
         let isBacklogForeseeable = !run.hasRealNodes && !snapshot.runsProtocolFile
 
-        // A cut, a pause or a crash may be in the way of the backlog right now. That cannot concern
-        // the undisturbed values, which by definition no fault has held up.
+        // A cut, a pause or a crash may be blocking the backlog, unless its values are undisturbed.
         let isBacklogBlocked = selection == .all && snapshot.hasBlockingFault
 
         self.init(
@@ -62,39 +55,33 @@ extension ComparedValues {
     ) -> NodeID? {
         if values.count == 1 { return run.spreads(of: values).first?.origin }
 
-        // Of several values, just one is selected, so it is the only undisturbed one. The period
-        // does not list its undisturbed values, but it records the slowest of those that have
-        // reached all nodes. With a single candidate, that is the value in question.
+        // The selected value is the only undisturbed one, and therefore also the slowest of them.
         let slowestUndisturbed = period.timely.slowest
         guard let index = slowestUndisturbed?.value.index else { return nil }
         return run.spreads(of: index..<index + 1).first?.origin
     }
 
-    /// Measures the values since the cut that began a `partition`, and what the cut has held up of
-    /// earlier values.
+    /// Measures the values since the cut that began a `partition`. The backlog includes the
+    /// deliveries of earlier values that the cut delays.
     init(since partition: PartitionRecovery, in run: WatchedRun, _ snapshot: ClusterSnapshot) {
         let period = partition.periodSinceCut
         self.init(.all, of: period, in: run, snapshot)
 
-        // The caught values began before the cut, but may still have been spreading at its start.
-        // Add those of their deliveries that the cut delays.
         let ownBacklog = backlog
         backlog = run.backlog(
             of: period.values, andDelaysOf: partition.valuesSpreadingAtCut, in: snapshot)
-        let isCaughtValueWaiting = backlog != ownBacklog
-        includesEarlierValues = partition.hasDelayedEarlierValue || isCaughtValueWaiting
+        let isEarlierValueWaiting = backlog != ownBacklog
+        includesEarlierValues = partition.hasDelayedEarlierValue || isEarlierValueWaiting
     }
 
     /// Takes one `side` of the `result` of a controlled experiment, which has spread the same
-    /// values with and without a change. The experiment leaves out the values that meet a fault, so
-    /// there are no late deliveries to set apart.
+    /// values with and without a change.
     init(_ side: ControlledResult.SideResult, of result: ControlledResult) {
-        // Here, `blocked.values` does not concern faults. It counts the *stalled* values, which have
-        // long made no progress. Their remaining deliveries may never happen.
-        let hasStalledValue = side.backlog.blocked.values != 0
+        // In an experiment, a value counts as blocked once it has long made no progress.
+        let hasBlockedValue = side.backlog.blocked.values != 0
         self.init(
             period: side.period, selection: .paired, valueCount: result.values.count,
             omittedCount: 0, origin: result.origin, deliveries: side.period.deliveries,
-            backlog: side.backlog, isForeseeable: !hasStalledValue, isBlocked: false)
+            backlog: side.backlog, isForeseeable: !hasBlockedValue, isBlocked: false)
     }
 }

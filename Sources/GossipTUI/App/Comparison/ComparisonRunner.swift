@@ -29,8 +29,8 @@ struct ComparisonRunner: Sendable {
         _ change: LatestChange?, in history: RunHistory, at snapshot: ClusterSnapshot,
         while shouldContinue: () -> Bool
     ) -> Comparison? {
-        // This clears `experiment`. It is put back below if `change` has a control run.
-        let previous = experiment.take()
+        // Only a change that has a control run keeps an experiment.
+        let previousExperiment = experiment.take()
         guard let change else { return nil }
 
         // A change that is not a change of settings is a partition, or its healing.
@@ -43,22 +43,19 @@ struct ComparisonRunner: Sendable {
             return Comparison(change: change, sides: sides)
         }
 
-        // Use the previous experiment if it is about the same change, and otherwise start a new
-        // one. `consume` gives up the variable `previous`. A second reference would make Swift copy
-        // the experiment's clusters when they change.
-        var running =
-            (consume previous).flatMap { $0.change == settingChange ? $0 : nil }
-            ?? ControlledExperiment(of: settingChange, in: history)
+        // Continue the previous experiment if it is about the same change. `consume` avoids a
+        // second reference, which would make Swift copy the experiment's clusters.
+        var reusable = consume previousExperiment
+        if reusable?.change != settingChange { reusable = nil }
+        var running = reusable.take() ?? ControlledExperiment(of: settingChange, in: history)
 
         // For a new batch interval, the cost in messages is measured as well as the latency.
         let result = running.result(
             for: history, countsMessages: change.kind == .batching, while: shouldContinue)
         experiment = running
 
-        // The experiment gives up on a value that stops making progress. The user may yet see that
-        // value move on, for example after switching anti-entropy on. The result would then
-        // contradict the map, so show no comparison. The experiment is kept even so: the next call
-        // repeats this test, and would otherwise have to simulate everything again.
+        // The experiment gives up on a value that stops making progress. If that value has since
+        // moved on in the user's run, the result would contradict the map.
         guard !result.isOutdated(by: snapshot) else { return nil }
         return Comparison(
             change: change, sides: Self.sides(of: result, at: snapshot), controlResult: result)
@@ -86,14 +83,11 @@ struct ComparisonRunner: Sendable {
     private static func expectsValue(for result: ControlledResult, at snapshot: ClusterSnapshot)
         -> Bool
     {
-        // A full result takes no more values. The experiment also omits each value that meets a
-        // fault. If it has omitted one, or a fault is blocking deliveries now, the next value may
-        // be omitted too, so do not count on it.
+        // The experiment omits each value that meets a fault. After one omission, or during a
+        // fault, the next value may be omitted too.
         if result.takesNoMoreValues || result.hasOmittedValues || snapshot.hasBlockingFault {
             return false
         }
-
-        let isStillSimulating = result.isStillSimulating
-        return isStillSimulating || snapshot.hasActiveClients
+        return result.isStillSimulating || snapshot.hasActiveClients
     }
 }

@@ -21,22 +21,15 @@ extension WatchedRun {
     /// Returns the values before and since a `change` of settings, which real nodes and very large
     /// clusters have in place of a control run.
     ///
-    /// A *period* is a part of the run. Most changes of the settings or the load begin a new
-    /// one. The periods before and since the change are comparable in two cases:
-    ///
-    /// * Both have the steady load with which the run began.
-    /// * Each has a single value, and the two values have the same origin.
-    ///
-    /// Otherwise the result is nil: the screen has one histogram, and no winner.
+    /// Returns nil unless the two sides are comparable: both have a steady load, or each has a
+    /// single value and the two have the same origin.
     func valuesBeforeAndSince(_ change: LatestChange, at snapshot: ClusterSnapshot)
         -> Pair<ComparedValues>?
     {
         guard let earlier = latestSettingsChange?.before else { return nil }
 
-        // A crash, a restart, and the start of anti-entropy (the periodic repair of losses) affect
-        // the latencies, but begin no new period. If one has happened since the earlier period
-        // began, its effect would be mistaken for that of the change.
-        // `antiEntropyStart` is zero if no command has started anti-entropy.
+        // Crashes, restarts and new anti-entropy (the periodic repair of losses) also affect the
+        // latencies. Their effect would be mistaken for that of the change.
         let hasAntiEntropyStartedSince = change.antiEntropyStart > earlier.start
         guard !hasAntiEntropyStartedSince, !faultLog.hasCrashOrRestart(after: earlier.start)
         else { return nil }
@@ -49,23 +42,20 @@ extension WatchedRun {
             ComparedValues(isAboutLoss ? .all : .undisturbed, of: $0, in: self, snapshot)
         }
 
-        // `scenario` has the settings with which the run began, and `side.scenario` has those of
-        // one period. If the sides share a load that the user has set later, they do not count as
-        // steady.
-        //
-        // A steady load is *concurrent*: clients send at a fixed rate, without waiting for earlier
-        // values to spread. They send to the nodes in turn, so each side must have finished as many
-        // values as there are nodes. With fewer, some origins would be missing.
-        let load = scenario.workload
-        let isSteady = sides.both.allSatisfy { side in
-            let finishedCount = side.valueCount - side.backlog.spreadingCount
-            return load.sendsAtRandomTimes && side.scenario.workload == load
-                && finishedCount >= side.scenario.nodeCount
-        }
-
+        let isSteady = sides.both.allSatisfy { hasSteadyLoad($0) }
         // A side has an `origin` only if it consists of a single value.
         let hasSameOrigin = sides.baseline.origin != nil && !sides.differs { $0.origin }
         guard isSteady || hasSameOrigin else { return nil }
         return sides
+    }
+
+    /// Returns true if `side` has the load with which the run began, its clients send at random
+    /// times, and at least as many of its values have finished spreading as there are nodes.
+    private func hasSteadyLoad(_ side: ComparedValues) -> Bool {
+        let initialLoad = scenario.workload
+        // Clients send to the nodes in turn, so fewer values would leave out some origins.
+        let finishedCount = side.valueCount - side.backlog.spreadingCount
+        return initialLoad.sendsAtRandomTimes && side.scenario.workload == initialLoad
+            && finishedCount >= side.scenario.nodeCount
     }
 }

@@ -5,19 +5,16 @@ import Text
 
 /// Applying commands, such as a new topology or a partition, to the running clusters.
 ///
-/// The cluster may need two changes before the user's commands:
+/// The dashboard surrounds the user's commands with steps of its own, where they are needed:
 ///
-/// * *Anti-entropy*, the periodic repair of losses. The dashboard may start a cluster without it,
-///   and switches this `DeferredAntiEntropy` on when the commands make it necessary, as a partition
-///   does.
-/// * A *drain*. The clients wait until the values in flight have arrived, so that no value meets
-///   both the old and the new settings. `DrainedClusters` is a copy in that state.
+/// 1. It switches on *anti-entropy*, the periodic repair of losses, as for a partition.
+/// 2. It *drains* the cluster: the clients wait until the values in flight have arrived, so that no
+///    value meets both the old and the new settings.
+/// 3. It applies the user's commands.
+/// 4. It broadcasts a value, the *demonstration*, which shows their effect.
 ///
-/// After the commands, the dashboard usually broadcasts a value of its own, so that the user sees
-/// it spread under the new conditions. That value is the *demonstration*.
-///
-/// If the user has rewound, the first command to be applied discards the rest of the run. That is a
-/// *fork*, and `Clusters.apply` returns true for that command alone.
+/// If the user has rewound, the first command of any of these steps discards the rest of the run.
+/// That is a *fork*.
 extension DashboardModel {
     /// Applies the `requested` commands, and starts their demonstration. Returns the `notice` of
     /// their action, extended by what else has happened.
@@ -32,11 +29,9 @@ extension DashboardModel {
         // Run on from 1.187 s to 1.2 s, say, so that the commands' recorded time has few digits.
         clusters.advanceToRoundedTime(of: state)
 
-        // `prepare` applies the commands that must come first, and returns the rest, which are
-        // applied here. The very first command may be in either group, and so may the fork.
         let preparation = prepare(for: requested, drainedCopy: drainedCopy)
         let previous = clusters.first.snapshot(columns: state.columns)
-        let isFork = applyToClusters(preparation.commands)
+        let isFork = applyToClusters(preparation.pendingCommands)
 
         var notice = notice
         let demonstrationClause = demonstrate(requested, after: previous)
@@ -45,8 +40,8 @@ extension DashboardModel {
         if let antiEntropy = preparation.antiEntropy {
             notice.add(clause(announcing: antiEntropy, after: notice))
         }
-        if preparation.commands.contains(where: \.cutsLinks) {
-            describeCut(by: preparation.commands, in: previous.scenario, notice: &notice)
+        if preparation.pendingCommands.contains(where: \.cutsLinks) {
+            describeCut(by: preparation.pendingCommands, in: previous.scenario, notice: &notice)
         }
         if preparation.isFork || isFork { notice.add(finishFork()) }
         return notice
@@ -66,7 +61,7 @@ extension DashboardModel {
     /// The result of preparing the cluster for the user's commands.
     private struct Preparation {
         /// The commands still to be applied: the user's, adapted to the anti-entropy and the drain.
-        var commands: [LiveCommand]
+        var pendingCommands: [LiveCommand]
         /// The anti-entropy that is switched on; nil if there is none.
         var antiEntropy: AntiEntropyActivation?
         /// The words about a new pace, the clients' schedule for values; nil if there is none.
@@ -79,25 +74,21 @@ extension DashboardModel {
     private mutating func prepare(for requested: [LiveCommand], drainedCopy: DrainedClusters?)
         -> Preparation
     {
-        var preparation = Preparation(commands: requested)
+        var preparation = Preparation(pendingCommands: requested)
 
-        // 1. Usually `clientRestarts` is empty. It is not if the user has rewound into an earlier
-        //    drain, which has stopped the clients. A fork would discard the commands that restart
-        //    them, so repeat those commands now. That must come first: `wanted` below starts from
-        //    the present load, and would otherwise keep the clients stopped. Step 3 may then stop
-        //    them for its own drain, and restores the load of `wanted`.
+        // The user may have rewound into an earlier drain, where the clients are stopped. Restart
+        // them first, or `wanted` would keep them stopped.
         let clientRestarts = clusters.first.history.upcomingClientRestarts
         preparation.isFork = applyToClusters(clientRestarts)
 
         let present = clusters.first.scenario
         let wanted = present.applying(requested)
 
-        // 2. Switch anti-entropy on.
         if let antiEntropy = deferredAntiEntropy(for: requested, leadingTo: wanted) {
             switchOn(antiEntropy, in: &preparation)
         }
 
-        // 3. Drain. The caller's copy is out of date if step 1 or 2 had anything to do.
+        // The caller's copy is out of date if the steps above had anything to do.
         let isCopyUpToDate = clientRestarts.isEmpty && preparation.antiEntropy == nil
         let usableCopy = isCopyUpToDate ? drainedCopy : nil
         if needsDrain(before: ScenarioDifference(from: present, to: wanted)),
@@ -106,8 +97,8 @@ extension DashboardModel {
             clusters = drained.clusters
             if drained.isFork { preparation.isFork = true }
             // If the drain has stopped the clients, add the commands that restart them.
-            preparation.commands = drained.commandsRestoring(
-                wanted.workload, after: preparation.commands)
+            preparation.pendingCommands = drained.commandsRestoring(
+                wanted.workload, after: preparation.pendingCommands)
         }
 
         if let pace = wanted.workload.pace, pace != present.workload.pace {
@@ -116,22 +107,17 @@ extension DashboardModel {
         return preparation
     }
 
-    /// Switches `antiEntropy` on.
-    ///
-    /// Anti-entropy has no command of its own, because it is a part of the protocol. So
-    /// `antiEntropy.command` sets a whole protocol: the one that the user wants, plus anti-entropy.
-    /// If the user keeps the present protocol, that command is applied at once.
+    /// Switches `antiEntropy` on. It is a part of the protocol, so this sets a whole protocol.
     private mutating func switchOn(
         _ antiEntropy: AntiEntropyActivation, in preparation: inout Preparation
     ) {
         preparation.antiEntropy = antiEntropy
 
-        if changesProtocol(preparation.commands) {
-            // The user wants another protocol, which must wait for any drain. So apply nothing yet.
-            // In the waiting commands, replace "set protocol P" by "set protocol P with
-            // anti-entropy".
-            preparation.commands = antiEntropy.merged(into: preparation.commands)
-        } else if applyToClusters([antiEntropy.command]) {
+        if changesProtocol(preparation.pendingCommands) {
+            // The user's new protocol must wait for any drain, and its anti-entropy waits with it.
+            preparation.pendingCommands = antiEntropy.replacingProtocol(
+                in: preparation.pendingCommands)
+        } else if applyToClusters([antiEntropy.protocolCommand]) {
             preparation.isFork = true
         }
     }
@@ -142,7 +128,6 @@ extension DashboardModel {
         let cluster = state.run.cluster
         guard cluster.isSingleSimulation else { return false }
 
-        // A new topology that the nodes use decides alone, even if the batches change too.
         let usesTopology = !cluster.snapshot.isTopologyUnused
         if difference.changesTopology, usesTopology { return needsDrainForTopology(difference) }
         return difference.changesBatches && isDrainWorthwhileForBatches
@@ -165,9 +150,7 @@ extension DashboardModel {
         // stopping the clients would empty the map.
         if clusters.first.scenario.workload.isRapidlyPaced { return false }
 
-        // Otherwise drain only at the latest moment, and if a value will demonstrate the change.
         if state.run.cluster.isRewound { return false }
-
         return shouldDemonstrateCommands(in: state.run.cluster.snapshot)
     }
 
@@ -232,14 +215,15 @@ extension DashboardModel {
 }
 
 extension AntiEntropyActivation {
-    /// The command that sets the protocol of `scenario`, which has the settings that the user
-    /// wants, with anti-entropy added.
-    fileprivate var command: LiveCommand { .change(.broadcastProtocol(scenario.broadcastProtocol)) }
+    /// The command that sets the protocol that the user wants, with anti-entropy added.
+    fileprivate var protocolCommand: LiveCommand {
+        .change(.broadcastProtocol(scenario.broadcastProtocol))
+    }
 
-    /// Returns `commands` with `command` in place of each command that sets the protocol.
-    fileprivate func merged(into commands: [LiveCommand]) -> [LiveCommand] {
+    /// Returns `commands` with `protocolCommand` in place of each command that sets the protocol.
+    fileprivate func replacingProtocol(in commands: [LiveCommand]) -> [LiveCommand] {
         commands.map { given in
-            if case .change(.broadcastProtocol) = given { command } else { given }
+            if case .change(.broadcastProtocol) = given { protocolCommand } else { given }
         }
     }
 }
@@ -247,7 +231,6 @@ extension AntiEntropyActivation {
 extension ScenarioDifference {
     /// True if the new topology has all links of the previous topology. O(links).
     fileprivate var onlyAddsLinks: Bool {
-        // `scenarios` is a pair: the `baseline` before the change, and the `changed` scenario.
         let lists = scenarios.map { $0.overlay.neighbors(nodeCount: $0.nodeCount) }
         return zip(lists.baseline, lists.changed).allSatisfy { oldNeighbors, newNeighbors in
             oldNeighbors.allSatisfy(newNeighbors.contains)

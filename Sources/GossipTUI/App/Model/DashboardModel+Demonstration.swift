@@ -5,18 +5,11 @@ import Formats
 /// Broadcasting a value that shows the effect of a command: its *demonstration*.
 ///
 /// A new topology or a cut is only visible when a value spreads through it. So after a command, the
-/// dashboard chooses a telling origin, broadcasts there, and lets the map follow that value.
+/// dashboard broadcasts an *extra value* at a telling origin. It then releases the value that the
+/// map shows, and at the next update the map turns to the demonstration.
 ///
-/// These methods do not tell the map which value to show. They only release its present value. At
-/// the next update, `ChangeDetector` finds the demonstration in the run's history, and the map
-/// turns to it. The broadcast is recorded like a command of the user, so this also works in a
-/// replay.
-///
-/// Such a broadcast is an *extra value*, on top of those that the clients send. A *judged* run gets
-/// a verdict (`state.getsVerdict`): it runs real nodes, or simulates a challenge. It accepts no
-/// extra values, so one of its clients' values serves as the demonstration.
-///
-/// Only races and lessons have several clusters. Here, the cluster is `clusters.first`.
+/// A run that gets a verdict, such as that of a challenge, accepts no extra values. One of its
+/// clients' values serves as the demonstration.
 extension DashboardModel {
     /// Starts a value that shows the effect of `commands`, which have just been applied. `previous`
     /// is the cluster's snapshot before the commands. Returns a clause for the notice if the
@@ -39,8 +32,7 @@ extension DashboardModel {
             let origin = topologies.origin
         {
             demonstrateTopology(from: origin, in: present)
-            // A topology may bring its own names for the nodes. The notice then reports that
-            // ("nodes are renamed: …"), and leaves the origin out.
+            // If the topology renames the nodes, the notice reports that instead of the origin.
             let renamesNodes = present.names != previous.names
             return renamesNodes ? nil : clause(about: origin, chosenBy: topologies, in: present)
         }
@@ -55,9 +47,8 @@ extension DashboardModel {
             return nil
         }
 
-        // Any other new setting gets a value too. Newly added anti-entropy needs its own test,
-        // `addsRepair`. The dashboard adds anti-entropy by itself when it is needed, so
-        // `ScenarioDifference` does not count it as a difference to compare.
+        // Any other new setting gets a value too. `isEmpty` ignores added anti-entropy (the
+        // periodic repair of losses), which `addsRepair` reports.
         let changesSettings = !difference.isEmpty || difference.addsRepair
         if changesSettings { demonstrateSetting(after: previous, in: present) }
         return nil
@@ -86,9 +77,8 @@ extension DashboardModel {
         startValue(at: present.nodeMostAffected(byEditOf: previous) ?? usualOrigin, in: present)
     }
 
-    /// Returns the words that explain `origin`, the node that `topologies` has chosen. Nil unless
-    /// that node is the slower topology's *worst origin*, from which its flood is longest. Also nil
-    /// if the run accepts no extra values, so that the dashboard has started none there.
+    /// Returns the words that explain an extra value at `origin`. Nil unless the run accepts one,
+    /// and `origin` is the node from which the flood of the slower topology takes longest.
     private func clause(
         about origin: NodeID, chosenBy topologies: TopologyComparison, in snapshot: ClusterSnapshot
     ) -> String? {
@@ -99,7 +89,6 @@ extension DashboardModel {
     /// Returns true if commands get a demonstration in the cluster of `snapshot`. That needs a mode
     /// that wants it, a speed that the eye can follow, and an unfinished run that has values.
     func shouldDemonstrateCommands(in snapshot: ClusterSnapshot) -> Bool {
-        // Real nodes under a workload without values report their answers to clients instead.
         let spreadsValues = snapshot.hasSpreadingWorkload && snapshot.protocolState.hasValues
         return state.run.mode.traits.demonstratesCommands && state.run.clock.speed.isWatchable
             && spreadsValues && !clusters.isOver
@@ -114,34 +103,28 @@ extension DashboardModel {
         return detector?.latestChange?.topologies
     }
 
-    /// Shows a value that demonstrates a new topology, if possible from `origin`:
-    ///
-    ///     not judged           broadcast an extra value at `origin`, if the run accepts one
-    ///     judged, simulated    run on until a client broadcasts at `origin`, and release the map
-    ///     judged, real nodes   only release the map, since real nodes cannot skip ahead
+    /// Shows a value that demonstrates a new topology, if possible from `origin`.
     mutating func demonstrateTopology(from origin: NodeID, in snapshot: ClusterSnapshot) {
-        let isJudged = state.getsVerdict(in: snapshot.scenario)
-        let isSimulated = state.run.cluster.realNodes == nil
-        if isJudged, isSimulated {
-            clusters.skipToValue(from: origin)
+        guard state.getsVerdict(in: snapshot.scenario) else {
+            startValue(at: origin, in: snapshot)
+            return
         }
 
-        if isJudged {
-            releaseShownValue()
-        } else {
-            startValue(at: origin, in: snapshot)
-        }
+        // Use a client's value. Real nodes cannot skip ahead to one from `origin`.
+        let isSimulated = state.run.cluster.realNodes == nil
+        if isSimulated { clusters.skipToValue(from: origin) }
+        releaseShownValue()
     }
 
-    /// Returns true if the dashboard may broadcast extra values. A judged run must not get any. A
-    /// run that ends once its first value has spread would leave a second value unfinished.
+    /// Returns true if the dashboard may broadcast extra values. A run with a verdict must not get
+    /// any. A run that ends once its first value has spread would leave a second value unfinished.
     private func acceptsExtraValues(in snapshot: ClusterSnapshot) -> Bool {
         !state.getsVerdict(in: snapshot.scenario) && !snapshot.scenario.endsAtConvergence
     }
 
     /// Broadcasts at `node`, or at another node if it is not running, and lets the map follow the
-    /// value. If `node` is nil, or the run accepts no extra values, the map only lets go of its
-    /// present value.
+    /// value. If `node` is nil, or the run accepts no extra values, it only releases the value on
+    /// the map.
     private mutating func startValue(at node: NodeID?, in snapshot: ClusterSnapshot) {
         if acceptsExtraValues(in: snapshot),
             let origin = node.flatMap(snapshot.runningNode(preferring:))
@@ -151,7 +134,7 @@ extension DashboardModel {
         releaseShownValue()
     }
 
-    /// Lets go of the value on the map, so that the next update turns to the demonstration.
+    /// Releases the value on the map, so that the next update turns to the demonstration.
     private mutating func releaseShownValue() {
         // Process the events that are due now, such as the arrival of the broadcast.
         clusters.processDueEvents()

@@ -13,18 +13,8 @@ import Search
 /// as an `Effect`, because that needs the clusters or files, which only the model has. One kind of
 /// effect is a list of *commands* for the running cluster, such as a new topology or a partition.
 ///
-/// The screen shows one notice at a time, and each replaces the one before. An action can show
-/// these, in order:
-///
-/// 1. The action's own notice, `result.fullNotice`, which the state shows.
-/// 2. That notice with "a new run" added, which `prepare` shows if commands need a new run.
-/// 3. The notice that `execute` returns. `announce` shows it, and ignores nil.
-///
 /// An effect that replaces the run usually pushes the old run on `runStack` first. The user's undo
 /// key pops it.
-///
-/// The *Pareto search* looks for the settings with the best trade-off between cost and latency.
-/// The action `.pareto(.run)` applies one of its results to the cluster.
 extension DashboardModel {
     /// The number of previous runs that are kept. Large runs use a lot of memory.
     private static let maxRunStackDepth = 5
@@ -34,10 +24,9 @@ extension DashboardModel {
         guard let action = state.action(for: key) else { return }
         perform(action)
 
-        // During the opening animation, the *intro*, almost any key means `.run(.startPlayground)`, which
-        // starts the default cluster. But a user who follows the README and presses `t` expects
-        // another topology too. So look the key up again, now that it has its usual action, and
-        // perform that if it is one of the few that `passesOn` lists.
+        // During the intro, almost any key starts the playground, the default cluster. But a user
+        // who follows the README and presses `t` expects another topology too. So a few keys also
+        // perform their usual action.
         let hasEndedIntro = action == .run(.startPlayground)
         if hasEndedIntro, let usual = state.action(for: key), IntroMode.passesOn(usual) {
             perform(usual)
@@ -47,7 +36,7 @@ extension DashboardModel {
     /// Applies `action` to the screen, and then performs its effect.
     mutating func perform(_ action: Action) {
         let previous = state.run
-        let ranSearchResult = state.isRunningParetoChoice
+        let wasParetoChoice = state.isRunningParetoChoice
         endPauseForReading(at: action)
 
         // 1. Change the screen's state.
@@ -63,15 +52,14 @@ extension DashboardModel {
         let isTakenByPuzzle = handleInPuzzle(prepared.effect, from: previous)
         if !isTakenByPuzzle {
             let keepsPreviousRun = isUndoable(
-                action, with: prepared.effect, from: previous, ranSearchResult: ranSearchResult)
+                action, with: prepared.effect, from: previous, wasParetoChoice: wasParetoChoice)
             if keepsPreviousRun { pushRun(previous) }
             announce(execute(prepared, from: previous))
         }
 
         // 3. Update the state at once, because the next key may depend on this change.
         if !hasQuit { updateState() }
-        // The settings from the Pareto search may add a pane, such as a verdict, that leaves no
-        // room for the cluster. So the layout can be checked only after the update.
+        // The new settings may add a pane, such as a verdict, that leaves no room for the cluster.
         if action == .pareto(.run) { state.revealCluster() }
         // The effect on a large cluster may have taken so long that the notice would expire unseen.
         state.notice.restartTimer(at: clock.now)
@@ -80,12 +68,10 @@ extension DashboardModel {
     /// An effect that is ready to be executed.
     private struct PreparedEffect {
         let effect: Effect
-        /// The action's notice, with any additions by `prepare`.
+        /// The action's notice, which also says if a new run starts.
         let notice: Notice
-        /// A copy of the clusters after a *drain*, in which the values in flight have arrived. A
-        /// new topology may need a drain, and gets a new run if the drain fails. So `chooseRun`
-        /// tries the drain on a copy, and `execute` continues from that copy. Nil if there is no
-        /// such copy.
+        /// A copy of the clusters, run on until the values in flight have arrived; nil unless
+        /// `chooseRun` has made one. `execute` continues from it.
         var drainedCopy: DrainedClusters?
     }
 
@@ -102,20 +88,23 @@ extension DashboardModel {
         case .newRun:
             var notice = notice
             let scenario = prepareNewRun(for: commands, notice: &notice)
+            // `execute` returns no notice for `.restart`, so this one stays on the screen.
             announce(notice)
             return PreparedEffect(effect: .restart(scenario), notice: notice)
         }
     }
 
     /// Returns true if the user can return to the `previous` run after `action` and its `effect`.
-    /// `ranSearchResult` is true if that run had its settings from the Pareto search.
+    ///
+    /// `wasParetoChoice` is true if that run had its settings from the Pareto search, which looks
+    /// for the best trade-offs between cost and latency. `.pareto(.run)` runs one of its results.
     private func isUndoable(
-        _ action: Action, with effect: Effect, from previous: RunState, ranSearchResult: Bool
+        _ action: Action, with effect: Effect, from previous: RunState, wasParetoChoice: Bool
     ) -> Bool {
         // While the user tries one result of the search after another, only the user's original
         // cluster is kept on the stack.
         let isWorthKeeping =
-            action == .pareto(.run) ? !ranSearchResult : effect.canBeUndone(in: previous.cluster)
+            action == .pareto(.run) ? !wasParetoChoice : effect.canBeUndone(in: previous.cluster)
 
         // The mode has a say too. A lesson does not keep a chapter's run when the next chapter
         // opens, so that undo returns to the run from before the lesson.
@@ -142,23 +131,20 @@ extension DashboardModel {
         case .quit: hasQuit = true
 
         case .seek(let instant): return seek(to: instant)
-        // A *waypoint* is a time or an event to run to, and `continueRunning(for:)` starts running there.
-        // `.step` starts from the moment shown. `.advance` first jumps to the latest moment that
-        // has been simulated, which is where a seek to `.distantFuture` stops.
         case .step(let unit): return continueRunning(for: unit.waypoint(from: clusters.now))
         case .stepBack(let unit):
             let hasFoundEvent = clusters.stepBack(unit)
             if !hasFoundEvent { return Notice("no \(unit.name) in the 30 s before") }
         case .advance(let waypoint):
+            // Skip to the latest moment that has been simulated, and run on from there.
             clusters.seek(to: .distantFuture)
             return continueRunning(for: waypoint)
 
         case .commands(let commands):
             return apply(commands, notice: prepared.notice, drainedCopy: prepared.drainedCopy)
-        // This `execute` is the overload for a `MessageEffect`, in DashboardModel+Messages.swift.
-        case .message(let effect): return execute(effect, from: previous).map { Notice($0) }
+        case .message(let messageEffect):
+            return execute(messageEffect, from: previous).map { Notice($0) }
         case .hideEarlierRun: clusters.first.hideEarlierRun()
-        // Remember the change whose comparison the user has closed, so that it stays closed.
         case .closeComparison(let change):
             clusters.first.comparisonRunner.facts.closedChange = change
 
@@ -179,11 +165,10 @@ extension DashboardModel {
         // In a puzzle, `handleInPuzzle` has taken this effect. Elsewhere it means nothing.
         case .puzzle: break
         case .showMinimalRun(let description):
-            // The effect only describes the smallest failing run that a search has found. The model
-            // keeps the cluster that plays it.
-            guard let minimalCluster = minimalClusterRun else { break }
-            clusters = Clusters(minimalCluster)
-            return state.show(description, of: minimalCluster.scenario)
+            // The minimal run is the smallest failing run that a search has found.
+            guard let minimalClusterRun else { break }
+            clusters = Clusters(minimalClusterRun)
+            return state.show(description, of: minimalClusterRun.scenario)
         case .popRun(then: nil): return popRun()
         case .popRun(then: let followUp?):
             popRun()
@@ -202,8 +187,8 @@ extension DashboardModel {
         let beginning = clusters.first.history.beginning.instant
         guard instant < beginning else { return nil }
         return Notice(
-            "events before \(beginning.briefClockText) are only in the log, which --replay shows after "
-                + "the run")
+            "events before \(beginning.briefClockText) are only in the log, "
+                + "which --replay shows after the run")
     }
 
     // MARK: The run stack
@@ -214,7 +199,7 @@ extension DashboardModel {
     }
 
     /// Returns to the previous run. If there is none, the user's own run stays, and any other mode,
-    /// such as a lesson, gives way to the default cluster.
+    /// such as a lesson, gives way to the playground.
     @discardableResult
     private mutating func popRun() -> Notice? {
         if let entry = runStack.popLast() {
@@ -231,8 +216,7 @@ extension DashboardModel {
             return notice
         }
 
-        // `.run(.startPlayground)` starts the default cluster, from a lesson as from the intro. The model's
-        // own `perform` is bypassed, because it would push the run that the user is leaving.
+        // Bypass the model's own `perform`, which would push the run that the user is leaving.
         let previous = state.run
         let result = state.perform(.run(.startPlayground), at: clock.now)
         guard let effect = result.effect else { return nil }

@@ -8,16 +8,10 @@ import Text
 /// The message that is printed on exit, and its screenshot.
 ///
 /// The program calls `stop()` first. If the user has quit, it then calls `exitMessage(after:)`.
-/// Both call `returnToUserRun()`, which leaves a lesson or a minimal failing run for the run that
-/// the user had before it.
+/// Both describe the user's own run, so they first leave any lesson or minimal failing run.
 ///
-/// *Real nodes* are programs under test. Their `resultsFolder` is the folder for their results. Three
-/// properties tell the kinds of run apart:
-///
-///     kind of run               store                  canRebuildNodes   hasRunningNodes
-///     simulation                nil                    false          false
-///     recording of real nodes   its folder             false          false
-///     real nodes started here   nil until it is made   true           until they stop
+/// For *real nodes*, which are programs under test, the message has their verdict. For a
+/// simulation, it has the command that repeats the run.
 extension DashboardModel {
     /// Stops real nodes, waits for their results and saves a screenshot in their folder. Returns
     /// lines with the verdict, the advice and the folder, and with the command for the minimal
@@ -59,9 +53,8 @@ extension DashboardModel {
     ///
     /// In a race, the command is for the first cluster.
     ///
-    /// The model works in the background, so the user may have typed `keys` that it has not
-    /// received before the exit. They are pressed first, so that the command includes their
-    /// changes.
+    /// `keys` were typed before the exit, but have not reached the model yet. They are pressed
+    /// first, so that the command includes their changes.
     mutating func exitMessage(after keys: [Key]) throws(SystemFailure) -> [String] {
         for key in keys where !hasQuit { press(key) }
         returnToUserRun()
@@ -77,6 +70,7 @@ extension DashboardModel {
     /// is no such run, or no command for it is worth printing.
     private mutating func runMessage() throws(SystemFailure) -> [String] {
         let run = clusters.first
+        // Real nodes have a folder for their results, or are running and have yet to get one.
         let isSimulated = run.resultsFolder == nil && !run.hasRunningNodes
         // There is no run of the user to return to if the program has opened with a lesson.
         guard state.run.mode.traits.isUserRun, isSimulated else { return [] }
@@ -87,7 +81,7 @@ extension DashboardModel {
         let hasUserChanges = hasUserCommands || run.session.scenario != firstScenario
         guard hasUserChanges else { return [] }
 
-        // Run on from 1.187 s to 1.2 s, say, so that the printed command ends at a short time.
+        // Run on from 1.187 s to 1.2 s, say, so that the command's end time has few digits.
         clusters.advanceToRoundedTime(of: state)
         updateState()
 

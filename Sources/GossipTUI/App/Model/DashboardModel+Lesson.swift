@@ -10,8 +10,7 @@ import Lessons
 ///       1. computeResults     simulates it to its end, out of sight
 ///       2. presentChapter     resets the screen, and simulates it again there: `playFromStart`
 ///
-/// The first simulation may be slow, so it goes through `runInterruptibly`, which lets the user leave
-/// meanwhile.
+/// The first simulation may be slow, so the user can leave meanwhile.
 ///
 /// A chapter may be a *puzzle*, in which the user's *attempts* are graded. A chapter's *record* is
 /// the user's progress in it.

@@ -118,14 +118,12 @@ extension DashboardModel {
         changed.advanceToRoundedTime(of: state)
         let commandTime = changed.now
 
-        // `ClusterRun.alter` can change even a message that has already arrived, by rewinding to a
-        // moment before the arrival. It fails only if there is no such moment: the message was sent
-        // at time zero, and arrived at once.
+        // A message that has arrived is altered by rewinding to a moment before its arrival. There
+        // is no such moment if it was sent at time zero, and arrived at once.
         guard changed.first.alter(command) else {
             return "this message took no time, at the very start: use some latency"
         }
 
-        // For undo, `pushRun` saves `previous` together with `clusters`, which are still unchanged.
         pushRun(previous)
         clusters = changed
         // If a stored session was being replayed, playback no longer pauses at its end.
@@ -142,8 +140,8 @@ extension DashboardModel {
         return notice(for: command, givenAt: commandTime)
     }
 
-    /// Returns the notice for a `command` that has just been applied. The run is now before
-    /// `commandTime` if it had to go back to the sending of the message.
+    /// Returns the notice for a `command` that has just been applied. It says if the run has been
+    /// rewound from `commandTime`.
     private func notice(for command: MessageCommand, givenAt commandTime: Instant) -> String {
         let participle =
             switch command.effect {
@@ -208,8 +206,7 @@ extension DashboardModel {
                 "\(diagram.countAndTimesText), without \(missing.joined(separator: " and ")) ones."
         }
 
-        // An export may overwrite the files of earlier exports. `exportedFiles` knows each by its
-        // *version* (identity, size and modification time), so a file edited since then is spared.
+        // An export may overwrite the files of earlier exports, unless they have been edited since.
         let export = DiagramExport(
             diagram: diagram, keepsNewest: showsNewest, ownFiles: exportedFiles)
         let receipt = export.write(to: path)
@@ -239,9 +236,9 @@ extension DashboardModel {
         case .all, .nodes: return true
         case .inFlight: return false
         case .value:
-            // The messages of a value begin with the client's, so only a later start lacks some.
-            let isBetweenNodes = top.number != nil
-            return isBetweenNodes
+            // The first message of a value is its client's request.
+            let beginsWithClientMessage = top.number == nil
+            return !beginsWithClientMessage
         }
     }
 }

@@ -3,59 +3,47 @@ import Engine
 
 /// Starting a new run, for a change that the present run cannot show.
 ///
-/// Usually a change needs no new run: `apply` *drains* the cluster, which lets the values in flight
-/// arrive, and then applies the change. There are two exceptions:
+/// Most changes are applied to the present run. A single simulated cluster starts again in two
+/// cases:
 ///
-/// * A *judged* run, which ends in a verdict, starts again for a new topology or batch interval.
-/// * A new topology starts a new run in the cases that `chooseRunForTopology` lists.
-///
-/// Both exceptions are for a single simulated cluster. Real nodes, which are programs under test,
-/// get a new topology at once, to show how they cope. But `restart(as:after:)` also serves other
-/// actions, such as a new seed, and those may restart real nodes.
+/// * The run ends in a verdict, and gets a new topology or batch interval.
+/// * The run cannot take a new topology midway, as `chooseRunForTopology` decides.
 ///
 /// `perform` first asks `chooseRun`. For a new run, it then calls `prepareNewRun`, which resets the
 /// screen's state, and `restart(as:after:)`, which replaces the clusters.
 extension DashboardModel {
     /// The run in which some commands take effect.
     enum RunChoice {
-        /// The present run continues. If the choice has needed a trial drain, `drainedCopy` is its
-        /// result, so that `apply` need not simulate the drain again.
+        /// The present run continues. `drainedCopy` is a copy of its clusters, run on until the
+        /// values in flight have arrived; nil if the choice did not need one.
         case presentRun(drainedCopy: DrainedClusters? = nil)
         case newRun
     }
 
     /// Decides whether `commands` are applied to the present run, or start a new run.
     func chooseRun(for commands: [LiveCommand]) -> RunChoice {
-        // `demonstratesCommands` is true if the mode lets the dashboard show a command's effect by
-        // itself, with a broadcast of its own or with a new run. Even then, races and real nodes
-        // keep their present run.
-        guard state.run.mode.traits.demonstratesCommands, state.run.cluster.isSingleSimulation
-        else { return .presentRun() }
+        let modeAllowsNewRun = state.run.mode.traits.demonstratesCommands
+        guard modeAllowsNewRun, state.run.cluster.isSingleSimulation else { return .presentRun() }
 
         let wanted = clusters.first.scenario.applying(commands)
         let difference = ScenarioDifference(from: clusters.first.scenario, to: wanted)
 
         if difference.changesTopology { return needsOwnVerdict ? .newRun : chooseRunForTopology() }
 
-        // The topology stays. That leaves one reason for a new run: a new batch interval that needs
-        // its own verdict. Unlike the rule for a topology, this rule applies only at the latest
-        // moment. After a rewind, the present run continues from the moment shown with the new
-        // interval, and its one verdict covers both intervals.
-        let changesBatchesNow = difference.changesBatches && !state.run.cluster.isRewound
-        return changesBatchesNow && needsOwnVerdict ? .newRun : .presentRun()
+        // After a rewind, a new batch interval continues the present run from the moment shown.
+        guard difference.changesBatches, !state.run.cluster.isRewound else { return .presentRun() }
+        return needsOwnVerdict ? .newRun : .presentRun()
     }
 
     /// True if the run ends in a verdict, so that each setting should get a run of its own. False
     /// if a fault that the user has started may still be active, because a new run would end it.
     private var needsOwnVerdict: Bool {
-        // `faults` does not say who has started a fault. So any active fault counts as the user's
-        // if the run has a command that starts a fault, even if the user has healed that one.
+        // An active fault does not say who has started it.
         let isAnyFaultActive = !state.run.cluster.snapshot.faults.isEmpty
-        let hasOwnFaults =
-            isAnyFaultActive && clusters.first.history.entries.contains(where: \.isFault)
-        let isJudged = state.getsVerdict
+        let mayHaveUserFault =
+            isAnyFaultActive && clusters.first.history.entries.contains(where: \.startsFault)
         let hasEnd = clusters.first.scenario.workload.timeLimit != nil
-        return isJudged && hasEnd && !hasOwnFaults
+        return state.getsVerdict && hasEnd && !mayHaveUserFault
     }
 
     /// Decides whether the present run can show a new topology, by the first rule that applies.
@@ -75,9 +63,8 @@ extension DashboardModel {
         // A flood whose links change midway misses nodes, but this protocol repairs such losses.
         if present.broadcastProtocol.hasFullLossRepair { return .presentRun() }
 
-        // Otherwise the values in flight must arrive first. That can fail, so try it on a copy.
-        // `apply` will go on with that copy, so begin as `apply` does: run on to a round number,
-        // such as 1.2 s for 1.187 s, which keeps the recorded times of commands short.
+        // Otherwise the values in flight must arrive first. That can fail, so try it on a copy. The
+        // commands will be applied to that copy, so round its time as for any command.
         var trial = clusters
         trial.advanceToRoundedTime(of: state)
         guard let drainedCopy = DrainedClusters(trial) else { return .newRun }
@@ -92,9 +79,7 @@ extension DashboardModel {
         let wanted = clusters.first.scenario.applying(commands)
         let difference = ScenarioDifference(from: clusters.first.scenario, to: wanted)
 
-        // Anti-entropy, the periodic repair of losses, may be *deferred*: it is off until a command
-        // or a setting needs it. The dashboard then adds it. `wanted` has only the user's own
-        // changes, so add it here if they need it.
+        // Add anti-entropy, the periodic repair of losses, if it is still off and now needed.
         let antiEntropy = deferredAntiEntropy(for: commands, leadingTo: wanted)
         let scenario = antiEntropy?.scenario ?? wanted
 
@@ -133,8 +118,6 @@ extension DashboardModel {
     /// the dashboard broadcasts no values of its own in this run.
     private mutating func startValueForComparison() {
         let present = freshSnapshot
-        // This method checks the mode's trait of the same name. It also requires a speed that the
-        // eye can follow, and an unfinished run that has values.
         guard shouldDemonstrateCommands(in: present),
             let origin = comparedTopologies(at: present)?.origin
         else { return }
@@ -144,21 +127,19 @@ extension DashboardModel {
         if !hasMovedFirstValue { demonstrateTopology(from: origin, in: present) }
     }
 
-    /// Broadcasts again from the origin of the value that the `previous` run had on the map. The
-    /// user then sees the same broadcast in the edited cluster.
+    /// Broadcasts again from the origin of the value that the `previous` run had on the map, so
+    /// that the user sees the same broadcast in the edited cluster. Does nothing unless the edited
+    /// topology has a fixed size.
     private mutating func repeatShownValue(of previous: RunState, under workload: Workload) {
         // `apply` below reads `state`, which must therefore describe the new run.
         updateState()
 
-        // A judged run, or a run of real nodes, must not get extra requests.
-        let isJudged = state.getsVerdict
+        // A run with a verdict, or a run of real nodes, must not get extra requests.
         let isSimulated = state.run.cluster.realNodes == nil
-        guard state.run.clock.speed.isWatchable, !isJudged, isSimulated else { return }
+        guard state.run.clock.speed.isWatchable, !state.getsVerdict, isSimulated else { return }
 
         let earlier = previous.cluster.snapshot
         let edited = clusters.first.scenario
-        // The broadcast is repeated only after an edit of a topology with a fixed size. Adding or
-        // removing a node fixes the size; editing the links of a grid does not.
         guard edited.extendsFixedTopology(of: earlier.scenario) else { return }
 
         let origin = earlier.spread(of: previous.selection.value)?.origin ?? previous.selection.node
@@ -178,7 +159,7 @@ extension DashboardModel {
 }
 
 extension RunHistory.Entry {
-    fileprivate var isFault: Bool {
+    fileprivate var startsFault: Bool {
         switch liveCommand {
         case .partition, .strike: true
         case .broadcast, .change, .heal, .healLinks, .restart, .resume, .message: false
@@ -188,7 +169,6 @@ extension RunHistory.Entry {
 
 extension Scenario {
     /// Returns true if this topology is that of `earlier` with further edits, and has a fixed size.
-    /// `counterpart` can then translate the nodes of `earlier`.
     ///
     /// The *base* is the topology before any edits. Its size, `baseNodeCount`, is fixed in a given
     /// graph, and in any topology once a node has been added or removed. A grid with only edited

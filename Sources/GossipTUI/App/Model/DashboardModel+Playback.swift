@@ -4,26 +4,13 @@ import Lessons
 
 /// Advancing the clusters on the screen as the wall clock advances.
 ///
-/// For each frame, the model calls `synchronizeRealNodes()` and then, unless playback stands still,
-/// `advance(by:since:)`. Here a `Duration` is wall time, and `Instant` and `TimeSpan` are the
-/// clusters' time. A `Waypoint` ends a step or a seek: it is a time, or the next event of a kind.
+/// Unless playback stands still, the model calls `advancePlayback(by:since:)` for each frame. Here
+/// a `Duration` is wall time, and `Instant` and `TimeSpan` are the clusters' time. A `Waypoint`
+/// ends a step or a seek: it is a time, or the next event of a kind.
 ///
-/// A *stop* is a moment that playback must not skip, so a frame ends exactly there. A stop with a
-/// `readingTime` also starts an *auto-pause*: the picture stands still for that wall time, so that
-/// the user can read a result. `pacing` holds the next such stop and the auto-pause:
-///
-/// 1. `play` reaches a stop, such as `pacing.readingStop`.
-/// 2. `beginPause` sets `pacing.readingEnd`, the wall time at which the auto-pause ends.
-/// 3. Until `readingEnd`, `pacing.isAutoPaused` is true, and `advance` waits.
-///
-/// *Real nodes* are programs under test, which run in place of simulated nodes. Their events are
-/// recorded, and the screen plays that recording. So there are three cases:
-///
-/// * A simulated cluster: playback simulates it.
-/// * Real nodes that are *paced*, which means that they run, pause and step with the screen. While
-///   the screen shows their latest moment (`isFollowingPacedNodes`), they advance the run themselves.
-/// * Other real nodes, which run in real time, or any after a rewind: playback moves through the
-///   recording.
+/// Playback simulates a simulated cluster. For *real nodes*, which are programs under test, it
+/// moves through the recording of their events. *Paced* real nodes run, pause and step with the
+/// screen: while it shows their latest moment, they advance the run themselves.
 extension DashboardModel {
     /// The most wall time that one frame plays. After a slower frame, the clusters fall behind.
     private static let maxFrameTime = Duration.milliseconds(150)
@@ -37,14 +24,14 @@ extension DashboardModel {
     /// Advances the clusters for a frame, by the first rule that applies:
     ///
     /// 1. A step or a seek is under way: continue it.
-    /// 2. An auto-pause is under way: wait.
+    /// 2. Playback has *auto-paused*, so that the user can read a result: wait.
     /// 3. The mode skips ahead: run to its waypoint.
     /// 4. A cut has healed, and nothing moves until anti-entropy repairs the losses: fast-forward.
     /// 5. The screen follows paced nodes, which advance the run themselves: measure their speed.
     /// 6. Otherwise, play at the chosen speed.
     ///
-    /// `before` is the clusters' time before the latest events of real nodes were fetched.
-    mutating func advancePlayback(by elapsed: Duration, since before: Instant) {
+    /// `frameStart` is the clusters' time before the latest events of real nodes were fetched.
+    mutating func advancePlayback(by elapsed: Duration, since frameStart: Instant) {
         if case .runningTo(let waypoint) = state.run.clock.playback {
             return announce(continueRunning(for: waypoint))
         }
@@ -61,7 +48,7 @@ extension DashboardModel {
         }
 
         if clusters.first.isFollowingPacedNodes {
-            measureSpeedOfNodes(since: before, elapsed: elapsed)
+            measureSpeedOfNodes(since: frameStart, elapsed: elapsed)
         } else {
             play(for: elapsed)
         }
@@ -69,15 +56,16 @@ extension DashboardModel {
 
     /// Measures how well paced nodes keep up with the chosen speed. A shortfall is not shown in
     /// slow motion, nor before the run has begun.
-    private mutating func measureSpeedOfNodes(since before: Instant, elapsed: Duration) {
-        let progress = max(.zero, clusters.now - before)
+    private mutating func measureSpeedOfNodes(since frameStart: Instant, elapsed: Duration) {
+        let progress = max(.zero, clusters.now - frameStart)
         speedMeter.note(wanted: clusterTime(of: elapsed), got: progress, in: elapsed)
         let showsSpeed = clusters.now > .zero && state.run.clock.speed.isAtLeastRealTime
         state.run.clock.actualSpeed = showsSpeed ? speedMeter.actualSpeed : nil
     }
 
-    /// Runs the clusters for a frame at the chosen speed, at most to a stop or to the end of a
-    /// replayed session.
+    /// Runs the clusters for a frame at the chosen speed, at most to the end of a replayed session
+    /// or to the next *stop*, a moment that playback must not skip. A stop with a `readingTime`
+    /// begins an auto-pause.
     private mutating func play(for elapsed: Duration) {
         let start = clusters.now
         let span = clusterTime(of: min(elapsed, Self.maxFrameTime))
@@ -88,12 +76,12 @@ extension DashboardModel {
         if let end = state.run.clock.sessionEnd { limit = min(limit, end) }
 
         _ = advanceClusters(to: Waypoint(limit: limit), within: Self.simulationBudget)
-        // In a race, it may now be time for the next *heat*: a value that starts in each cluster.
+        // In a race, it may be time for the next heat: a value that starts in each cluster.
         announce(clusters.beginHeatIfDue(in: &state))
         pauseAtSessionEnd()
 
         if let stop, let readingTime = stop.readingTime, clusters.now >= stop.instant {
-            beginPause(forReading: readingTime)
+            beginAutoPause(forReading: readingTime)
             return
         }
 
@@ -115,10 +103,9 @@ extension DashboardModel {
     }
 
     /// Starts an auto-pause of `readingTime`, unless the picture turns out to be unfinished.
-    private mutating func beginPause(forReading readingTime: Duration) {
-        // After a partition has healed, the pause should show that all nodes agree. If a new value
-        // is already spreading, they do not, and the pause is skipped. `state` is still from the
-        // previous frame, so ask `freshSnapshot`, which shows the clusters as they are now.
+    private mutating func beginAutoPause(forReading readingTime: Duration) {
+        // After a partition has healed, the pause should show that all nodes agree. They do not if
+        // a new value is already spreading. `state` is a frame old, so use a fresh snapshot.
         let isAfterHealing = state.run.cluster.comparison?.change.healing != nil
         let isUnfinished = isAfterHealing && freshSnapshot.hasSpreadingValue
         if !isUnfinished { pacing.readingEnd = clock.now + readingTime }

@@ -60,8 +60,8 @@ extension DashboardModel {
         showRejectedSave(failure)
 
         // Both lists have an entry for each cluster. The notice names the first changed file.
-        let changed = zip(running, latest).first { old, new in old?.codeHash != new?.codeHash }
-        guard let (_, new) = changed, let file = new else { return }
+        let changedIndex = running.indices.first { running[$0]?.codeHash != latest[$0]?.codeHash }
+        guard let changedIndex, let file = latest[changedIndex] else { return }
         guard replay(with: latest) else { return }
 
         // The clusters are advanced next, and a race decides from `state` when to start its next
@@ -114,7 +114,7 @@ extension DashboardModel {
         // The sources are the file and the modules that it imports.
         var sources = FileVersions(file.declarations?.paths ?? [])
         let seed = clusters.first.scenario.seed
-        // `runInterruptibly` throws only if it is interrupted. A mistake in the file is in the `Result`.
+        // Only an interruption throws. A mistake in the file is in the `Result`.
         let result = try? runInterruptibly(watching: sources) { _ in
             Result { () throws(ProtocolFailure) in try ProtocolFile.load(path, seed: seed) }
         }
