@@ -65,7 +65,6 @@ extension Scenario {
         })
 
         // Leave time for some node to probe a failed node, and then for the suspicion to time out.
-        // Larger factors would give a slow detection more time, and make the run longer.
         let timeToSuspect = membership.probeInterval * 10
         let timeToDeclareDead = membership.minSuspicionTimeout(count: nodeCount) * 3
         let detectionTime = timeToSuspect + timeToDeclareDead
@@ -89,7 +88,7 @@ extension Scenario {
     /// After any other fault, live nodes may still consider each other dead. They mend that by
     /// swapping their whole lists: in a periodic *exchange* with a live node, or in a *rejoin* with
     /// a node that they consider dead. The time allows for one exchange and two rejoins, because at
-    /// the first rejoin a node may only learn that it must refute its death.
+    /// the first rejoin a node may only learn that the others consider it dead.
     private var membershipRepairTime: TimeSpan {
         let areLastingCrashes = faults.allSatisfy { scheduled in
             guard case .kill = scheduled.fault else { return false }

@@ -3,8 +3,8 @@
 /// Nobody can intervene in it or rewind it; `WatchedRun` is the interactive counterpart. Each
 /// method simulates the scenario again from its start.
 ///
-/// A run produces a *trace*, the sequence of its events. An observer builds up its results by
-/// taking each event in with its method `fold`. The *digest* is a hash of the trace.
+/// A run produces a *trace*, the sequence of its events. Results are built by *folding* in one
+/// event after another. The *digest* is a hash of the trace.
 public struct Experiment: Sendable {
     let scenario: Scenario
 
@@ -63,13 +63,11 @@ public struct Experiment: Sendable {
             value: value, origin: acceptance.node, acceptedAt: acceptance.at,
             holders: cluster.simulation.holdings.holders(of: value))
 
-        // Find out in which state the value ended, such as complete or still in flight. A value is
-        // complete if each node holds it or is down. The survey is made for many values: it takes
-        // the incomplete values and the number of all values, which is 1 here.
+        // Find the state in which the value ended, such as complete or still in flight.
         let isComplete = spread.holderCount + journey.outages.downNodes.count == scenario.nodeCount
-        let incomplete = isComplete ? [] : [spread]
+        let incompleteSpreads = isComplete ? [] : [spread]
         let states = ValueSurvey.states(
-            of: incomplete, among: 1, in: cluster, faults: journey.faults)
+            of: incompleteSpreads, among: 1, in: cluster, faults: journey.faults)
         journey.state = states.state(of: value)
 
         // The run may have ended too early for a long timer that might have sent the value.

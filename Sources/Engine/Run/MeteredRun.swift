@@ -7,12 +7,9 @@
 /// nanoseconds of an optimized build, or for a byte of memory. The bare numbers in this file are
 /// such estimates: `200 * nodeCount` means 200 steps for each node.
 ///
-/// Limits apply to `work`, which is the largest of three numbers: the events, the messages, and the
-/// steps converted into events. The cluster's `effort` and `roughWorkCount` are merely counters from
-/// which this type learns what to charge, and when.
-///
-/// Commands and queries add their steps at once, which is why the queries are `mutating`. The steps
-/// of events are charged in bulk, from the growth of the simulation's counters.
+/// Commands and queries add their steps at once, which is why the queries are `mutating`. Events
+/// are charged in bulk, from the growth of the simulation's counters. Limits apply to `work`, which
+/// converts the steps into events.
 package struct MeteredRun: Sendable {
     /// The steps that take about as long as an event.
     package static let stepsPerEvent = 100
@@ -20,10 +17,10 @@ package struct MeteredRun: Sendable {
     /// The simulation's running totals, whose growth is charged in steps.
     private struct Counts {
         /// The counts of timers, rounds, faults, and the contents of messages.
-        var effort = WorkCounts()
+        var workCounts = WorkCounts()
         var messageCount = 0
         /// The number of times that a message has brought a node a new value.
-        var learnedCount = 0
+        var arrivalCount = 0
         var valueCount = 0
 
         /// The size of a set of values, which is a bit set with 64 values in each word.
@@ -42,10 +39,9 @@ package struct MeteredRun: Sendable {
 
     /// The mean length of the lists that a node searches for each message, such as its queue of
     /// values to send, as last measured.
-    private var backlog = 0
-    /// The `cluster.roughWorkCount` at which `backlog` is measured again. The activity is a rough count
-    /// of the work so far, cheap enough to read after each event.
-    private var nextBacklogActivity = 0
+    private var listLength = 0
+    /// The `cluster.roughWorkCount` at which `listLength` is measured again.
+    private var nextListMeasurement = 0
 
     /// The estimates that depend on the present protocol and topology.
     private var protocolCosts = ProtocolCosts()
@@ -53,7 +49,7 @@ package struct MeteredRun: Sendable {
     /// The suspicions and deaths that the failure detectors have declared so far; nil if there is
     /// no detector, or no metric needs them.
     private(set) var detectorLog: DetectorLog?
-    /// The count of changes at the latest `sampleMembers`; nil to force the next sample.
+    /// The number of changes of members and faults at the latest sample; nil after a command.
     private var sampledChangeCount: Int?
 
     /// Creates a cluster at the start of `scenario`, in which `metrics` can be measured. Times of
@@ -73,11 +69,11 @@ package struct MeteredRun: Sendable {
         updateProtocolCosts()
     }
 
-    /// A further divisor of the steps in `work`. With 1, 100 steps count as one event. Lessons use
-    /// 20, so that it takes 2,000 steps, and the estimates stop only a very costly run.
+    /// The factor by which steps count less in `work`. Lessons use 20, so that 2,000 steps count as
+    /// one event, and the estimates stop only a very costly run.
     package var stepCostDivisor = 1
 
-    /// The work so far, in events.
+    /// The work so far, in events: the largest of the events, the messages and the converted steps.
     package var work: Int {
         max(
             cluster.simulation.eventCount, counted.messageCount,
@@ -99,7 +95,6 @@ package struct MeteredRun: Sendable {
     package mutating func run(until instant: Instant, workLimit limit: Int) -> Bool {
         var nextCharge = cluster.roughWorkCount + Self.chargingInterval
         let eventCountBefore = cluster.simulation.eventCount
-        // `cluster.step` runs one event. It has nothing to do with the `steps` of cost.
         while cluster.step(until: instant) {
             guard cluster.roughWorkCount >= nextCharge else { continue }
             chargeNewWork()
@@ -144,17 +139,11 @@ package struct MeteredRun: Sendable {
         return min(.milliseconds(10), .microseconds(max(1, microsecondsForTwoOperations)))
     }
 
-    /// Records the nodes' lists of members in `detector`, if they may have changed since the
-    /// previous sample: `memberStatusChangeCount` or `faultChangeCount` has grown, or `apply` was called. The first
-    /// counts the detectors' changes of a node's status, and the second the faults that begin or
-    /// end.
-    ///
-    /// A `restart` in the scenario's script takes a node out of its fault without raising
-    /// `faultChangeCount`. Its effect on the lists is therefore recorded only with the next such change.
+    /// Records the nodes' lists of members in `detectorLog`, if a member's status or a fault has
+    /// changed since the previous sample, or a command was applied.
     package mutating func sampleMembers() {
-        let changeCount =
-            cluster.simulation.workCounts.memberStatusChangeCount
-            + cluster.simulation.workCounts.faultChangeCount
+        let counts = cluster.simulation.workCounts
+        let changeCount = counts.memberStatusChangeCount + counts.faultChangeCount
         guard needsMemberSampling, sampledChangeCount != changeCount else { return }
         sampledChangeCount = changeCount
         if let matrix = membership() { detectorLog?.record(matrix, at: cluster.simulation.now) }
@@ -187,7 +176,7 @@ package struct MeteredRun: Sendable {
     mutating func membership() -> MembershipMatrix? {
         guard let matrix = cluster.membership else { return nil }
         let doubtedCount = matrix.unionOfRows.suspects.count + matrix.unionOfRows.dead.count
-        steps += nodeCount * (40 + 2 * max(backlog, doubtedCount))
+        steps += nodeCount * (40 + 2 * max(listLength, doubtedCount))
         return matrix
     }
 
@@ -207,13 +196,14 @@ package struct MeteredRun: Sendable {
 
     // MARK: Counting
 
-    /// The growth of `cluster.roughWorkCount` after which a running cluster's work is charged again.
+    /// The growth of `cluster.roughWorkCount` between two charges while events run. That count is
+    /// cheap enough to read after each event.
     private static let chargingInterval = 256
 
     /// The number of directed links. A complete graph may be implicit, and then stores no links.
     private var linkCount: Int {
-        let isImplicit = cluster.simulation.currentScenario.overlay.isImplicitCompleteGraph(
-            nodeCount: nodeCount)
+        let overlay = cluster.simulation.currentScenario.overlay
+        let isImplicit = overlay.isImplicitCompleteGraph(nodeCount: nodeCount)
         return isImplicit ? nodeCount * (nodeCount - 1) : cluster.simulation.links.storedCount
     }
 
@@ -225,9 +215,11 @@ package struct MeteredRun: Sendable {
     /// The steps for visiting every value at every node.
     private var valueSteps: Int { counted.valueCount * (100 + nodeCount / 2) }
 
+    /// The steps for searching a node's lists, at 8 entries per step.
+    private var stepsPerSearch: Int { listLength / 8 }
+
     private var inFlightCount: Int { cluster.simulation.measurements.traffic.inFlightCount }
 
-    /// Updates the estimates that depend on the protocol and the topology.
     private mutating func updateProtocolCosts() {
         protocolCosts = ProtocolCosts(
             of: cluster.simulation.currentScenario, nodeCount: nodeCount, linkCount: linkCount)
@@ -238,10 +230,11 @@ package struct MeteredRun: Sendable {
     private mutating func chargeNewWork() {
         let old = counted
         counted = Counts(
-            effort: cluster.simulation.workCounts, messageCount: cluster.simulation.messageCount,
-            learnedCount: cluster.simulation.measurements.traffic.usefulCopies,
+            workCounts: cluster.simulation.workCounts,
+            messageCount: cluster.simulation.messageCount,
+            arrivalCount: cluster.simulation.measurements.traffic.usefulCopies,
             valueCount: cluster.simulation.measurements.traffic.broadcastCount)
-        if cluster.roughWorkCount >= nextBacklogActivity { measureBacklog() }
+        if cluster.roughWorkCount >= nextListMeasurement { measureListLength() }
 
         let inFlightCount = inFlightCount
         // A *version vector* summarizes a node's values, with one entry for each *origin*, a node
@@ -259,11 +252,12 @@ package struct MeteredRun: Sendable {
             cluster.simulation.activeFaults.count + cluster.simulation.pendingMessageCommands.count
         steps += (counted.messageCount - old.messageCount) * checksPerMessage
 
-        // A message may list values or numbers one by one, or carry a whole set of values. A listed
-        // item costs 4 steps, plus a search of the node's lists at 1 step per 8 entries.
-        let listedItemCount = counted.effort.listItemCount - old.effort.listItemCount
-        steps += listedItemCount * (4 + backlog / 8)
-        let valueSetCount = counted.effort.setMessageCount - old.effort.setMessageCount
+        // A message may list values or numbers one by one. Each is searched in the node's lists.
+        let listedItemCount = counted.workCounts.listItemCount - old.workCounts.listItemCount
+        steps += listedItemCount * (4 + stepsPerSearch)
+
+        // Or it may carry a whole set of values.
+        let valueSetCount = counted.workCounts.setMessageCount - old.workCounts.setMessageCount
         steps += valueSetCount * counted.wordsPerValueSet * 8
 
         // Messages in flight cost memory, so only those beyond the previous peak are charged.
@@ -277,14 +271,13 @@ package struct MeteredRun: Sendable {
         let stepsPerNewValue = 300 + nodeCount / 2
         steps += (counted.valueCount - old.valueCount) * stepsPerNewValue
 
-        let arrivalCount = counted.learnedCount - old.learnedCount
-        steps += arrivalCount * 16
+        let newArrivalCount = counted.arrivalCount - old.arrivalCount
+        steps += newArrivalCount * 16
 
-        // An arrival costs much more if it adds an entry to the node's version vector. We do not
-        // know which arrivals do, but 25 nodes and 10 origins have room for only 250 entries. So
-        // the extra cost is charged until there have been that many arrivals.
+        // An arrival costs much more if it adds an entry to the node's version vector. We assume
+        // that the first arrivals do, until all vectors are full.
         let entriesOfAllVectors = originCount * nodeCount
-        if counted.learnedCount <= entriesOfAllVectors { steps += arrivalCount * 400 }
+        if counted.arrivalCount <= entriesOfAllVectors { steps += newArrivalCount * 400 }
     }
 
     private mutating func chargeTimersAndRounds(
@@ -292,17 +285,18 @@ package struct MeteredRun: Sendable {
     ) {
         // When a timer fires, its node is assumed to visit its peers, to search its lists, and to
         // read its whole state once: the lists, the version vector and the set of values.
-        let searchSteps = protocolCosts.searchesPerTimer * (1 + backlog / 8)
-        let listSteps = 2 * backlog
+        let searchSteps = protocolCosts.searchesPerTimer * (1 + stepsPerSearch)
+        let listSteps = 2 * listLength
         let vectorSteps = 4 * originCount
         let valueSetSteps = counted.wordsPerValueSet / 4
         let stateSteps = listSteps + vectorSteps + valueSetSteps
         let timerSteps = protocolCosts.peerStepsPerTimer + searchSteps + stateSteps
-        steps += (counted.effort.firedTimerCount - old.effort.firedTimerCount) * timerSteps
+        let timerCount = counted.workCounts.firedTimerCount - old.workCounts.firedTimerCount
+        steps += timerCount * timerSteps
 
         // The test for convergence after a round is charged per node and per message in flight.
         let roundSteps = 500 + 20 * nodeCount + 4 * inFlightCount
-        steps += (counted.effort.roundCount - old.effort.roundCount) * roundSteps
+        steps += (counted.workCounts.roundCount - old.workCounts.roundCount) * roundSteps
     }
 
     /// Charges the faults that have begun or ended, and the crashes.
@@ -313,27 +307,27 @@ package struct MeteredRun: Sendable {
         let nodePairSteps = nodeCount * nodeCount
         let nodeSteps = 20 * nodeCount * (1 + cluster.simulation.activeFaults.count)
         let faultSteps = nodePairSteps + nodeSteps + inFlightCount
-        steps += (counted.effort.faultChangeCount - old.effort.faultChangeCount) * faultSteps
+        let changeCount = counted.workCounts.faultChangeCount - old.workCounts.faultChangeCount
+        steps += changeCount * faultSteps
 
         // A crash erases what the node has held, which touches every value.
-        let crashCount = counted.effort.crashCount - old.effort.crashCount
+        let crashCount = counted.workCounts.crashCount - old.workCounts.crashCount
         if crashCount > 0 { steps += crashCount * valueSteps }
     }
 
-    /// Measures `backlog` again, and charges the steps for doing so.
-    private mutating func measureBacklog() {
+    /// Measures `listLength` again, and charges the steps for doing so.
+    private mutating func measureListLength() {
         // Measuring visits every node, so a large cluster is measured less often.
-        nextBacklogActivity = cluster.roughWorkCount + max(2_000, 10 * nodeCount)
+        nextListMeasurement = cluster.roughWorkCount + max(2_000, 10 * nodeCount)
 
-        // A *strategy* is the code of a protocol that has messages and state of its own. For any
-        // other protocol, the backlog counts as 0.
+        // Only a protocol with messages and state of its own (a *strategy*) has its lists counted.
         let hasStrategy = cluster.simulation.currentScenario.broadcastProtocol.strategyType != nil
         var total = 0
         if hasStrategy {
             for node in cluster.nodes.all { total += node.backlog }
         }
         steps += total
-        backlog = total / nodeCount
+        listLength = total / nodeCount
     }
 }
 

@@ -151,8 +151,8 @@ public struct RaceReport: Sendable {
     }
 
     /// Returns the side that is significantly better in `metric`; nil if neither is. For the reach,
-    /// higher is better, and for any other metric, lower. The `sideWithLowerReach` side is never better,
-    /// because it may have saved time and messages merely by leaving nodes out.
+    /// higher is better, and for any other metric, lower. A side with a lower reach is never
+    /// better, because it may have saved time and messages merely by leaving nodes out.
     package func betterSide(in metric: Metric) -> Side? {
         if metric == .reachedShare { return sideWithLowerReach?.other }
         guard let lower = comparison(by: metric).lower, lower != sideWithLowerReach else {

@@ -19,14 +19,13 @@ extension RunHistory {
     /// Goes back to the latest moment at which a node has learned a value. Returns false and
     /// changes nothing if there is none at `limit` or later.
     package mutating func stepBackToLearnedValue(since limit: Instant) -> Bool {
-        stepBack(toLatest: .news, since: limit)
+        stepBack(toLatest: .learnedValue, since: limit)
     }
 
     /// A kind of event at which a step back ends.
     private enum Stop {
         case milestone(WatchedRun.Milestone)
-        /// A node learns a value.
-        case news
+        case learnedValue
 
         var isAnyEvent: Bool {
             if case .milestone(.event) = self { true } else { false }
@@ -36,7 +35,7 @@ extension RunHistory {
         func count(in run: WatchedRun) -> Int {
             switch self {
             case .milestone(let milestone): run.count(of: milestone)
-            case .news: run.learnedCount
+            case .learnedValue: run.learnedCount
             }
         }
     }
@@ -55,8 +54,7 @@ extension RunHistory {
 
     /// Returns the moment to which `stepBack` leads, and leaves `run` wherever the search ended.
     ///
-    /// A run cannot go backwards. The search therefore replays the segments between checkpoints,
-    /// newest first, until a segment contains a stop:
+    /// The search replays the segments between checkpoints, newest first, until one has a stop:
     ///
     ///     ●──── third ────▶●──── second ────▶●── first ──▶ moment shown
     private mutating func findLatest(_ stop: Stop, since limit: Instant) -> WatchedRun.Moment? {

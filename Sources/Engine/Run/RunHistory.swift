@@ -14,13 +14,6 @@
 /// recorded commands, and extends the recorded run once it passes `end`. A new command discards
 /// everything after the moment shown.
 ///
-/// Four methods move to a given time:
-///
-///     advance(to: Instant)   goes forward, through all events and commands of the instant
-///     seek(to: Instant)      the same in either direction, but not past the instant of `end`
-///     go(to: Moment)         revisits a recorded moment, which may be in the middle of an instant
-///     advance(to: Moment)    goes forward to a moment after the last recorded command
-///
 /// Real nodes, which are programs under test, cannot be simulated again. Their history replays the
 /// events of a `Recording`.
 public struct RunHistory: Sendable {
@@ -35,6 +28,10 @@ public struct RunHistory: Sendable {
     private var appliedCount = 0
     /// The commands carried out in `run`.
     package var appliedEntries: ArraySlice<Entry> { entries.prefix(appliedCount) }
+    /// The moment of the first command that `run` has yet to repeat; nil if there is none.
+    private var nextCommandMoment: WatchedRun.Moment? {
+        appliedCount < entries.count ? entries[appliedCount].moment : nil
+    }
 
     private var checkpoints: RunCheckpoints
     /// The faults and changes that have been collected from the run, for `markedEvents`.
@@ -90,11 +87,178 @@ public struct RunHistory: Sendable {
     /// The faults and changes in the recorded run, oldest first; only the newest 10,000.
     package var markedEvents: [NumberedEvent] { markLog.events }
 
+    // MARK: Running
+
+    /// Runs forward through all events and recorded commands that are due at `instant` or before.
+    public mutating func advance(to instant: Instant) {
+        // Nothing is known of real nodes beyond their recording.
+        let instant = recording.map { min(instant, $0.end) } ?? instant
+        while let next = nextCommandMoment, next.instant <= instant {
+            replayNextCommand()
+        }
+        let isAlreadyPast = run.now > instant
+        if isAlreadyPast { return }
+
+        // Run in pieces, so that a long stretch gets checkpoints on the way.
+        repeat {
+            run.run(until: min(instant, run.now + checkpoints.interval))
+            markLog.collect(from: run)
+            checkpoints.addIfDue(run, commandCount: appliedCount)
+        } while run.now < instant && run.phase != .finished
+        end = max(end, run.moment)
+    }
+
+    /// Runs forward to `moment`, or until the run is over if that comes first. All recorded
+    /// commands must have been applied, as when a history is rebuilt command by command.
+    public mutating func advance(to moment: WatchedRun.Moment) {
+        // Advancing to the instant itself would run all its events, and so could pass the moment.
+        // Advance to just before the instant, and run the rest by the count of events.
+        advance(to: moment.instant - .microseconds(1))
+        run.run(to: moment)
+        markLog.collect(from: run)
+        end = max(end, run.moment)
+    }
+
+    /// Runs to the next milestone, such as the arrival of a message. Returns false if there is none
+    /// at `limit` or before; all other events up to `limit` have then happened.
+    ///
+    /// In the past, this repeats the recorded events and commands. With the milestone `.event`, it
+    /// stops after one of either.
+    public mutating func step(to milestone: WatchedRun.Milestone, until limit: Instant) -> Bool {
+        let oldCount = run.count(of: milestone)
+        let isAnyStepEnough = milestone == .event
+        return step(until: limit) { isAnyStepEnough || $0.count(of: milestone) > oldCount }
+    }
+
+    /// Runs until a node gets a value that is new to it, and returns false if none does at `limit`
+    /// or before.
+    package mutating func stepToLearnedValue(until limit: Instant) -> Bool {
+        let oldCount = run.learnedCount
+        return step(until: limit) { $0.learnedCount > oldCount }
+    }
+
+    /// Runs until `node` queues a value in its uplink, where messages wait for bandwidth. Returns
+    /// false if it does not at `limit` or before.
+    package mutating func stepToUpload(by node: NodeID, until limit: Instant) -> Bool {
+        // The uplink's `end` is the time by which its queued values will have left the node.
+        let oldEnd = run.cluster.watchLog.uplinks[node].end
+        return step(until: limit) { $0.cluster.watchLog.uplinks[node].end > oldEnd }
+    }
+
+    /// Runs event by event until `isTarget` holds; returns false if it does not by `limit`.
+    private mutating func step(until limit: Instant, _ isTarget: (WatchedRun) -> Bool) -> Bool {
+        var isReached = false
+        while !isReached, stepOnce(until: limit) { isReached = isTarget(run) }
+
+        markLog.collect(from: run)
+        end = max(end, run.moment)
+        return isReached
+    }
+
+    /// Repeats the next recorded command if no event comes before it, and otherwise runs the next
+    /// event. Returns false if there is neither at `limit` or before.
+    mutating func stepOnce(until limit: Instant) -> Bool {
+        // A command is next once all the events that preceded it have run again.
+        guard let next = nextCommandMoment, next.eventCount == run.moment.eventCount else {
+            return run.step(until: limit)
+        }
+        guard next.instant <= limit else { return false }
+        replayNextCommand()
+        return true
+    }
+
+    // MARK: Commands
+
+    /// Carries out a command and discards the recorded run after this moment. Returns true if there
+    /// was anything to discard.
+    ///
+    /// A call such as `apply(.heal)` also fits the public overload for `ClusterCommand`, which the
+    /// compiler is told to prefer.
+    @discardableResult
+    @_disfavoredOverload
+    package mutating func apply(_ command: LiveCommand) -> Bool {
+        // 1. Discard the recorded future: its marked events, commands and checkpoints.
+        let isInPast = !isLive
+        if isInPast { markLog.removeAll(fromEvent: run.journal.eventCount) }
+        entries.removeSubrange(appliedCount...)
+        checkpoints.removeAll(after: run.moment, commandCount: appliedCount)
+
+        // 2. The user may have stepped into the middle of an instant. Run its remaining events, so
+        // that giving the command at the same time in another run has the same effect.
+        run.run(until: run.now)
+
+        // 3. Record the command, and carry it out.
+        entries.append(Entry(moment: run.moment, command: command))
+        appliedCount += 1
+        run.apply(command)
+
+        end = run.moment
+        markLog.collect(from: run)
+        return isInPast
+    }
+
+    // MARK: Going back
+
+    /// Goes back or forward to `instant`, or to the end of the recorded run if that comes first.
+    public mutating func seek(to instant: Instant) {
+        let instant = max(.zero, min(instant, end.instant))
+
+        // Going back needs a checkpoint. Going forward can skip to a checkpoint that lies between
+        // the moment shown and `instant`.
+        let nearest = checkpoints.last { $0.run.now <= instant }
+        let hasShortcut = nearest.map { $0.run.moment > run.moment } ?? false
+        if instant < run.now || hasShortcut {
+            restoreLastCheckpoint { $0.run.now <= instant }
+        }
+        advance(to: instant)
+    }
+
+    /// Shows a moment of the recorded run, before any command given at that moment.
+    mutating func revisit(to moment: WatchedRun.Moment) {
+        // Start strictly before the moment, because a checkpoint at the moment itself may already
+        // include the commands given then.
+        restoreLastCheckpoint { $0.run.moment < moment }
+        while let next = nextCommandMoment, next < moment {
+            replayNextCommand()
+        }
+        run.run(to: moment)
+    }
+
+    /// Shows the latest checkpoint that matches, or the beginning if none does.
+    mutating func restoreLastCheckpoint(
+        where isMatch: (RunCheckpoints.Checkpoint) -> Bool
+    ) {
+        let checkpoint = checkpoints.lastOrBeginning(where: isMatch)
+        run = checkpoint.run
+        appliedCount = checkpoint.commandCount
+
+        // A checkpoint is stored without the events of real nodes.
+        if let recording { run.updateRecording(of: recording) }
+    }
+
+    private mutating func replayNextCommand() {
+        run.run(to: entries[appliedCount].moment)
+        run.apply(entries[appliedCount].liveCommand)
+        appliedCount += 1
+    }
+
+    // MARK: Checkpoints
+
+    /// Returns the latest stored state in which the command at `index` has yet to be applied.
+    func checkpoint(beforeCommand index: Int) -> (run: WatchedRun, commandCount: Int) {
+        let found = checkpoints.lastOrBeginning { $0.commandCount <= index }
+        return (found.run, found.commandCount)
+    }
+
+    var checkpointCount: Int { checkpoints.count }
+
+    /// The approximate size of all checkpoints.
+    var checkpointBytes: Int { checkpoints.bytes }
+
     // MARK: Real nodes
 
     /// Replaces the recording of real nodes with a newer copy, and moves `end` to where that copy
-    /// ends. The moment shown stays. Here and in `WatchedRun`, `learn(of:)` hands over a recording;
-    /// it has nothing to do with a node that learns a value.
+    /// ends. The moment shown stays.
     public mutating func learn(of recording: Recording) {
         markLog.collect(from: recording)
         self.recording = recording
@@ -145,179 +309,4 @@ public struct RunHistory: Sendable {
             run.updateRecording(of: recording)
         }
     }
-
-    // MARK: Running
-
-    /// Runs forward to `moment`, or until the run is over if that comes first.
-    ///
-    /// Use this only if all recorded commands have been applied, as when a history is rebuilt
-    /// command by command. That is not checked. The method would run past a command that was
-    /// recorded at the instant of `moment`. To revisit a recorded moment, use `revisit(to:)`.
-    public mutating func advance(to moment: WatchedRun.Moment) {
-        // Advancing to the instant itself would run all its events, and so could pass the moment.
-        // Advance to just before the instant, and run the rest by the count of events.
-        advance(to: moment.instant - .microseconds(1))
-        run.run(to: moment)
-        markLog.collect(from: run)
-        end = max(end, run.moment)
-    }
-
-    /// Runs all events that are due at `instant` or before. In the past, this repeats the recorded
-    /// events and commands.
-    public mutating func advance(to instant: Instant) {
-        // Nothing is known of real nodes beyond their recording.
-        let instant = recording.map { min(instant, $0.end) } ?? instant
-        while appliedCount < entries.count, entries[appliedCount].moment.instant <= instant {
-            replayNextCommand()
-        }
-        let isAlreadyPast = run.now > instant
-        if isAlreadyPast { return }
-
-        // Run in pieces, so that a long stretch gets checkpoints on the way.
-        repeat {
-            run.run(until: min(instant, run.now + checkpoints.interval))
-            markLog.collect(from: run)
-            checkpoints.addIfDue(run, commandCount: appliedCount)
-        } while run.now < instant && run.phase != .finished
-        end = max(end, run.moment)
-    }
-
-    /// Runs to the next milestone, such as the arrival of a message. Returns false if there is none
-    /// at `limit` or before; all other events up to `limit` have then happened.
-    ///
-    /// In the past, this repeats the recorded events and commands. With the milestone `.event`, it
-    /// stops after one of either.
-    public mutating func step(to milestone: WatchedRun.Milestone, until limit: Instant) -> Bool {
-        let oldCount = run.count(of: milestone)
-        let isAnyStepEnough = milestone == .event
-        return step(until: limit) { isAnyStepEnough || $0.count(of: milestone) > oldCount }
-    }
-
-    /// Runs until a node gets a value that is new to it, and returns false if none does at `limit`
-    /// or before.
-    package mutating func stepToLearnedValue(until limit: Instant) -> Bool {
-        let oldCount = run.learnedCount
-        return step(until: limit) { $0.learnedCount > oldCount }
-    }
-
-    /// Runs until `node` queues a value in its uplink, where messages wait for bandwidth. Returns
-    /// false if it does not at `limit` or before.
-    package mutating func stepToUpload(by node: NodeID, until limit: Instant) -> Bool {
-        // The uplink's `end` is the time by which its queued values will have left the node.
-        let oldEnd = run.cluster.watchLog.uplinks[node].end
-        return step(until: limit) { $0.cluster.watchLog.uplinks[node].end > oldEnd }
-    }
-
-    /// Runs event by event until `isTarget` holds; returns false if it does not by `limit`.
-    private mutating func step(until limit: Instant, _ isTarget: (WatchedRun) -> Bool) -> Bool {
-        var isReached = false
-        while !isReached, stepOnce(until: limit) { isReached = isTarget(run) }
-
-        markLog.collect(from: run)
-        end = max(end, run.moment)
-        return isReached
-    }
-
-    /// Repeats the next recorded command if no event comes before it, and otherwise runs the next
-    /// event. Returns false if there is neither at `limit` or before.
-    mutating func stepOnce(until limit: Instant) -> Bool {
-        // A command is next once all the events that preceded it have run again.
-        let isCommandNext =
-            appliedCount < entries.count
-            && entries[appliedCount].moment.eventCount == run.moment.eventCount
-        guard isCommandNext else { return run.step(until: limit) }
-
-        guard entries[appliedCount].moment.instant <= limit else { return false }
-        replayNextCommand()
-        return true
-    }
-
-    // MARK: Commands
-
-    /// Carries out a command and discards the recorded run after this moment. Returns true if there
-    /// was anything to discard.
-    ///
-    /// A public overload takes a `ClusterCommand`, which has cases of the same names. A call such
-    /// as `apply(.heal)` would fit both methods, so the attribute makes the compiler choose the
-    /// public one.
-    @discardableResult
-    @_disfavoredOverload
-    package mutating func apply(_ command: LiveCommand) -> Bool {
-        // 1. Discard the recorded future: its marked events, commands and checkpoints.
-        let isInPast = !isLive
-        if isInPast { markLog.removeAll(fromEvent: run.journal.eventCount) }
-        entries.removeSubrange(appliedCount...)
-        checkpoints.removeAll(after: run.moment, commandCount: appliedCount)
-
-        // 2. The user may have stepped into the middle of an instant. Run its remaining events, so
-        // that giving the command at the same time in another run has the same effect.
-        run.run(until: run.now)
-
-        // 3. Record the command, and carry it out.
-        entries.append(Entry(moment: run.moment, command: command))
-        appliedCount += 1
-        run.apply(command)
-
-        end = run.moment
-        markLog.collect(from: run)
-        return isInPast
-    }
-
-    // MARK: Going back
-
-    /// Shows the run at `instant`, or at the end of the recorded run if that comes first.
-    public mutating func seek(to instant: Instant) {
-        let instant = max(.zero, min(instant, end.instant))
-
-        // Going back needs a checkpoint. Going forward can skip to a checkpoint that lies between
-        // the moment shown and `instant`.
-        let nearest = checkpoints.last { $0.run.now <= instant }
-        let hasShortcut = nearest.map { $0.run.moment > run.moment } ?? false
-        if instant < run.now || hasShortcut {
-            restoreLastCheckpoint { $0.run.now <= instant }
-        }
-        advance(to: instant)
-    }
-
-    /// Shows a moment of the recorded run, before any command given at that moment.
-    mutating func revisit(to moment: WatchedRun.Moment) {
-        // Start strictly before the moment, because a checkpoint at the moment itself may already
-        // include the commands given then.
-        restoreLastCheckpoint { $0.run.moment < moment }
-        while appliedCount < entries.count, entries[appliedCount].moment < moment {
-            replayNextCommand()
-        }
-        run.run(to: moment)
-    }
-
-    /// Shows the latest checkpoint that matches, or the beginning if none does.
-    mutating func restoreLastCheckpoint(
-        where isMatch: (RunCheckpoints.Checkpoint) -> Bool
-    ) {
-        let checkpoint = checkpoints.lastOrBeginning(where: isMatch)
-        run = checkpoint.run
-        appliedCount = checkpoint.commandCount
-
-        // A checkpoint is stored without the events of real nodes.
-        if let recording { run.updateRecording(of: recording) }
-    }
-
-    private mutating func replayNextCommand() {
-        run.run(to: entries[appliedCount].moment)
-        run.apply(entries[appliedCount].liveCommand)
-        appliedCount += 1
-    }
-
-    // MARK: Checkpoints
-
-    /// Returns the latest stored state in which the command at `index` has yet to be applied.
-    func checkpoint(beforeCommand index: Int) -> (run: WatchedRun, commandCount: Int) {
-        let found = checkpoints.lastOrBeginning { $0.commandCount <= index }
-        return (found.run, found.commandCount)
-    }
-
-    var checkpointCount: Int { checkpoints.count }
-
-    /// The approximate size of all checkpoints.
-    var checkpointBytes: Int { checkpoints.bytes }
 }

@@ -6,15 +6,14 @@
 /// are in the run's report. The others, such as `reached at 1.5`, take a second simulation of the
 /// same run.
 ///
-/// A metric may be computed from other quantities, its *operands*: `max / median` has two. Any
-/// other quantity is its own single operand. Readings are kept for the operands.
+/// A computed quantity, such as `max / median`, gets a reading for each of its *operands*, here
+/// `max` and `median`. Any other quantity is its own single operand.
 extension RunOutcome {
     /// Summarizes `report`, and adds readings for `quantities`. If the report lacks some of them,
     /// the run is simulated again. That simulation is cancelled as soon as `isWanted` returns
     /// false, and the result is then nil.
     package init?(_ report: RunReport, measuring quantities: [Quantity], while isWanted: () -> Bool)
     {
-        // This copies only the fixed list of metrics, although the report can answer more.
         self.init(report)
 
         // Take what the report has, and leave the rest to `measure`. Unlike a subscript,
@@ -45,17 +44,17 @@ extension RunOutcome {
 
     /// Returns true if `operand` has a value, or if it is known that there was nothing to measure.
     package func hasMeasured(_ operand: Quantity) -> Bool {
-        // The first test finds an added reading, even one that is nil. The second finds a metric of
-        // the fixed list.
-        readings.keys.contains(operand.readingKey) || value(of: operand) != nil
+        if readings.keys.contains(operand.readingKey) { return true }
+
+        let isInFixedList = value(of: operand) != nil
+        return isInFixedList
     }
 
     /// Returns the operands that have yet to be measured for `quantities`.
     private func unmeasured(among quantities: [Quantity]) -> [Quantity] {
         let operands = quantities.flatMap(\.operands)
-        // A run whose values missed some nodes could look fast. So in such a run, a goal reads a
-        // substitute for a latency, in which a miss is infinitely late. `quantityForGoal` returns that
-        // substitute, or else the operand itself. Both must be measured.
+        // If values have missed some nodes, a goal reads a variant of each latency, in which a miss
+        // is infinitely late. That variant must be measured too.
         let needed = operands.flatMap { operand in [operand, quantityForGoal(operand)] }
         return needed.filter { !hasMeasured($0) }
     }
@@ -69,10 +68,9 @@ extension Quantity {
 
     /// True if the report on a finished run has the value.
     fileprivate var isInReport: Bool {
-        // A metric's `formula` says where its value comes from. A `.sample` needs a look at the
-        // running cluster, which a report cannot give. Nor does a sweep's report count the messages
-        // for each broadcast separately (`.valueCosts`).
+        // A sample needs a look at the running cluster.
         if case .sample = metric.formula { return false }
+        // A sweep's report does not count the messages for each value separately.
         if metric.subject == .valueCosts { return false }
 
         let isAtEnd = instant == nil

@@ -10,12 +10,7 @@
 ///     ended early, with nothing wrong so far   true      true        false
 ///     ended early, but a value was stuck       true      true        true
 ///
-/// To find the runs that went wrong, ask `hasFailed`. To count those that passed, first leave out
-/// the runs that ended early, with `withVerdict`.
-///
-/// An outcome is either made from a report or read from a file of earlier runs. A file stores less
-/// than a report has, and older files store even less, so several properties say what they hold in
-/// that case.
+/// An outcome is made from a report, or read from a file of earlier runs, which stores less.
 public struct RunOutcome: Hashable, Sendable {
     /// The seed of the run.
     public let seed: UInt64
@@ -30,11 +25,11 @@ public struct RunOutcome: Hashable, Sendable {
     /// spreading.
     package var hasStoppedValues = false
 
-    /// `storedMetricValues[i]` is the value of `Metric.storedInOutcomes[i]`; nil if there was nothing to measure, or if
-    /// the run comes from a file without it.
+    /// The values of `Metric.storedInOutcomes`, in that order. An element is nil if there was
+    /// nothing to measure, or if the run comes from a file without it.
     let storedMetricValues: [Double?]
-    /// Further values that the user has asked for, such as `reached at 1.5`, by `Quantity.readingKey`. A
-    /// missing key means "not measured", and a nil value means "there was nothing to measure".
+    /// Further values that the user has asked for, by keys such as `reached at 1.5`. A missing key
+    /// means "not measured", and a nil value means "there was nothing to measure".
     package var readings: [String: Double?] = [:]
     /// The values of the protocol's own metrics.
     package var protocolMetrics: ProtocolMetricValues = [:]
@@ -58,9 +53,8 @@ public struct RunOutcome: Hashable, Sendable {
 
     /// Creates an outcome, calling `value` for each metric of `Metric.storedInOutcomes`.
     ///
-    /// The public `init(seed:digest:isValid:value:)` is the same, but passes its closure a
-    /// `RunFigure`, the public name for some of the metrics. A call that ends in `{ _ in 10 }` fits
-    /// both, and the attribute resolves that ambiguity in favour of the public one.
+    /// A call that ends in `{ _ in 10 }` also fits the public `init(seed:digest:isValid:value:)`,
+    /// which the compiler is told to prefer.
     @_disfavoredOverload
     package init(seed: UInt64, digest: UInt64, isValid: Bool, measuring value: (Metric) -> Double?)
     {

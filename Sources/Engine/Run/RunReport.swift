@@ -7,17 +7,12 @@
 /// The spread of values is judged twice: `workload` as Maelstrom's checker infers it from the
 /// clients' reads, and `propagation` as it really happened.
 ///
-/// A node is *live* unless it has crashed and not restarted. The *judged nodes* are those that must
-/// hold every value at the end:
+/// A node is *live* unless it has crashed and not restarted. A value is *missing* if a live node
+/// lacks it.
 ///
-/// * Usually these are all nodes.
-/// * A *run until convergence* spreads one value, and ends when the gossip does. It judges only the
-///   live nodes (`Scenario.convergesOnLiveNodes`), unless it follows the *legacy rules* of version
-///   0.7.0, under which all nodes restart for the verdict.
-///
-/// A value is *missing* if a live node lacks it. The verdict has its own list,
-/// `propagation.incomplete`: the values that a judged node lacks. The two differ only if a judged
-/// node is down.
+/// The verdict asks that the *judged nodes* hold every value at the end. Usually these are all
+/// nodes. A *run until convergence*, which spreads one value and ends when the gossip does,
+/// normally judges only the live nodes.
 public struct RunReport: Sendable {
     /// The scenario that was run.
     public let scenario: Scenario
@@ -55,9 +50,9 @@ public struct RunReport: Sendable {
     /// there is none.
     package private(set) var lateTimer: LateTimer?
 
-    /// The time at which the run ended the remaining faults, and the number of all values that were
-    /// spreading then and reached all nodes later. It is nil unless at least one of those values
-    /// was *overdue*: it had already been spreading for unusually long.
+    /// The time at which the run ended the remaining faults, and the number of values that were
+    /// spreading then and reached all nodes later; nil unless one of them had already been
+    /// spreading for unusually long.
     package private(set) var forcedHealing: (instant: Instant, valueCount: Int)?
 
     /// True if the *stable latencies*, which Maelstrom infers from the clients' reads, are zero
@@ -81,7 +76,7 @@ public struct RunReport: Sendable {
 
     /// The times from accepting a value until each other node had it.
     package let deliveryLatencies: LatencyHistogram
-    /// The number of deliveries that never happened, among the nodes by which the run is judged.
+    /// The number of deliveries that never happened, among the judged nodes.
     let missedDeliveryCount: Int
     /// The kinds of changes and faults that have occurred.
     let disturbances: Disturbances
@@ -91,13 +86,13 @@ public struct RunReport: Sendable {
     /// The share of the deliveries that took place, among the nodes that were up when a value was
     /// accepted; nil if none was due.
     package let deliveredShare: Double?
-    /// The values that a live node lacks, by their states; empty for real nodes.
+    /// The numbers of missing values by their states; empty for real nodes.
     package private(set) var missingValues: [ValueStates.StateCount] = []
     /// A missing value that is worth explaining to the user; nil if there is none.
     package private(set) var exampleMissingValue: ValueID?
     /// The value with the highest latency; nil if none has reached all nodes.
     package let slowestValue: ValueID?
-    /// The number of *missing* values: those that a live node lacks.
+    /// The number of missing values.
     let missingCount: Int
     /// The cost of the values that have spread; nil unless the run keeps a `WatchLog`, as the
     /// dashboard's runs do.
@@ -107,11 +102,10 @@ public struct RunReport: Sendable {
 
     /// The spread of a run's values, taken from its trace.
     public struct Propagation: Sendable {
-        /// The number of values that every node holds at the end. In a run until convergence, this
-        /// and `incomplete` leave out the nodes that are down.
+        /// The number of values that every judged node holds at the end.
         public let completeCount: Int
-        /// The accepted values that some node lacks at the end, because they never reached it or a
-        /// crash erased them; ascending.
+        /// The accepted values that a judged node lacks at the end, because they never reached it
+        /// or a crash erased them; ascending.
         public let incomplete: [ValueID]
         /// The times from accepting a value until every live node held it for the first time.
         /// Values that never reached all nodes are left out.
@@ -125,7 +119,7 @@ public struct RunReport: Sendable {
         package let timesToNearlyAllNodes: Quantiles<TimeSpan>
     }
 
-    /// True if every value reached every node and Maelstrom would accept the run.
+    /// True if every value reached every judged node, and Maelstrom would accept the run.
     ///
     /// Maelstrom itself may overlook a value that only some nodes lack, because a later read at
     /// another node shows it. A protocol with a goal of its own must also meet it: with push-sum,
@@ -159,26 +153,13 @@ public struct RunReport: Sendable {
         nodeCount = measurements.participantCount
         deliveredShare = measurements.deliveredShare
 
-        // The ledger knows which nodes hold each value. It calls the missing values "incomplete".
         let allValues = 0..<Int.max
         missingCount = ledger.incompleteCount(among: allValues)
         slowestValue = ledger.slowestValue
 
-        // The verdict and `missedDeliveryCount` go by the judged nodes. If 10 of 100 nodes are
-        // down, `clusterSize` is 100 and `liveCount` is 90. A run that judges its live nodes then
-        // has 90 judged nodes, and any other run has 100.
-        let clusterSize = ledger.nodeCount
-        let judgedNodeCount = scenario.convergesOnLiveNodes ? max(1, ledger.liveCount) : clusterSize
-        let latencies = ledger.latencies
-        // The argument `never` is the time to list for a value that did not get that far.
-        let timesUntilAll = ledger.propagationTimes(forNearlyAll: false, never: TimeSpan.never)
-        let timesUntilNearlyAll = ledger.propagationTimes(forNearlyAll: true, never: TimeSpan.never)
-        propagation = Propagation(
-            completeCount: ledger.count(heldBy: judgedNodeCount),
-            incomplete: ledger.values(heldByFewerThan: judgedNodeCount),
-            latencies: Quantiles(sorted: latencies), latencyCount: latencies.count,
-            timesToAllNodes: Quantiles(sorted: timesUntilAll),
-            timesToNearlyAllNodes: Quantiles(sorted: timesUntilNearlyAll))
+        let judgedNodeCount =
+            scenario.convergesOnLiveNodes ? max(1, ledger.liveCount) : ledger.nodeCount
+        propagation = Propagation(in: measurements, judgedNodeCount: judgedNodeCount)
 
         // Each value is due at all judged nodes except its origin.
         let acceptedCount = propagation.completeCount + propagation.incomplete.count
@@ -192,20 +173,19 @@ public struct RunReport: Sendable {
         addReach(from: measurements)
     }
 
-    /// Adds the share of the nodes that values have reached. An *epidemic*, a run that gossips in
-    /// rounds or until convergence, excludes the nodes that are down from that share. Other runs
-    /// exclude none, to agree with the results in stored files. If 10 of 100 nodes are down, and
-    /// the rest are reached, an epidemic has 90 / 90 = 100 %, and another run has 90 / 100 = 90 %.
+    /// Adds the number of nodes that are down, and the share of the nodes that values have reached.
+    ///
+    /// An *epidemic*, a run that gossips in rounds or until convergence, excludes the nodes that
+    /// are down from that share: if 10 of 100 are down and the rest are reached, it has 100 %.
+    /// Other runs have 90 %, to agree with the results in stored files.
     private mutating func addReach(from measurements: Measurements) {
         let ledger = measurements.ledger
 
-        // `downCount` is reported as the number of nodes that are down at the end. The legacy rules
-        // restart all nodes for the verdict, so such a run reports 0, even if it was cut short.
+        // Under the rules of version 0.7.0, all nodes restart for the verdict: none counts as down.
         if !scenario.workload.hasLegacyConvergence {
             epidemic.downCount = ledger.nodeCount - ledger.liveCount
         }
 
-        // `excludedCount` is the number of nodes that the share leaves out. It starts as 0.
         let gossipsInRounds = scenario.broadcastProtocol.roundInterval != nil
         let isEpidemic = scenario.endsAtConvergence || gossipsInRounds
         if isEpidemic { epidemic.excludedCount = epidemic.downCount }
@@ -238,10 +218,8 @@ public struct RunReport: Sendable {
 
         if let instant = cluster.simulation.convergence.forcedHealingTime {
             let ledger = (measurements ?? cluster.simulation.measurements).ledger
-            // This is 0 if no value was overdue. Otherwise it counts all values that were spreading
-            // at `instant` and completed later, overdue or not.
-            let overdueCount = ledger.spreadingCountIfAnyOverdue(at: instant)
-            if overdueCount > 0 { report.forcedHealing = (instant, overdueCount) }
+            let spreadingCount = ledger.spreadingCountIfAnyOverdue(at: instant)
+            if spreadingCount > 0 { report.forcedHealing = (instant, spreadingCount) }
         }
         return report
     }
@@ -250,16 +228,13 @@ public struct RunReport: Sendable {
     private mutating func addMissingValues(_ states: ValueStates, in cluster: SimulatedCluster) {
         missingValues = states.countsByState
 
-        // The example is the first that exists of these three:
-        //
-        // 1. A value that Maelstrom's checker calls lost. A partial run skips this, because there
-        //    such a value may merely be in flight.
-        // 2. A *stranded* value: one that dissemination has failed to deliver. It may never spread
-        //    again, be blocked by a fault, or wait for a repair.
-        // 3. Any missing value. `states.incomplete` lists the missing values.
+        // The best example is a value that Maelstrom's checker calls lost, except in a partial run,
+        // where it may merely be in flight. The next best is stranded: it has stopped spreading, is
+        // blocked by a fault, or waits for a repair.
         let lost = isPartial ? nil : workload.lost.first
-        let undelivered = states.incomplete.first(where: \.state.isStranded)?.value
-        exampleMissingValue = lost ?? undelivered ?? states.incomplete.first?.value
+        let stranded = states.incomplete.first(where: \.state.isStranded)?.value
+        let anyMissing = states.incomplete.first?.value
+        exampleMissingValue = lost ?? stranded ?? anyMissing
 
         let hasIncompleteValues = !propagation.incomplete.isEmpty
         hasQueuedValues = hasIncompleteValues && cluster.simulation.hasQueuedValues
@@ -299,8 +274,7 @@ public struct RunReport: Sendable {
     private func endingAtLimit(of cluster: SimulatedCluster) -> RunEnding {
         let broadcastProtocol = cluster.simulation.currentScenario.broadcastProtocol
 
-        // We can tell the ending only if converging means that all live nodes have the value. It
-        // means something else under the legacy rules, and for a protocol with a goal of its own.
+        // We can tell the ending only if converging means that all live nodes have the value.
         let hasOwnGoal = broadcastProtocol.traits.goal != nil
         guard scenario.convergesOnLiveNodes, !hasOwnGoal else { return .limit }
 
@@ -309,6 +283,23 @@ public struct RunReport: Sendable {
         let hasDiedOut =
             !broadcastProtocol.hasFullLossRepair && missingValues.allSatisfy(\.state.hasStopped)
         return hasDiedOut ? .diedOut : .limit
+    }
+}
+
+extension RunReport.Propagation {
+    /// Creates the spread of the measured values. A value is complete if `judgedNodeCount` nodes
+    /// hold it.
+    fileprivate init(in measurements: Measurements, judgedNodeCount: Int) {
+        let ledger = measurements.ledger
+        let latencies = ledger.latencies
+        let timesToAll = ledger.propagationTimes(forNearlyAll: false, never: TimeSpan.never)
+        let timesToNearlyAll = ledger.propagationTimes(forNearlyAll: true, never: TimeSpan.never)
+        self.init(
+            completeCount: ledger.count(heldBy: judgedNodeCount),
+            incomplete: ledger.values(heldByFewerThan: judgedNodeCount),
+            latencies: Quantiles(sorted: latencies), latencyCount: latencies.count,
+            timesToAllNodes: Quantiles(sorted: timesToAll),
+            timesToNearlyAllNodes: Quantiles(sorted: timesToNearlyAll))
     }
 }
 

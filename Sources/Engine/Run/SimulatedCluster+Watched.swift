@@ -7,7 +7,6 @@ extension SimulatedCluster: WatchedCluster {
     var measurements: Measurements { simulation.measurements }
     var watchLog: WatchLog { simulation.watchLog }
     var neighbors: [[NodeID]] { simulation.neighborLists }
-    /// With `inFlight: nil`, the method collects the messages in flight itself.
     var valueStates: ValueStates { valueStates(inFlight: nil) }
 
     /// Returns the nodes that hold `value`. A durable node keeps its own clients' values on disk.
@@ -17,17 +16,17 @@ extension SimulatedCluster: WatchedCluster {
     }
 
     /// The largest cluster for which a snapshot counts the values that wait for a batch.
-    private static let maxNodesWithWaitingCounts = 400
+    private static let maxNodesWithQueuedValueCounts = 400
     /// The number of newest values that a protocol's monitor may inspect in a snapshot.
     private static let maxMonitoredValues = 1_000
 
-    /// Returns what the dashboard draws, with the spreads of the `newest` most recent values.
-    func snapshot(newest: Int) -> ClusterSnapshot {
+    /// Returns what the dashboard draws, with the spreads of the newest `valueCount` values.
+    func snapshot(newest valueCount: Int) -> ClusterSnapshot {
         let inFlight = simulation.messagesInFlight(atMost: ClusterSnapshot.mostMessages)
         var snapshot = ClusterSnapshot(
             of: self, valueStates(inFlight: inFlight), nodeStates: simulation.outages.states,
             blockedLinks: simulation.network.blockedLinks,
-            newest: newest)
+            newest: valueCount)
 
         snapshot.setMessagesInFlight(inFlight.messages, measurements.ledger)
         snapshot.omittedMessageCount = inFlight.omittedCount
@@ -38,7 +37,7 @@ extension SimulatedCluster: WatchedCluster {
         snapshot.isHealable = simulation.activeFaults.contains(where: \.isManuallyHealable)
 
         let sendsBatches = current.broadcastProtocol.batching != .eager
-        if sendsBatches, nodes.all.count <= Self.maxNodesWithWaitingCounts {
+        if sendsBatches, nodes.all.count <= Self.maxNodesWithQueuedValueCounts {
             snapshot.queuedValueCounts = nodes.all.map(\.waitingCount)
         }
         addProtocolState(to: &snapshot)
@@ -66,33 +65,29 @@ extension SimulatedCluster: WatchedCluster {
         let monitored = monitoredCluster(for: snapshot)
         snapshot.protocolState = monitor.state(of: monitored)
 
-        // The map draws `snapshot.neighbors`, which so far are the scenario's topology. But the
-        // nodes of some protocols choose their own links.
+        // The map draws `snapshot.neighbors`, which so far are the scenario's topology. Two kinds
+        // of protocols replace them with the links that their nodes have chosen.
         let broadcastProtocol = current.broadcastProtocol
-
-        // 1. For a protocol file (a protocol written in Python), try to recognize a topology, such
-        //    as a ring, so that the dashboard can name it. It is recognized from the chosen links
-        //    or, if there are none, from the links that messages have used. `monitor.links`
-        //    includes the links of nodes that are down, so a crash does not change the name.
-        let isProtocolFile = broadcastProtocol.traits.file != nil
-        if isProtocolFile {
+        let chosenLinks = snapshot.protocolState.links
+        let isPythonFile = broadcastProtocol.traits.file != nil
+        if isPythonFile {
+            // Try to recognize a topology, such as a ring, so that the dashboard can name it. The
+            // links of nodes that are down count here, so a crash does not change the name.
+            let linksOfAllNodes = monitor.links(in: monitored)
+            let recognized = overlayOfFile(chosen: linksOfAllNodes)
+            snapshot.observedOverlay = recognized
             snapshot.ignoresTopology = broadcastProtocol.fileIgnoresTopology
-            snapshot.observedOverlay = overlayOfFile(chosen: monitor.links(in: monitored))
-            // Draw the recognized topology, unless step 2 has chosen links to draw.
-            if let observed = snapshot.observedOverlay {
-                snapshot.neighbors = observed.neighbors(nodeCount: current.nodeCount)
-            }
-        }
 
-        // 2. Draw the links that the nodes have chosen at present. For a file, these leave out the
-        //    links of nodes that are down.
-        //
-        // A protocol may also be made for one topology `t`; its routing is then `.fixedTopology(t)`. The
-        // protocol `hub`, for example, is made for a star. Its links are drawn only if the
-        // scenario's topology is a star too.
-        guard let chosenLinks = snapshot.protocolState.links else { return }
-        let runsOnOwnTopology = broadcastProtocol.routing == .fixedTopology(current.overlay)
-        if runsOnOwnTopology || isProtocolFile { snapshot.neighbors = chosenLinks }
+            if let chosenLinks {
+                snapshot.neighbors = chosenLinks
+            } else if let recognized {
+                // The nodes choose no links, but their messages have revealed a topology.
+                snapshot.neighbors = recognized.neighbors(nodeCount: current.nodeCount)
+            }
+        } else if let chosenLinks, broadcastProtocol.routing == .fixedTopology(current.overlay) {
+            // The protocol runs on the topology for which it is made, such as `hub` on a star.
+            snapshot.neighbors = chosenLinks
+        }
     }
 
     /// Returns the monitor's view of the cluster, with the details that only a snapshot provides.
@@ -100,13 +95,12 @@ extension SimulatedCluster: WatchedCluster {
         let ledger = measurements.ledger
         let states = snapshot.valueStates
         let lastChange = snapshot.statistics.since
+
+        // For its statistics, the monitor may read further back than the snapshot's recent values.
         let newestFirst = (0..<ledger.valueCount).suffix(Self.maxMonitoredValues).reversed()
         let spreadsSinceChange = newestFirst.lazy.map(ValueID.init)
             .filter(ledger.isAccepted).map(ledger.spread).prefix { $0.acceptedAt >= lastChange }
 
-        // The monitor gets two lists of values. `recentValues` are the newest values, which the
-        // snapshot itself lists. `spreadsSinceSettingsChange` is a longer history for statistics, computed on demand.
-        // It runs from the newest value back to the last change of settings.
         var cluster = simulation.monitoredCluster(nodes)
         cluster.recentValues = snapshot.recentValues
         cluster.isOnItsWay = { states.state(of: $0) == .inFlight }
