@@ -10,9 +10,6 @@
 /// spread, as Maelstrom estimates it from the clients' reads.
 public struct SweepReport: Sendable {
     /// A scenario and its runs, which differ only in their seeds.
-    ///
-    /// The report asks it two questions: `isComparable(by:)` admits it to the `front`, and
-    /// `isWithin` or `result(in:)` makes it a candidate for `cheapest`.
     public struct Combination: Sendable {
         /// The scenario, with the seed of the first run.
         public let scenario: Scenario
@@ -106,8 +103,7 @@ public struct SweepReport: Sendable {
     // MARK: Challenges
 
     /// True if the sweep has the default axes, and every scenario has the cluster and load of 3d
-    /// and 3e. Their limits then apply, and charts can compare the runs with the `ReferenceCurve`,
-    /// the cost of a well-tuned design at each latency.
+    /// and 3e, so that their limits apply.
     public var isChallenge: Bool {
         !combinations.isEmpty && chosenAxes == nil
             && combinations.allSatisfy { ChallengeLimits.areMeant(for: $0.scenario) }
@@ -120,8 +116,8 @@ public struct SweepReport: Sendable {
     /// * otherwise, those that the user has chosen.
     package var challenges: [BroadcastChallenge] {
         let chosen = BroadcastChallenge.all.filter(chosenChallenges.values.contains)
-        let hasChosenAnother = chosen.contains { !$0.is3dOr3e }
-        return !hasChosenAnother && isChallenge ? BroadcastChallenge.withLimits : chosen
+        guard chosen.allSatisfy(\.is3dOr3e), isChallenge else { return chosen }
+        return BroadcastChallenge.withLimits
     }
 
     /// Returns true if `combination` takes part in `challenge`. A combination that was made for one

@@ -122,12 +122,12 @@ extension WatchedRun {
     /// Selects the messages that carry `value`, and the control messages that name it.
     private func criteria(forMessagesWith value: ValueID) -> Criteria {
         let history = arrivals(of: value)
-        let arrivalCount = history?.arrivals.count ?? 0
+        let arrivalsSoFar = history?.arrivals ?? []
 
         // Messages outside the value's first dissemination, such as those of anti-entropy, may
         // repeat it for ever. They are therefore selected only until all nodes have the value.
-        let isComplete = arrivalCount >= currentScenario.nodeCount
-        let spreadingEnd = isComplete ? (history?.arrivals.last?.at ?? now) : now
+        let isComplete = arrivalsSoFar.count >= currentScenario.nodeCount
+        let spreadingEnd = isComplete ? (arrivalsSoFar.last?.at ?? now) : now
 
         let isMatch = { (record: MessageRecord) -> Bool in
             let content = record.content

@@ -5,9 +5,9 @@
 package struct MessageTrail: Hashable, Sendable {
     /// The fate of the message, most important first.
     package enum Result: CaseIterable, Hashable, Sendable {
-        /// It was a repair, and brought values that a fault had held up.
+        /// It was a repair, and brought values that a fault had delayed.
         case repaired
-        /// A cut (a fault that blocks links) stopped it.
+        /// It met a cut, a fault that blocks links.
         case blockedByCut
         /// It brought its receiver a new value.
         case useful
@@ -21,7 +21,7 @@ package struct MessageTrail: Hashable, Sendable {
     package let destination: NodeID
     package let kind: Message.Kind
     package let result: Result
-    /// True if the message carried the *focus*, the value whose spread the map shows.
+    /// True if the message carried the *focused* value, whose spread the map shows.
     package var carriesFocusedValue = false
     /// The number of values that a repair has brought; 0 for any other result.
     package var repairedCount = 0
@@ -43,17 +43,17 @@ package struct TrailTimes: Hashable, Sendable {
     let life: TimeSpan
 
     package init(frame: TimeSpan, life: TimeSpan) {
-        self.frameDuration = frame
+        frameDuration = frame
         self.life = life
     }
 
     // The next two kinds of trails live longer, because they are rare, and have labels that the
     // user must be able to read.
 
-    /// The life of the trail of a repair that a cut has stopped.
-    var stopLife: TimeSpan { life * 3 }
-    /// The life of the trail of a repair that has brought late values.
-    var repairLife: TimeSpan { life * 8 }
+    /// The life of the trail of a repair that a cut has blocked.
+    var blockedRepairLife: TimeSpan { life * 3 }
+    /// The life of the trail of a repair that has brought delayed values.
+    var usefulRepairLife: TimeSpan { life * 8 }
 }
 
 extension WatchedRun {
@@ -120,7 +120,6 @@ extension WatchedRun {
 
             var result = record.wasUseful ? MessageTrail.Result.useful : .redundant
             if case .dropped(let reason) = record.fate {
-                // A dropped message ends early even on a slow link, where it should leave no trail.
                 guard isFast(from: record.source, to: record.destination, times) else { return }
                 result = reason == .cut ? .blockedByCut : .lost
             }
@@ -133,18 +132,18 @@ extension WatchedRun {
         return trails
     }
 
-    /// Returns the trails of the repairs that met a cut, and then of those that brought late
+    /// Returns the trails of the repairs that met a cut, and then of those that brought delayed
     /// values. Each group is newest first.
     private func repairTrails(_ times: TrailTimes) -> [MessageTrail] {
         let log = cluster.watchLog.repairs
-        let stopped = log.stopped.filter { repair in
-            let isRecent = now - repair.endedAt < times.stopLife
+        let blocked = log.stopped.filter { repair in
+            let isRecent = now - repair.endedAt < times.blockedRepairLife
             return isRecent && isFast(from: repair.source, to: repair.destination, times)
         }
         let repaired = log.useful.filter { repair in
-            let isRecent = now - repair.endedAt < times.repairLife
+            let isRecent = now - repair.endedAt < times.usefulRepairLife
             let wasTooQuick = repair.endedAt - repair.sentAt < times.frameDuration
-            return isRecent && wasTooQuick && broughtLateValue(repair)
+            return isRecent && wasTooQuick && broughtDelayedValue(repair)
         }
 
         func trail(of repair: RepairLog.Entry, _ result: MessageTrail.Result) -> MessageTrail {
@@ -152,12 +151,12 @@ extension WatchedRun {
                 source: repair.source, destination: repair.destination, kind: .repair,
                 result: result, repairedCount: repair.newValueCount)
         }
-        return stopped.reversed().map { trail(of: $0, .blockedByCut) }
+        return blocked.reversed().map { trail(of: $0, .blockedByCut) }
             + repaired.reversed().map { trail(of: $0, .repaired) }
     }
 
     /// Returns true if a fault had delayed the oldest of the values that `repair` brought.
-    private func broughtLateValue(_ repair: RepairLog.Entry) -> Bool {
+    private func broughtDelayedValue(_ repair: RepairLog.Entry) -> Bool {
         guard let value = repair.oldestNewValue,
             let lateNodes = cluster.measurements.lateDeliveryLog?.lateNodes(of: value)
         else { return false }
@@ -166,9 +165,8 @@ extension WatchedRun {
 
     /// Returns true if a link is too fast for its messages to be seen.
     ///
-    /// A message may be dropped the moment that it is sent, so its own time says nothing about its
-    /// link. On a slow link, its trail would stand out among messages that are seen in flight. So a
-    /// dropped message gets a trail only on a fast link.
+    /// A dropped message gets a trail only on such a link. It may be dropped the moment that it is
+    /// sent, so its own time in flight says nothing about the link.
     private func isFast(from source: NodeID, to destination: NodeID, _ times: TrailTimes) -> Bool {
         currentScenario.network.latency(from: source, to: destination).mean < times.frameDuration
     }

@@ -124,9 +124,8 @@ public struct WatchedRun: Sendable {
         cluster.run(to: moment.instant, eventCount: moment.eventCount)
     }
 
-    /// Returns the number of milestones of a kind so far. A single step ends when this number
-    /// grows. It is always 0 for `.event`, because `RunHistory` then stops at any event without
-    /// counting.
+    /// Returns the number of milestones of a kind so far; always 0 for `.event`, which needs no
+    /// counting. A single step ends when this number grows.
     func count(of milestone: Milestone) -> Int {
         switch milestone {
         case .event: 0

@@ -37,11 +37,8 @@ package struct ChallengeEvidence {
         // They then count as not measured.
         self.metricValue = { disturbances.hasChanges ? nil : measure($0) }
 
-        if let isValid {
-            if !isValid { failures = [.invalid] }
-        } else {
-            gaps = [.unfinished]
-        }
+        if isValid == nil { gaps = [.unfinished] }
+        if isValid == false { failures = [.invalid] }
     }
 
     /// Creates the evidence of one run in a series, a sweep or a race. `scenario` may have any
@@ -62,9 +59,8 @@ package struct ChallengeEvidence {
 
     /// Creates the evidence of the run that the dashboard shows, which may still be going on.
     ///
-    /// The snapshot's statistics begin at the last change of settings. While the run goes on, they
-    /// give a provisional verdict on the present settings. The final verdict is about the whole
-    /// run, which they do not cover after a change. The metrics then count as not measured.
+    /// Until the end, the metrics are those since the last change of settings. A finished run is
+    /// judged as a whole, so after a change its metrics count as not measured.
     package init(_ snapshot: ClusterSnapshot) {
         let isFinished = snapshot.phase == .finished && !snapshot.endsEarly
         scenario = snapshot.scenario
@@ -72,17 +68,10 @@ package struct ChallengeEvidence {
         if !isFinished { gaps = [.unfinished] }
 
         let statistics = snapshot.statistics
-        // `stable.count` is the number of values that have reached all nodes. Until one has, there
-        // is no latency to judge, and the count of messages is still too low.
-        let hasCompleteValue = statistics.stable.count > 0
+        let hasValueReachedAllNodes = statistics.stable.count > 0
         let isFinishedWithChanges = isFinished && snapshot.disturbances.hasChanges
-        if hasCompleteValue, !isFinishedWithChanges {
-            // If no read has missed any value, the metrics of stable latency are nil instead of 0.
-            // A challenge would take nil for a gap. But values have spread, so `?? 0` restores the
-            // 0.
-            //
-            // The `?? 0` hides no other gap. The only other metric with a limit is the messages per
-            // operation, which has a value from the clients' first operation on.
+        if hasValueReachedAllNodes, !isFinishedWithChanges {
+            // If all stable latencies are 0, their median and maximum are reported as nil.
             metricValue = { $0.value(in: statistics) ?? 0 }
         } else {
             metricValue = { _ in nil }
@@ -96,8 +85,7 @@ package struct ChallengeEvidence {
 
     /// Returns true if a busy machine may be the only reason for `excess`, a missed limit.
     func busyMachineMayExplain(_ excess: ChallengeLimits.Excess) -> Bool {
-        // Lost time is weighed as a share of the clients' time limit. Unless both are known, its
-        // effect cannot be estimated, and the measurement stands as it is.
+        // The effect of the delays is estimated from their share of the clients' time limit.
         guard let lateness, let duration = scenario.workload.timeLimit else { return false }
 
         // If the links alone take longer than the limit, an idle machine would not have helped.

@@ -1,7 +1,7 @@
-/// The comparison of a run's setup with the `required` run of a challenge. Each difference that
+/// The comparison of a run's setup with the run that a challenge requires. Each difference that
 /// keeps the run from being judged is a *gap*.
 ///
-/// A challenge that `hasLimits` on messages and latency needs exactly its size, load and duration,
+/// A challenge with limits on messages and latency needs exactly its size, load and duration,
 /// because the metrics depend on them. Any other challenge also accepts a harder test.
 extension ChallengeRules {
     /// Returns true if `value` is at least `required` or, in a challenge with limits, equal to it.
@@ -27,9 +27,8 @@ extension ChallengeRules {
         }
 
         // Without a `clientCount`, there is one client per node.
-        let requiredClientsPerNode =
-            (requiredScenario.workload.clientCount ?? requiredScenario.nodeCount)
-            / requiredScenario.nodeCount
+        let requiredClients = requiredScenario.workload.clientCount ?? requiredScenario.nodeCount
+        let requiredClientsPerNode = requiredClients / requiredScenario.nodeCount
         let clientCount = workload.clientCount ?? scenario.nodeCount
         if !suffices(clientCount, for: requiredClientsPerNode * scenario.nodeCount) {
             gaps.append(.option("concurrency"))
@@ -37,11 +36,9 @@ extension ChallengeRules {
 
         // Only a challenge with limits prescribes the latency of the links.
         let network = scenario.network
-        if hasLimits,
-            network.latency != requiredScenario.network.latency || !network.hasSingleMeanLatency
-        {
-            let hasOtherDistribution =
-                network.latency.distribution != requiredScenario.network.latency.distribution
+        let requiredLatency = requiredScenario.network.latency
+        if hasLimits, network.latency != requiredLatency || !network.hasSingleMeanLatency {
+            let hasOtherDistribution = network.latency.distribution != requiredLatency.distribution
             gaps.append(.option(hasOtherDistribution ? "latency-dist" : "latency"))
         }
         return gaps

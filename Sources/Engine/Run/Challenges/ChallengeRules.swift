@@ -26,31 +26,19 @@ package struct ChallengeRules: Sendable {
 
     /// Returns the verdict: not passed if there is any failure, or else not judged if there is any
     /// gap, or else passed.
-    ///
-    /// Some gaps also keep the limits from being checked. With the rest, a run cannot pass, but can
-    /// still fail by missing a limit:
-    ///
-    ///     gap                                                limits checked
-    ///     other size, load or faults (`setupGaps`)           no
-    ///     other options in a test of real nodes              no
-    ///     settings changed during the run (`changeGaps`)     yes
-    ///     other duration or recovery period (`timeGaps`)     yes, except a finished run's messages
-    ///     the run is unfinished                              yes
     package func verdict(on run: ChallengeEvidence) -> ChallengeVerdict {
         let setupGaps: [Gap] = gapsInLoad(of: run.scenario) + gapsInFaults(of: run)
-        let changeGaps: [Gap] = run.disturbances.hasChanges ? [.settingsChanged] : []
         let timeGaps = gapsInTime(of: run.scenario)
 
         var failures = run.failures
-        var gaps = setupGaps + changeGaps + timeGaps
+        var gaps = setupGaps
+        if run.disturbances.hasChanges { gaps.append(.settingsChanged) }
+        gaps += timeGaps
 
-        // Each of `run.gaps` is either `.unfinished`, or an `.option` in which a test of real nodes
-        // differs from the challenge.
-        let hasOtherTestOptions = run.gaps.contains { $0 != .unfinished }
-
-        // The limits mean nothing for another setup or other options.
-        let doLimitsApply = setupGaps.isEmpty && !hasOtherTestOptions
-        if let limits, doLimitsApply {
+        // The limits mean nothing for another setup: another size or load, faults, or other options
+        // in a test of real nodes. A run that is merely unfinished or too short can miss them.
+        let hasRequiredSetup = setupGaps.isEmpty && run.gaps.allSatisfy { $0 == .unfinished }
+        if let limits, hasRequiredSetup {
             let findings = check(limits, in: run, hasRequiredTimes: timeGaps.isEmpty)
             failures += findings.failures
             gaps += findings.gaps
@@ -68,45 +56,38 @@ package struct ChallengeRules: Sendable {
     private func check(_ limits: ChallengeLimits, in run: ChallengeEvidence, hasRequiredTimes: Bool)
         -> (failures: [ChallengeVerdict.Failure], gaps: [Gap])
     {
-        // The *cost* is the messages per operation. After the clients stop, periodic messages go on
-        // through the recovery period, without new operations. That raises the final cost of a
-        // short run more than that of a long run, so a final cost needs the required times.
-        //
-        // An unfinished run, as in the dashboard, has only a cost so far. That figure does not
-        // depend on how long the run is planned to go on, so it is compared whatever the times are.
+        // The final cost in messages per operation needs the required times: periodic messages go
+        // on after the clients stop, and weigh more in a shorter run. An unfinished run is judged
+        // by its cost so far.
         let isCostComparable = hasRequiredTimes || run.gaps.contains(.unfinished)
         func comparableValue(of metric: Metric) -> Double? {
             isCostComparable || metric.isTime ? run.metricValue(metric) : nil
         }
         let excesses = limits.excesses(measuring: comparableValue)
-        let certainMisses = excesses.filter { !run.busyMachineMayExplain($0) }
+        let certainExcesses = excesses.filter { !run.busyMachineMayExplain($0) }
 
         var gaps: [Gap] = []
-        // `lateness` is the time that real nodes have lost on a busy machine.
         if let lateness = run.lateness {
-            let excusedMisses = excesses.filter { !certainMisses.contains($0) }
+            let excused = excesses.filter { !certainExcesses.contains($0) }
             let doubtful = doubtfulMetrics(
                 under: limits, lateness: lateness, measuring: comparableValue)
-            if !excusedMisses.isEmpty {
-                gaps.append(.busyMachine(lateness, excusedMisses))
+            if !excused.isEmpty {
+                gaps.append(.busyMachine(lateness, excused))
             } else if !doubtful.isEmpty {
                 gaps.append(.doubtfulPass(lateness, doubtful))
             }
         }
 
-        // A cost that was measured but not compared is not `.unmeasured`. Such a run already has a
-        // gap for its times.
         let lacksMetric = limits.bounds.contains { run.metricValue($0.metric) == nil }
         if lacksMetric { gaps.append(.unmeasured) }
-        return (certainMisses.map { .excess($0) }, gaps)
+        return (certainExcesses.map { .excess($0) }, gaps)
     }
 
-    /// Returns the metrics that have kept their limits, but perhaps only thanks to a busy machine.
+    /// Returns the metrics that have kept their limits, but perhaps only thanks to `lateness`, the
+    /// time that real nodes have lost on a busy machine.
     ///
-    /// Lost time can also lower a metric. For example, nodes that are held up miss ticks of their
-    /// timers, so more values share a batch, and fewer messages are sent. `lateness.possibleUnderstatement`
-    /// estimates this gain for each metric. A metric is doubtful if it misses its limit once the
-    /// gain is added back.
+    /// For example, late nodes miss ticks of their timers, so more values share a batch, and fewer
+    /// messages are sent.
     private func doubtfulMetrics(
         under limits: ChallengeLimits, lateness: MachineLateness,
         measuring value: (Metric) -> Double?

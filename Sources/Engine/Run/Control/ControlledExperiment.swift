@@ -2,43 +2,38 @@
 /// with and without the change. The values from before the change would not be a fair comparison,
 /// because they also differ in their origins, load and gossip.
 ///
-/// Three runs are involved. The two *sides* are copies of the cluster from before the change, and
-/// get the same requests:
-///
-///     live run        the run that the user watches; it is only read here
-///     changed side    gets the new setting, and so repeats the live run
-///     baseline side   keeps the old setting; it is the experiment's *control*
-///
-/// Faults that the user causes, such as a crash, are replayed on both sides.
+/// The *live run*, which the user watches, is only read. Two copies of it, the *sides*, continue
+/// from before the change with the same requests and faults. The *changed* side gets the new
+/// setting, and so repeats the live run. The *baseline* side keeps the old setting.
 ///
 /// Both sides run ahead of the live run's clock, because a value's course depends on later
-/// requests, which may share its batches. The sides cannot know the user's future commands. So when
-/// the user gives a new command, they return to a checkpoint before it, and replay it.
+/// requests, which may share its batches. When the user gives a new command, they return to a
+/// checkpoint before it, and replay it. So the result depends only on the commands up to the moment
+/// shown, and the experiment remains usable after any seek or command.
 ///
-/// `PairedRun` simulates the two sides, and groups their finished values into *samples*: one or
-/// more values that began together. It omits values that meet a fault, such as a partition. It
-/// keeps values that suffer only from a loss rate or from nodes that stay down, because omitting
-/// those would hide the failures of the more fragile setting.
+/// `PairedRun` simulates the sides, and collects *groups* of values that began together. It omits
+/// values that meet a passing fault, such as a partition. It keeps those that a loss rate or a dead
+/// node delays, or it would hide the failures of the more fragile setting.
 ///
-/// This type adds up the samples into a `ControlledResult`:
+/// This type adds up the groups:
 ///
-///     runs.samples    0   1   2   3   4   5   6   7
-///     latencies       ─────────▶|                       those that the live run has finished
-///     messages        ─────────────────────▶|           the forecast
+///     runs.valueGroups    0   1   2   3   4   5   6   7
+///     latencies           ─────────▶|                    those that the live run has finished
+///     messages            ─────────────────────▶|        the forecast
 ///
-/// The *forecast* predicts the cost in messages. The values that the user has seen are too few for
-/// a steady count, so it takes the first few hundred values, whether the live run has reached them
-/// or not, or fewer if they take too much work to simulate (see `CostForecast`).
-///
-/// The result depends only on the commands up to the moment shown, so the experiment remains usable
-/// after any seek or command.
+/// The values that the user has seen are too few for a steady count of messages. So the *forecast*
+/// covers up to a few hundred values, whether the live run has reached them or not.
 package struct ControlledExperiment: Sendable {
-    /// The sum of the first samples, which saves adding them again in each frame.
+    /// The sum of the first groups, which saves adding them again in each frame.
     private struct Tally {
         var result: ControlledResult
-        var sampleCount = 0
-        /// The time of the last delivery in these samples, in the live run.
+        var groupCount = 0
+        /// The time of the last delivery in these groups, in the live run.
         var lastDelivery = Instant.zero
+
+        /// Returns false after a rewind to before the last delivery, and for an empty tally, which
+        /// may have been made before the number of its first value was known.
+        func isReusable(at now: Instant) -> Bool { lastDelivery <= now && groupCount > 0 }
     }
 
     /// The largest cluster for an experiment. Merely copying a larger one would stall the screen.
@@ -78,8 +73,7 @@ package struct ControlledExperiment: Sendable {
     ) -> ControlledResult {
         let now = history.run.now
         adoptCommands(of: history)
-        // A command at `now` would return to the newest checkpoint before `now`. Drop the older
-        // ones.
+        // Of the checkpoints before `now`, a new command would need only the newest.
         checkpoints.discard(supersededAt: now)
 
         while isBehind(now, countsMessages: countsMessages), shouldContinue() {
@@ -87,28 +81,23 @@ package struct ControlledExperiment: Sendable {
             checkpoints.addIfDue(runs)
         }
 
-        let finished = finishedSamples(in: history.run)
+        let finished = finishedGroups(in: history.run)
         var result = finished.result
 
-        // So that the screen is not empty until a sample has finished, it shows the first sample as
-        // it spreads. The changed side then still lacks deliveries, which the result lists as
-        // pending.
-        var shownSampleCount = finished.sampleCount
-        if shownSampleCount == 0, let first = runs.valueGroups.first {
-            // `add` skips the values that begin after `now`, which may be all of them.
-            result.add(first, at: now)
-            let hasBegun = !result.values.isEmpty
-            if hasBegun { shownSampleCount = 1 }
+        // Until a group has finished, the screen shows the first one as it spreads.
+        var shownGroupCount = finished.groupCount
+        if shownGroupCount == 0, let first = runs.valueGroups.first {
+            result.add(first, at: now)  // only its values that have begun by now
+            if !result.values.isEmpty { shownGroupCount = 1 }
         }
 
-        // The runs halt for good at their limit of values or work, or if the protocol fails. Once
-        // the result has their last sample, it is *full*: it will take no more values.
-        let hasLastSample = finished.sampleCount == runs.valueGroups.count
-        result.takesNoMoreValues = runs.isHalted && hasLastSample
+        // The runs halt for good at their limit of values or work, or if the protocol fails.
+        let hasLastGroup = finished.groupCount == runs.valueGroups.count
+        result.takesNoMoreValues = runs.isHalted && hasLastGroup
 
         result.isStillSimulating = isBehind(now, countsMessages: countsMessages)
         result.hasOmittedValues = runs.firstOmissionTime.map { $0 <= now } ?? false
-        if countsMessages { result.costs = costs(shownSampleCount: shownSampleCount) }
+        if countsMessages { result.costs = costs(shownGroupCount: shownGroupCount) }
         return result
     }
 
@@ -126,39 +115,30 @@ package struct ControlledExperiment: Sendable {
 
     private var needsStepsForForecast: Bool { !runs.isHalted && !runs.costForecast.isComplete }
 
-    // MARK: Adding up samples
+    // MARK: Adding up groups
 
-    /// Returns the sum of the samples that the live `run` has finished.
+    /// Returns the sum of the groups that the live `run` has finished.
     ///
-    /// `ControlledResult.add(_:at:)` takes all of a sample's deliveries on the baseline, but on the
-    /// changed side only those up to now, which the user has seen in the live run. A sample that is
-    /// still spreading would thus lack its slowest deliveries on that side alone, and make the new
-    /// setting look faster. The sum therefore ends before the first such sample.
-    private mutating func finishedSamples(in run: WatchedRun) -> Tally {
+    /// The sum ends before the first group that is still spreading. Only the baseline would have
+    /// that group's slowest deliveries, which would make the new setting look faster.
+    private mutating func finishedGroups(in run: WatchedRun) -> Tally {
         let now = run.now
 
-        if let old = tally {
-            // After a rewind, the tally may contain values that have not finished yet.
-            let isFromFuture = old.lastDelivery > now
-            // An empty tally may date from before the first compared value began. Its result then
-            // has a placeholder for the number of that value (see `emptyResult`), so make it again.
-            let isEmpty = old.sampleCount == 0
-            if isFromFuture || isEmpty { tally = nil }
-        }
+        if tally?.isReusable(at: now) == false { tally = nil }
         var sum = tally.take() ?? Tally(result: emptyResult(in: run))
 
-        for sample in runs.valueGroups[sum.sampleCount...] {
-            guard sample.lastDeliveryTime <= now else { break }
-            sum.result.add(sample, at: now)
-            sum.sampleCount += 1
-            sum.lastDelivery = max(sum.lastDelivery, sample.lastDeliveryTime)
+        for group in runs.valueGroups[sum.groupCount...] {
+            guard group.lastDeliveryTime <= now else { break }
+            sum.result.add(group, at: now)
+            sum.groupCount += 1
+            sum.lastDelivery = max(sum.lastDelivery, group.lastDeliveryTime)
         }
         tally = sum
         return sum
     }
 
-    /// Returns a result without values. A result covers a range of value numbers, which starts at
-    /// `firstValue`: the number of the first compared value, or 0 until that value has begun.
+    /// Returns a result without values. Its value numbers start at that of the first compared
+    /// value, or at 0 until that value has begun.
     private func emptyResult(in run: WatchedRun) -> ControlledResult {
         var firstValue = 0
         if let first = runs.valueGroups.first, first.start <= run.now {
@@ -167,22 +147,18 @@ package struct ControlledExperiment: Sendable {
         return ControlledResult(of: change, in: run.currentScenario, firstValue: firstValue)
     }
 
-    /// Returns the messages of the forecast, or of the samples on the screen if those are more; nil
+    /// Returns the messages of the forecast, or of the groups on the screen if those are more; nil
     /// until the forecast is complete.
-    private func costs(shownSampleCount: Int) -> Pair<SpreadingCost>? {
-        // Until the sides have been simulated past the change, the forecast may be stale: it can
-        // count as complete although commands are still to be replayed.
-        let hasPassedChange = !needsSteps(forValuesUpTo: change.start)
-        guard hasPassedChange, !needsStepsForForecast else { return nil }
+    private func costs(shownGroupCount: Int) -> Pair<SpreadingCost>? {
+        // While commands are still to be replayed, even a complete forecast may be stale.
+        let isUpToDate = !needsSteps(forValuesUpTo: change.start)
+        guard isUpToDate, !needsStepsForForecast else { return nil }
 
-        // Both counts start at the first sample. A sample's `cumulativeCosts` are running totals, so only
-        // the last of the counted samples is needed.
-        let count = max(shownSampleCount, runs.costForecast.groupCount)
+        let count = max(shownGroupCount, runs.costForecast.groupCount)
         guard count > 0 else { return nil }
         let totals = runs.valueGroups[count - 1].cumulativeCosts
 
-        // In a fast stream of values, the traffic takes a while to build up. So `PairedRun` leaves
-        // the first samples of a stream out of the totals, which may therefore still be empty.
+        // The totals leave out the first groups of a fast stream, while its traffic builds up.
         return totals.changed.valueCount > 0 ? totals : nil
     }
 

@@ -5,21 +5,20 @@
 /// of the *live run* that the user watches. Both are simulated ahead of the clock, but the changed
 /// side shows only the deliveries that the user has seen.
 ///
-/// A value is left out if it meets a *fault*, such as a partition, or a crash while it spreads. A
-/// node that is down throughout is no fault in this sense: both sides just have one node less.
+/// A value is left out if it meets a fault while it spreads, such as a partition or a crash. Nodes
+/// that were already down when it began do not exclude it.
 ///
 /// A side *gives up* a value that no longer reaches new nodes, although some live nodes lack it.
-/// The value has then *stopped* if it cannot move again, and *stalled* if it still might.
 package struct ControlledResult: Hashable, Sendable {
     /// The figures of one side.
     package struct SideResult: Hashable, Sendable {
         /// The settings and the latencies.
         package fileprivate(set) var period: RunPeriod
-        /// The deliveries that have not happened, in three groups:
+        /// The deliveries that have not happened:
         ///
         ///     pending    the value is still spreading
-        ///     blocked     the value has stalled
-        ///     missing    the value has stopped
+        ///     blocked    it was given up, but might move again
+        ///     missing    it was given up, and cannot move again
         package fileprivate(set) var backlog = Backlog()
         /// True if some value that has made its last delivery reached a node by way of
         /// anti-entropy, rather than by the protocol's own forwarding alone.
@@ -33,11 +32,9 @@ package struct ControlledResult: Hashable, Sendable {
     package private(set) var values = ValueSet()
     /// The nodes at which they began.
     package private(set) var origins = NodeSet()
-    /// True if a node was already down when some compared value began. Both sides get the same
-    /// crashes, so this is read from the changed side alone.
+    /// True if a node was already down when some compared value began, on both sides alike.
     package private(set) var hasDownNodes = false
-    /// The values that the changed side has given up. That side runs ahead, so a record's
-    /// `givenUpAt` may still be in the future. `isOutdated` ignores the record until then.
+    /// The values that the changed side has given up, perhaps ahead of the clock.
     private var givenUp: [ValueRecord] = []
 
     /// The messages on each side, which may include those of values that the clock has not reached
@@ -74,11 +71,11 @@ package struct ControlledResult: Hashable, Sendable {
         return givenUp.contains { $0.isOutdated(by: states, at: now) }
     }
 
-    /// Adds the values of `sample` that have begun by `now`. The baseline gets all their
+    /// Adds the values of `group` that have begun by `now`. The baseline gets all their
     /// deliveries, and the changed side those that the live run has had by `now`.
-    mutating func add(_ sample: PairedRun.ValueGroup, at now: Instant) {
+    mutating func add(_ group: PairedRun.ValueGroup, at now: Instant) {
         let nodeCount = sides.changed.period.scenario.nodeCount
-        for (baseline, changed) in zip(sample.records.baseline, sample.records.changed)
+        for (baseline, changed) in zip(group.records.baseline, group.records.changed)
         where changed.requestedAt <= now {
             _ = values.insert(changed.value)
             origins.insert(changed.origin)
@@ -93,36 +90,39 @@ package struct ControlledResult: Hashable, Sendable {
 }
 
 extension ControlledResult.SideResult {
-    /// Adds the deliveries of one value up to `now`. The others go to the backlog.
+    /// Adds the deliveries of one value up to `now`. The others go to the backlog. From its last
+    /// delivery on, the value is shown with its final outcome.
     fileprivate mutating func add(_ record: ValueRecord, until now: Instant) {
-        let start = record.acceptedAt ?? record.requestedAt
-        // The side has run ahead, so the record has the value's whole course. The value is shown
-        // with its final outcome from its last delivery on, which is at `lastDeliveryAt`.
-        let isOver = record.lastDeliveryAt <= now
-
-        let latencies = isOver ? record.latencies : record.latencies.filter { start + $0 <= now }
-        for latency in latencies { period.recordDeliveries(1, after: latency) }
-        if isOver, !record.reachedByGossip.isEmpty { hasGossipShortcut = true }
-
-        let lackingCount = record.receiverCount - latencies.count
-        guard isOver else {
-            backlog.addPending(lackingCount)
-            return
+        if record.lastDeliveryAt <= now {
+            addFinished(record)
+        } else {
+            addSpreading(record, until: now)
         }
+    }
+
+    private mutating func addSpreading(_ record: ValueRecord, until now: Instant) {
+        let start = record.acceptedAt ?? record.requestedAt
+        let latencies = record.latencies.filter { start + $0 <= now }
+        for latency in latencies { period.recordDeliveries(1, after: latency) }
+        backlog.addPending(record.receiverCount - latencies.count)
+    }
+
+    private mutating func addFinished(_ record: ValueRecord) {
+        for latency in record.latencies { period.recordDeliveries(1, after: latency) }
+        if !record.reachedByGossip.isEmpty { hasGossipShortcut = true }
+
+        let lackingCount = record.receiverCount - record.latencies.count
         switch record.outcome {
         case .complete: addCompletion(of: record)
         case .stopped: backlog.addMissing(lackingCount)
-        // Only `stalled` occurs here. Samples have no value that still spreads, or that has met a
-        // fault (`disturbed`).
-        case .stalled, .spreading, .disturbed: backlog.addHeldUp(lackingCount)
+        // Of these three, a compared value can only be `stalled`.
+        case .stalled, .spreading, .disturbed: backlog.addBlocked(lackingCount)
         }
     }
 
     /// Records that a value, whose deliveries are in `period` already, has reached all live nodes.
     private mutating func addCompletion(of record: ValueRecord) {
-        // Passing any list as `timelyLatencies`, rather than nil, tells `period` that the value has
-        // met no fault, which is true of all compared values. The list's contents would go into a
-        // histogram that a comparison does not need, so the list is empty.
+        // An empty list, unlike nil, counts the value as timely: unaffected by faults.
         period.record(
             RunPeriod.Completion(value: record.value, latency: record.latencies.last ?? .zero),
             stableLatency: record.stableLatency, timelyLatencies: [])
@@ -132,23 +132,13 @@ extension ControlledResult.SideResult {
     }
 }
 
-/// A backlog sorts the deliveries that have not happened into `pending`, `blocked` and `missing`.
-/// Each method adds one value that `count` nodes lack to the group in its name.
-///
-/// `Backlog.add` chooses the group from its arguments:
-///
-///     hasStopped   delayedCount   group
-///     false        0              pending
-///     false        count          blocked
-///     true         ignored        missing
-///
-/// Its `detourCount` is for deliveries that go around a fault, and so is 0 here.
+/// Each method adds one value that `count` nodes lack to the part of the backlog in its name.
 extension Backlog {
     fileprivate mutating func addPending(_ count: Int) {
         add(lackingCount: count, delayedCount: 0, detourCount: 0, hasStopped: false)
     }
 
-    fileprivate mutating func addHeldUp(_ count: Int) {
+    fileprivate mutating func addBlocked(_ count: Int) {
         add(lackingCount: count, delayedCount: count, detourCount: 0, hasStopped: false)
     }
 
