@@ -10,17 +10,13 @@ extension Simulation {
             hasRealNodes ? nil : currentScenario.broadcastProtocol.traits.reporting.monitor
         convergence.monitor?.restart(at: now)
 
-        // The monitor stores its samples itself, and they are taken only if someone will read them:
-        //
-        // - The dashboard does (`isObserved`).
-        // - A run that hands out its single events, such as a `TracedRun`, may be asked for the
-        //   curves of its `recordNames`: the quantities that a protocol written in Python declares.
-        //   Such a run buffers its events instead of measuring them, so `isMeasured` is false.
-        let records = currentScenario.broadcastProtocol.traits.file?.declarations?.recordNames ?? []
-        let handsOutEvents = !isMeasured
-        let needsCurves = handsOutEvents && !records.isEmpty
-        let first = (isObserved || needsCurves) ? convergence.monitor?.nextSample : nil
-        convergence.nextSampleTime = first ?? .distantFuture
+        // Samples are taken only if someone may read them: the dashboard, or the consumer of a
+        // buffered trace, if a protocol written in Python declares quantities to record.
+        let file = currentScenario.broadcastProtocol.traits.file
+        let recordNames = file?.declarations?.recordNames ?? []
+        let needsSamples = isObserved || (!isMeasured && !recordNames.isEmpty)
+        let firstSampleTime = needsSamples ? convergence.monitor?.nextSample : nil
+        convergence.nextSampleTime = firstSampleTime ?? .distantFuture
     }
 
     /// Gives the monitor the sample that is due. All events up to its time must be over.
@@ -36,8 +32,7 @@ extension Simulation {
 
     /// Returns the monitor's verdict on the protocol's own goal; nil if the run should go on.
     mutating func endingByGoal(of nodes: some ClusterNodes) -> RunEnding? {
-        // `monitoredCluster` reads the whole simulation, including `convergence.monitor`. So the monitor
-        // is changed in a local variable, and then stored back.
+        // Change a copy of the monitor, because `monitoredCluster` reads the whole simulation.
         var monitor = convergence.monitor
         let ending = monitor?.endRound(of: monitoredCluster(nodes))
         convergence.monitor = monitor
@@ -58,21 +53,13 @@ extension Simulation {
 
     /// Returns the cluster as a monitor sees it.
     func monitoredCluster(_ nodes: some ClusterNodes) -> MonitoredCluster {
-        // A restarted node is dormant until its first input, so the monitor cannot count on it to
-        // send. A durable node is different: it has values on its disk to send, so the simulation
-        // soon starts it even without an input.
+        // A restarted node is dormant until its first input, unless it is durable: with values on
+        // its disk to send, it soon starts by itself.
         let areNodesDurable = !durableStores.isEmpty
         let nodesAwaitingInput = areNodesDurable ? NodeSet() : dormantNodes
 
-        // These nodes were down until the end, and have restarted only to answer the final reads.
-        let restartedForFinalReads = convergence.nodesDownUntilFinalReads
-
         // A protocol may run without any broadcasts. Its monitor then shows nothing about values.
         let hasValues = currentScenario.hasClients || measurements.traffic.broadcastCount > 0
-
-        // The monitor of a Python protocol warns if there is a handler for the end of the run, but
-        // no time limit.
-        let hasTimeLimit = initialScenario.workload.timeLimit != nil
 
         return MonitoredCluster(
             now: now, broadcastProtocol: currentScenario.broadcastProtocol, nodes: nodes.all,
@@ -85,7 +72,8 @@ extension Simulation {
             permanentComponents: { areFaultsPermanent ? liveParts() : nil },
             hasValues: hasValues,
             inFlightCount: max(0, measurements.traffic.inFlightCount),
-            hasTimeLimit: hasTimeLimit, nodesRestartedForFinalReads: restartedForFinalReads
+            hasTimeLimit: initialScenario.workload.timeLimit != nil,
+            nodesRestartedForFinalReads: convergence.nodesDownUntilFinalReads
         )
     }
 }

@@ -1,8 +1,7 @@
 /// The effects of faults on nodes: crashes, restarts, pauses and resumptions.
 ///
-/// Each change is recorded in the trace, and reported to the nodes with `carryOut`. That method
-/// also gets `currentScenario`, the scenario with its present settings, from which it builds a restarted
-/// node again. Messages and requests for a paused node wait in `outages`.
+/// Each change is recorded in the trace, and reported to the nodes with `carryOut`. Messages and
+/// requests for a paused node wait in `outages`.
 extension Simulation {
     /// Updates the states of nodes. A node is down or paused as long as at least one fault keeps it
     /// so.
@@ -10,8 +9,6 @@ extension Simulation {
         let changes = outages.setStates(
             down: nodeSet(of: activeFaults.compactMap(\.killedNodes)),
             paused: nodeSet(of: activeFaults.compactMap(\.pausedNodes)))
-
-        // This counter tells nodes that the links or the states of their peers may have changed.
         connectionVersion += 1
 
         if !changes.killed.isEmpty { kill(changes.killed, of: &nodes) }
@@ -34,9 +31,7 @@ extension Simulation {
 
     /// Crashes nodes. Their timers and everything that waits for them are lost.
     private mutating func kill(_ killed: NodeSet, of nodes: inout some ClusterNodes) {
-        // `workCounts` estimates the run's work. It counts nodes that crash together as one crash.
         workCounts.crashCount += 1
-
         recordCrash(of: killed)
         holdings.clear(killed)
         nodes.carryOut(.killed, of: killed, in: currentScenario)
@@ -44,9 +39,8 @@ extension Simulation {
         for node in killed {
             connectionHistory.recordCrash(of: node, at: connectionVersion)
 
-            // The node will restart from scratch, with the settings of that time. So forget that it
-            // was yet to start after an earlier restart (dormant), or had missed a change of
-            // protocol or topology during a pause (outdated).
+            // The node will restart from scratch, so a start or a change of settings that it was
+            // still waiting for no longer applies.
             dormantNodes.remove(node)
             outdatedNodes.remove(node)
             for timer in 0..<timers.count { timers[timer, of: node] = nil }

@@ -1,12 +1,7 @@
 /// The services that a simulated node gets from its host; `NodeHost` describes each of them.
 ///
 /// One simulation hosts all nodes, so each call refers to `actingNode`, the node whose code is
-/// running. `durableStores` is empty unless the nodes are durable, that is, keep their clients' values
-/// through a crash.
-///
-/// `scenario` has the settings with which the run began. `currentScenario` has the present settings, which
-/// commands may have changed since. The properties that read `scenario` keep their values for the
-/// whole run.
+/// running. `durableStores` is empty unless the nodes keep their clients' values through a crash.
 extension Simulation: NodeHost {
     // MARK: Values and settings
 
@@ -20,9 +15,8 @@ extension Simulation: NodeHost {
         durableStores.isEmpty ? nil : durableStores[actingNode.index].sequenceNumbers[value]
     }
 
-    /// Stores a client's value if the nodes are durable, and otherwise does nothing. Returns true,
-    /// for "no error", because a simulated write cannot fail. The time for the write has already
-    /// passed: the simulation has delayed the client's request by `storingTime`.
+    /// Stores a client's value if the nodes are durable. Returns true, because a simulated write
+    /// cannot fail. The client's request has already been delayed by the time for the write.
     mutating func store(_ value: ValueID, _ request: RequestID) -> Bool {
         if !durableStores.isEmpty { durableStores[actingNode.index].append(value) }
         return true
@@ -58,8 +52,7 @@ extension Simulation: NodeHost {
     /// Tells a client that its broadcast was accepted.
     mutating func acknowledge(_ request: RequestID) { complete(request, at: actingNode) }
 
-    /// Replies to a client's read. `request` identifies the operation, so `complete` serves for
-    /// both kinds of reply.
+    /// Replies to a client's read.
     mutating func answer(_ request: RequestID) { complete(request, at: actingNode) }
 
     // MARK: Connections and membership
@@ -90,8 +83,7 @@ extension Simulation: NodeHost {
         stream(content, from: actingNode, to: destination)
     }
 
-    /// Records a *verdict* of the acting node's failure detector: it now believes that `node` has
-    /// `status`, such as dead. `workCounts` has the counts from which the run's work is estimated.
+    /// Records that the acting node's failure detector now believes `node` to have `status`.
     mutating func note(_ status: MemberStatus, of node: NodeID) {
         workCounts.memberStatusChangeCount += 1
         record(.believed(actingNode, status, of: node))
@@ -115,9 +107,9 @@ extension Simulation: NodeHost {
             && !currentScenario.broadcastProtocol.fileIgnoresTopology
         if hasNewNeighbors { failure.noteNewNeighbors() }
 
-        // `enter` does nothing once `failure` is set, so it must come first.
+        // `enter` does nothing once `protocolFailure` is set, so it must come first.
         enter(.finished)
-        self.protocolFailure = failure
+        protocolFailure = failure
         currentScenario.broadcastProtocol.traits.file?.runner.report(
             failure, seed: initialScenario.seed)
     }

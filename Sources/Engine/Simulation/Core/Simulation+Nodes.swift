@@ -1,20 +1,17 @@
 /// The steps around a call into a node: choosing the acting node, starting a restarted node, firing
 /// a timer, and recording a new value.
 ///
-/// A restarted node is at first dormant: it counts as running, but its code has not started. It
-/// starts when something first reaches it (`makeActingNode`), or in some cases after `dormancyDuration`. A durable
-/// node is a node that stores its clients' values in `durableStores`.
+/// A restarted node is at first *dormant*: it counts as running, but its code has not started. It
+/// starts when something first reaches it, or in some cases after `dormancyDuration`. A *durable*
+/// node keeps its clients' values through a crash, in `durableStores`.
 extension Simulation {
     /// The time after which a restarted node starts by itself, if it has work of its own: it is
     /// durable, runs a failure detector, or announces its restart. If nothing ever reached such a
     /// node, its stored values would not spread, and it would not rejoin the cluster.
     static var dormancyDuration: TimeSpan { .seconds(2) }
 
-    /// Makes `node` the acting node, and starts it if it is dormant. Call this before anything
-    /// reaches the node.
-    ///
-    /// The simulation is the host of all nodes, and a node does not name itself when it sends a
-    /// message or sets a timer. The simulation does these things on behalf of the acting node.
+    /// Makes `node` the acting node, on whose behalf messages are sent and timers are set, and
+    /// starts it if it is dormant. Call this before anything reaches the node.
     @inline(__always)
     mutating func makeActingNode(_ node: NodeID, of nodes: inout some ClusterNodes) {
         if hasDormantNodes { startIfDormant(node, of: &nodes) }
@@ -35,9 +32,8 @@ extension Simulation {
         return spread
     }
 
-    /// True if a node tells the others when it has restarted. That depends on the `currentScenario`
-    /// protocol, which the user may have changed since the start. Nodes of version 0.9.0 never did,
-    /// and `hasLegacyRestarts` keeps it so when a run of that version is replayed.
+    /// True if a node tells the others when it has restarted. In a replay of a run of version 0.9.0
+    /// (`hasLegacyRestarts`), it never does.
     var announcesRestarts: Bool {
         currentScenario.broadcastProtocol.announcesRestarts && !initialScenario.hasLegacyRestarts
     }

@@ -1,15 +1,12 @@
 /// The faults that will not end, in a run that broadcasts one value and waits for it to spread.
 ///
-/// Such a run is normally *judged by its live nodes* (`Scenario.convergesOnLiveNodes`): the nodes that
-/// are down need not get the value. The run waits for a fault that is due to end, but need not wait
-/// for a permanent fault.
+/// Such a run normally *converges on its live nodes*: the nodes that are down need not get the
+/// value. The run waits for a fault that is due to end, but need not wait for a permanent fault.
 extension Simulation {
-    /// True if the run is judged by its live nodes, has had a fault, and no fault is due to end.
+    /// True if the run converges on its live nodes, has had a fault, and no fault is due to end.
     var areFaultsPermanent: Bool {
-        // `faultChangeCount` counts the starts and ends of faults so far.
         let hasHadFault = workCounts.faultChangeCount > 0
-        // The nemesis begins and ends faults at random. It is off if the `currentScenario` settings give it
-        // no families (kinds) of faults to choose from.
+        // The nemesis begins and ends random faults, of the kinds listed in `families`.
         let isNemesisOff = currentScenario.nemesis.families.isEmpty
         return initialScenario.convergesOnLiveNodes && hasHadFault && isNemesisOff
             && activeFaults.allSatisfy(isPermanent)
@@ -70,9 +67,9 @@ extension Simulation {
 
     /// True if the faults stay in force when the clients stop.
     ///
-    /// Normally `endOperations` ends all faults then, so that every node can answer a final read of
-    /// its values. A run that is judged by its live nodes keeps them in three cases, so that the
-    /// report shows the cluster as it was when the gossip ended:
+    /// Normally all faults end then, so that every node can answer a final read of its values. A
+    /// run that converges on its live nodes keeps them in three cases, so that the report shows the
+    /// cluster as it was when the gossip ended:
     ///
     /// - A node is down.
     /// - Faults have made some node unreachable.

@@ -4,6 +4,8 @@
 /// A node is *live* unless it is down, and *running* if it is not paused either. A node that is not
 /// running is *stopped*. A link is *open* unless a cut blocks it.
 extension Simulation {
+    private var allNodes: [NodeID] { (0..<initialScenario.nodeCount).map(NodeID.init) }
+
     /// True if the topology restricts where nodes send: they use only its links, and it is not the
     /// complete graph (`.total`).
     private var followsLinks: Bool {
@@ -35,26 +37,24 @@ extension Simulation {
     /// Returns true if a value can cross from `holders` to another node in one contact. O(links).
     ///
     /// In a contact, a running node sends to a running peer over an open link, and just one of the
-    /// two is a holder. `delivers` says whether the protocol then transfers the value, given
-    /// whether the sender is the holder, and whether the link back is open for a reply.
+    /// two is a holder. `delivers` says whether the protocol then transfers the value. `canReply`
+    /// is true if the link back is open too.
     func canTransferValue(
-        across holders: NodeSet, where delivers: (_ isHolder: Bool, _ canReply: Bool) -> Bool
+        across holders: NodeSet, where delivers: (_ senderIsHolder: Bool, _ canReply: Bool) -> Bool
     ) -> Bool {
-        let running = (0..<initialScenario.nodeCount).map(NodeID.init).filter {
-            !outages.isStopped($0)
-        }
+        let running = allNodes.filter { !outages.isStopped($0) }
         guard !running.allSatisfy(holders.contains) else { return false }
 
         return running.contains { node in
-            let isHolder = holders.contains(node)
+            let senderIsHolder = holders.contains(node)
             // Skip the search for a peer if the contact would fail even with an open link back.
-            guard delivers(isHolder, true) else { return false }
+            guard delivers(senderIsHolder, true) else { return false }
 
             return hasPeer(node) { peer in
-                guard holders.contains(peer) != isHolder, !network.isCut(from: node, to: peer)
+                guard holders.contains(peer) != senderIsHolder, !network.isCut(from: node, to: peer)
                 else { return false }
                 let canReply = !network.isCut(from: peer, to: node)
-                return delivers(isHolder, canReply)
+                return delivers(senderIsHolder, canReply)
             }
         }
     }
@@ -98,8 +98,7 @@ extension Simulation {
             return node
         }
 
-        for node in (0..<initialScenario.nodeCount).map(NodeID.init) where !outages.isStopped(node)
-        {
+        for node in allNodes where !outages.isStopped(node) {
             for peer in links.neighbors(of: node) {
                 if outages.isStopped(peer) || network.isCut(from: node, to: peer) { continue }
 
@@ -110,5 +109,4 @@ extension Simulation {
         }
         return (0..<initialScenario.nodeCount).map(root)
     }
-
 }

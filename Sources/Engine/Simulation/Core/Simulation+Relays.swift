@@ -1,16 +1,12 @@
 /// The fast path of flooding. A `Relay` stands for all messages by which one node forwards one
 /// value to its neighbours.
 ///
-/// The network has a `unimpairedConstantLatency` while all messages fare alike: they take the same time, and
-/// there is no loss, faulty link or bandwidth limit. The network is also of one of two kinds. On an
-/// *ideal* network, messages travel independently. On the imitation of Maelstrom's, the messages to
-/// a node queue in its `Inbox`, which delivers them with small random delays. That gives three ways
-/// to send a relay:
+/// There are three ways to send a relay:
 ///
-///     uniform latency   network       the messages
-///     no                either        are sent separately
-///     yes               Maelstrom's   go straight into the inboxes
-///     yes               ideal         join a `RelayBatch`
+/// - Separately, if its messages may fare differently: latencies vary, or there is loss, a faulty
+///   link or a bandwidth limit.
+/// - Otherwise, on the imitation of Maelstrom's network, straight into each receiver's `Inbox`.
+/// - Otherwise, on an *ideal* network, which has no inboxes, as a part of a `RelayBatch`.
 ///
 /// A batch holds many relays, and is a single event in the queue. There are then fewer events, but
 /// the messages arrive in exactly the same order.
@@ -31,20 +27,16 @@ extension Simulation {
             measurements.record(counts, of: value, at: now)
         }
 
-        // Messages are numbered in the order of sending. `digest` is the fingerprint of the run.
-        let firstSentNumber = messageCount
-        digest.foldRelay(of: value, by: relay.node, firstSentNumber, at: now)
+        // `messageCount` is the number that the first of these messages will get.
+        digest.foldRelay(of: value, by: relay.node, messageCount, at: now)
 
         guard let latency = network.unimpairedConstantLatency else {
             return sendSeparately(relay, count)
         }
 
-        // No message is lost, and all are due at the same time, so they are queued together. Two
-        // kinds of run still need a record of each message: one that the dashboard shows
-        // (`isObserved`), and one that hands its raw events to the caller instead of measuring
-        // them.
-        let handsOutEvents = !isMeasured
-        if isObserved || handsOutEvents {
+        // The messages are queued together, but the dashboard and a buffered trace need each one.
+        let isTraceBuffered = !isMeasured
+        if isObserved || isTraceBuffered {
             forEachMessage(of: relay) { simulation, message in
                 simulation.recordSendingInRelay(of: message, value)
             }
@@ -96,8 +88,7 @@ extension Simulation {
         messageCount += count
     }
 
-    /// Makes each receiver's inbox begin its next delivery, unless it is already busy with one. In
-    /// Maelstrom, a thread serves each inbox; `wakeIdleThread` simulates it by queuing an event.
+    /// Makes each receiver's inbox begin its next delivery, unless it is already busy with one.
     private mutating func wakeReceivers(of relay: Relay) {
         for index in links.indices(of: relay.node) where links[index] != relay.source {
             if !inboxes[links[index].index].isBusy { wakeIdleThread(links[index]) }
@@ -107,9 +98,8 @@ extension Simulation {
     /// Adds the messages to a relay batch, on an ideal network.
     @inline(__always)
     private mutating func addToBatch(_ relay: Relay, _ count: Int, due: Instant) {
-        // `append` tries the newest batch. It refuses if no batch is open, or if that batch is due
-        // at another time. It also refuses if another event has been queued since the batch began,
-        // because the relay could overtake that event. The queue's `insertionCount` reveals this.
+        // The newest batch takes the relay only if it is due at the same time, and no other event
+        // has been queued since it began. The relay could otherwise overtake that event.
         let isAdded = relayBatches.append(
             relay, messageCount: count, due: due, insertionCount: queue.insertionCount)
         if !isAdded { beginRelayBatch(relay, count, due: due) }
@@ -119,8 +109,7 @@ extension Simulation {
     /// Begins a new batch with `relay`, and queues the event for its arrival.
     @inline(never)
     private mutating func beginRelayBatch(_ relay: Relay, _ count: Int, due: Instant) {
-        // The batch remembers the queue's `insertionCount`, for the test in `append`. Add one for
-        // the batch's own event, which is queued below.
+        // Count the batch's own event, which is queued below.
         let insertionCount = queue.insertionCount + 1
         let slot = relayBatches.begin(
             sentAt: now, due: due, number: messageCount, links: links,
@@ -140,14 +129,13 @@ extension Simulation {
         arrive(message, at: &nodes)
     }
 
-    /// True if `deliverBatchInBulk` may deliver the arriving batch. That method does nothing but let each
-    /// receiver learn and relay the value, and add up counts. So all of these must hold:
+    /// True if `deliverBatchInBulk` may deliver the arriving batch. All of these must hold:
     ///
-    /// - The protocol is a simple flood.
+    /// - The protocol is a plain flood.
     /// - Every node is ready for a message. None is down or paused, has yet to start after a
     ///   restart (dormant), or has missed a change of settings (outdated).
-    /// - Nothing needs to see single messages: a trace, the dashboard, a pacer (which follows
-    ///   the spread of the latest value), or the tracking of duplicated messages.
+    /// - Nothing needs to see single messages: a buffered trace, the dashboard, a pacer (which
+    ///   follows the spread of the latest value), or the tracking of duplicated messages.
     var canDeliverBatchInBulk: Bool {
         isMeasured && !isObserved && pacer == nil && !outages.areAnyStopped && dormantNodes.isEmpty
             && outdatedNodes.isEmpty && currentScenario.broadcastProtocol.isUnbatchedFlood
@@ -155,8 +143,8 @@ extension Simulation {
     }
 
     /// Delivers the rest of the arriving batch in a plain flood. This is equivalent to calling
-    /// `deliverNextInBatch` for each message, but several times faster: it bypasses the nodes, and counts
-    /// messages with the same value together.
+    /// `deliverNextInBatch` for each message, but several times faster: it bypasses the nodes, and
+    /// counts messages with the same value together.
     ///
     /// Observed runs use `deliverNextInBatch`, and tests compare the two paths.
     mutating func deliverBatchInBulk(after latency: TimeSpan) {
@@ -200,8 +188,7 @@ extension Simulation {
                 if count == 0 { continue }
                 counts.sentCount &+= count
                 counts.digitCount &+= digitCount  // For the size of the messages in bytes.
-                let firstSentNumber = messageCount
-                digest.foldRelay(of: relay.value, by: receiver, firstSentNumber, at: now)
+                digest.foldRelay(of: relay.value, by: receiver, messageCount, at: now)
                 addToBatch(Relay(relay.value, by: receiver, excluding: relay.node), count, due: due)
             }
         }

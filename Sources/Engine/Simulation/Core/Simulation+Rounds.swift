@@ -1,11 +1,10 @@
 /// The ends of rounds, at which the simulation tests for convergence.
 ///
 /// A run that `endsAtConvergence` has no stream of operations. It broadcasts a single value, and
-/// ends once that has spread or can spread no further (`endingBySpread`). A protocol with a goal of its
-/// own, such as computing an average, gets no value, and its `ProtocolMonitor` decides
-/// (`endingByGoal`).
+/// ends once that has spread or can spread no further. A protocol with a goal of its own, such as
+/// computing an average, gets no value, and its `ProtocolMonitor` decides when the run ends.
 ///
-/// A round is the interval at which the protocol gossips. A node is live unless it is down.
+/// A round is the interval at which the protocol gossips.
 extension Simulation {
     /// The time between tests. A protocol without rounds is tested ten times a second.
     var roundLength: TimeSpan {
@@ -21,8 +20,7 @@ extension Simulation {
         scheduleEndOfRound()
         guard initialScenario.endsAtConvergence, !hasOwnGoal, !hasRealNodes else { return }
 
-        // With a warm-up, the value is due at its end. `operate` then draws the origin among the
-        // nodes that are running at that time.
+        // With a warm-up, the value is due at its end, and its origin is drawn then.
         let start = Instant.zero + initialScenario.workload.warmUp
         if start > now {
             nextOperationTime = start
@@ -81,8 +79,7 @@ extension Simulation {
 
         convergence.ending = ending
         endOperations(&nodes)
-        // Make the final reads now, instead of waiting for the time limit. They finish the run, so
-        // the `.finalReads` event that `start` has queued for later is normally never reached.
+        // Make the final reads now, instead of waiting for the time limit.
         if initialScenario.workload.hasFinalReads { queue.insert(.finalReads, at: now) }
     }
 

@@ -84,8 +84,7 @@ extension Simulation {
     /// Records the sending of one message of a `Relay` (a value forwarded to all neighbours) in
     /// `watchLog` or the buffer. A run that is measured but not observed needs neither.
     ///
-    /// The method `Simulation.relay(_:excluding:)` has already added all messages of the relay to
-    /// the digest and the measurements.
+    /// The caller has already added the whole relay to the digest and the measurements.
     @inline(never)
     mutating func recordSendingInRelay(of message: QueuedMessage, _ value: ValueID) {
         if isObserved {

@@ -103,8 +103,8 @@ struct Simulation: Sendable {
     var convergence = ConvergenceState()
     /// The mistake in a protocol file (a protocol written in Python) that has ended the run.
     var protocolFailure: ProtocolFailure?
-    /// The coming events of a protocol file. Only the copy of the run that a `ClusterLookahead` makes
-    /// collects them; nil in the run itself.
+    /// The coming events of a protocol file. Only the copy of the run that a `ClusterLookahead`
+    /// makes collects them; nil in the run itself.
     var expectedEvents: [ExpectedEvent]?
 
     // MARK: Clients
@@ -132,8 +132,8 @@ struct Simulation: Sendable {
     var activeFaults: [ActiveFault] = []
     /// The schedules by which the nemesis, the source of random faults, begins and ends them.
     var nemesisTimelines: [NemesisTimeline]
-    /// The number of `timelines`, from the first on, that belong to an earlier nemesis. Their
-    /// queued events are ignored.
+    /// The number of `nemesisTimelines`, from the first on, that belong to an earlier nemesis.
+    /// Their queued events are ignored.
     var retiredTimelineCount = 0
 
     // MARK: Work
@@ -151,7 +151,7 @@ struct Simulation: Sendable {
     ) {
         precondition(isMeasured || !isObserved, "a run that a person watches must be measured")
         let addressCount = scenario.nodeCount + serviceCount
-        self.initialScenario = scenario
+        initialScenario = scenario
         currentScenario = scenario
 
         self.isMeasured = isMeasured
@@ -209,9 +209,9 @@ struct Simulation: Sendable {
         links = AdjacencyList(currentScenario.overlay, nodeCount: currentScenario.nodeCount)
 
         guard isObserved else { return }
-        neighborLists =
-            currentScenario.overlay.isImplicitCompleteGraph(nodeCount: currentScenario.nodeCount)
-            ? Array(repeating: [], count: currentScenario.nodeCount) : links.lists
+        let nodeCount = currentScenario.nodeCount
+        let hasImplicitLinks = currentScenario.overlay.isImplicitCompleteGraph(nodeCount: nodeCount)
+        neighborLists = hasImplicitLinks ? Array(repeating: [], count: nodeCount) : links.lists
     }
 
     /// Begins `phase`, unless a mistake in a protocol file has already ended the run.

@@ -1,9 +1,8 @@
 /// The schedule of clients that send one value at a time, so that a viewer can follow each value.
 /// A *live* node is one that is not down.
 ///
-/// `Simulation` reports each value with `recordBroadcast` and `learn`, and reads the time of the `nextValueTime`
-/// value. The pacer is a part of the engine, and not of the dashboard, because a run must not
-/// depend on the speed of the screen.
+/// `Simulation` reports each value with `recordBroadcast` and `learn`, and reads `nextValueTime`.
+/// The pacer is a part of the engine, because a run must not depend on the speed of the screen.
 struct ValuePacer: Sendable {
     private enum Mode {
         /// Each value follows the previous value after this time. There are no bursts.
@@ -30,7 +29,7 @@ struct ValuePacer: Sendable {
     /// The earliest time for the first value.
     private let endOfWarmUp: Instant
     /// The time from which the wait for the next value is measured. The wait starts again when a
-    /// value is sent or postponed and, in the mode `afterSpread`, when a node learns `latest`.
+    /// value is sent or postponed and, in the mode `afterSpread`, when a node learns `latestValue`.
     private var waitStart = Instant.zero
     /// True once a value was sent or postponed.
     private var hasBegun = false
@@ -38,7 +37,7 @@ struct ValuePacer: Sendable {
     // The progress of the latest value, which matters only in the mode `afterSpread`.
 
     /// The latest value of any client; nil before the first.
-    private var latest: ValueID?
+    private var latestValue: ValueID?
     /// The number of nodes that hold the latest value.
     private var holderCount = 0
     private var liveCount: Int
@@ -69,7 +68,7 @@ struct ValuePacer: Sendable {
             return max(endOfWarmUp, waitStart + interval)
         case .afterSpread(let pause):
             // While a value spreads, each node that learns it puts the time-out off again.
-            let isSpreading = latest != nil && holderCount < liveCount
+            let isSpreading = latestValue != nil && holderCount < liveCount
             return max(endOfWarmUp, waitStart + (isSpreading ? Self.timeout : pause))
         }
     }
@@ -79,7 +78,7 @@ struct ValuePacer: Sendable {
 
     /// Records that a client sent a value.
     mutating func recordBroadcast(_ value: ValueID, at now: Instant) {
-        latest = value
+        latestValue = value
         holderCount = 0
         waitStart = now
         hasBegun = true
@@ -88,7 +87,7 @@ struct ValuePacer: Sendable {
     /// Records that a node learned a value. Returns true if the pacer was waiting for this value,
     /// and every live node now has it.
     mutating func learn(_ value: ValueID, at now: Instant) -> Bool {
-        guard value == latest, case .afterSpread = mode else { return false }
+        guard value == latestValue, case .afterSpread = mode else { return false }
         holderCount += 1
         waitStart = now
         return holderCount == liveCount
@@ -120,7 +119,7 @@ struct ValuePacer: Sendable {
     /// Recounts the live nodes and the holders of the latest value, for example after a crash.
     mutating func recountNodes(_ states: [NodeState], _ holdings: Holdings) {
         liveCount = states.count { $0 != .down }
-        holderCount = latest.map { holdings.holders(of: $0).count } ?? 0
+        holderCount = latestValue.map { holdings.holders(of: $0).count } ?? 0
     }
 }
 

@@ -1,6 +1,6 @@
 /// A fault that is in force, with its random choices resolved: "kill one random node" has become
-/// "kill n3". `Simulation.faults` lists these faults, and their combined effect is applied to the
-/// network and the nodes.
+/// "kill n3". The combined effect of `Simulation.activeFaults` is applied to the network and the
+/// nodes.
 struct ActiveFault: Sendable {
     /// The origin of a fault.
     enum Cause: Hashable, Sendable {

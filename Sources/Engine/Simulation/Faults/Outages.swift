@@ -72,10 +72,8 @@ struct Outages: Sendable {
 
     /// Removes a message that waits for a paused node. Returns false if it does not wait.
     mutating func withdraw(_ message: QueuedMessage) -> Bool {
-        guard let index = heldForPausedNodes.firstIndex(where: { $0.item == .message(message) })
-        else {
-            return false
-        }
+        let index = heldForPausedNodes.firstIndex { $0.item == .message(message) }
+        guard let index else { return false }
         heldForPausedNodes.remove(at: index)
         return true
     }

@@ -3,53 +3,48 @@
 /// single round trip.
 ///
 /// It is the lookahead of conservative parallel simulation. With a latency of 100 ms, nothing that
-/// a handler sends now can change the events of the next 99 ms. One search for such events is an
-/// *attempt*: `requestPrefetchIfDue` says when to make one, and `prefetch` makes it. An attempt copies
-/// the whole run, so attempts that find few events become rarer.
+/// a handler sends now can change the events of the next 99 ms. A *prefetch* finds such events and
+/// has them computed. It copies the whole run, so prefetches become rarer while they find few.
 ///
 /// Two things are counted. The runner computes *calls* of the protocol's handlers.
 /// `Simulation.eventCount` counts events of all kinds, each of which may make any number of calls.
 ///
 /// The numbers below are tuned for speed, and do not change the result of a run.
 struct ClusterLookahead: Sendable {
-    /// The most calls that one attempt looks for.
+    /// The most calls that one prefetch looks for.
     private static let maxWantedCount = 4_096
 
-    /// The `eventCount` at which the next attempt is due.
-    private var nextAttempt = 0
+    /// The `eventCount` at which the next prefetch is due.
+    private var nextPrefetchEventCount = 0
     /// The `eventCount` up to which the runner has the results.
     private(set) var prefetchedEventCount = 0
-    /// The number of events to skip after an attempt that has not paid for its copy of the run.
+    /// The number of events to skip after a prefetch that has not paid for its copy of the run.
     private var backoff = 0
     /// True if `requestPrefetchIfDue` has returned true, and `prefetch` has not been called since.
     private(set) var isPrefetchPending = false
-    /// The number of calls that the next attempt looks for.
+    /// The number of calls that the next prefetch looks for.
     private var wantedCount = 256
 
-    /// Returns true if an attempt is due and can succeed, and then sets `isPrefetchPending`. If an
-    /// attempt is due but cannot succeed, it is postponed. The simulation is `inout` only to avoid
-    /// copying it.
+    /// Returns true if a prefetch is due and can succeed, and then sets `isPrefetchPending`. One
+    /// that cannot succeed is postponed. The simulation is `inout` only to avoid copying it.
     mutating func requestPrefetchIfDue(in simulation: inout Simulation) -> Bool {
-        guard simulation.eventCount >= nextAttempt else { return false }
+        guard simulation.eventCount >= nextPrefetchEventCount else { return false }
 
-        // On Maelstrom's network, the messages to a node queue in its `Inbox`. An inbox is *busy*
-        // while it waits to deliver a message, and otherwise *idle*. A new message merely joins the
-        // queue of a busy inbox. But an idle inbox draws a random delay for it at once. All inboxes
-        // share one random stream, so that draw changes the times of other events.
-        //
-        // We do not know yet what the handlers will send. So coming events are certain only while
-        // all inboxes are busy. An ideal network has no inboxes, and so always passes this test.
+        // On Maelstrom's network, the messages to a node queue in its `Inbox`. A message to an idle
+        // inbox draws a delay from a shared random stream, which shifts the times of other events.
+        // So coming events are certain only while all inboxes are busy. An ideal network has no
+        // inboxes, and passes this test.
         let isSpanKnown = simulation.lookaheadSpan != nil
         isPrefetchPending = isSpanKnown && simulation.inboxes.allSatisfy { $0.isBusy }
         if !isPrefetchPending {
             // The test above takes O(nodes), so a larger cluster waits longer before repeating it.
             let retryDistance = 16 + simulation.inboxes.count / 16
-            nextAttempt = simulation.eventCount + retryDistance
+            nextPrefetchEventCount = simulation.eventCount + retryDistance
         }
         return isPrefetchPending
     }
 
-    /// Gives the runner the events up to `limit` that are certain, and plans the next attempt.
+    /// Gives the runner the events up to `limit` that are certain, and plans the next prefetch.
     mutating func prefetch(
         for cluster: SimulatedCluster, by runner: any ProtocolRunner, until limit: Instant
     ) {
@@ -58,8 +53,8 @@ struct ClusterLookahead: Sendable {
         let computedCount = runner.prefetch(certain.events)
         isPrefetchPending = false
 
-        // An attempt must yield `worthwhileCount` calls to pay for the copy, which costs more in a
-        // larger cluster. Back off exponentially while attempts yield fewer.
+        // A prefetch must yield `worthwhileCount` calls to pay for the copy, which costs more in a
+        // larger cluster. Back off exponentially while prefetches yield fewer.
         let worthwhileCount = 6 + cluster.nodes.all.count / 32
         let maxBackoff = 256 * worthwhileCount
         backoff = computedCount >= worthwhileCount ? 0 : min(2 * backoff + 2, maxBackoff)
@@ -70,17 +65,17 @@ struct ClusterLookahead: Sendable {
         let baseCount = hasComputedAll ? wantedCount : max(computedCount, worthwhileCount)
         wantedCount = min(Self.maxWantedCount, 2 * baseCount)
 
-        // The next attempt comes after the simulation has passed the last computed call.
+        // The next prefetch comes after the simulation has passed the last computed call.
         // `eventCountAfter[i]` is the simulation's `eventCount` once call i has been made.
         prefetchedEventCount =
             computedCount > 0 ? certain.eventCountAfter[computedCount - 1] : cluster.eventCount
-        nextAttempt = prefetchedEventCount + backoff
+        nextPrefetchEventCount = prefetchedEventCount + backoff
     }
 }
 
 extension Simulation {
-    /// The time within which no newly sent message can arrive; nil if `ClusterLookahead` should not try.
-    /// With a latency of zero it is negative, and an attempt finds no events.
+    /// The time within which no newly sent message can arrive; nil if that is unknown. With a
+    /// latency of zero it is negative, and a prefetch finds no events.
     var lookaheadSpan: TimeSpan? {
         // A message on Maelstrom's network may arrive up to a millisecond early. On an ideal
         // network, the same margin keeps the end of the span before the first new arrival.
@@ -93,10 +88,8 @@ extension Simulation {
             return latency - margin
         }
 
-        // On Maelstrom's network, messages wait for each other in the inboxes, so more is needed.
-        // All nodes must run, and there must be no loss, faulty link or bandwidth limit.
-        // `unimpairedConstantLatency` is the `constantLatency` if the network has none of these, and otherwise
-        // nil.
+        // On Maelstrom's network, messages wait for each other in the inboxes. All nodes must run,
+        // and the network must be unimpaired: no loss, faulty link or bandwidth limit.
         guard !outages.areAnyStopped, let latency = network.unimpairedConstantLatency else {
             return nil
         }

@@ -2,9 +2,8 @@
 /// Python) computed in advance. Both save round trips to Python, and neither changes the result of
 /// a run.
 ///
-/// - A `ClusterLookahead` *prefetches*: it has the events of the whole cluster for the next stretch of
-///   time computed in one round trip. It is preferred, but needs steady conditions, such as a
-///   constant latency.
+/// - A `ClusterLookahead` *prefetches*: it has the coming events of the whole cluster computed in
+///   one round trip. It is preferred, but needs steady conditions, such as a constant latency.
 /// - A `NodeLookahead` fills the gaps. It *announces* the next event of each node to the
 ///   `ProtocolRunner`, which talks to Python. The runner adds these events to a request that it has
 ///   to make anyway, and keeps their results until they happen.
@@ -12,8 +11,8 @@ struct CombinedLookahead: Sendable {
     private var clusterLookahead = ClusterLookahead()
     private var nodeLookahead = NodeLookahead()
 
-    /// Call this after each step. Returns true if the caller should now call `prefetch`. If no
-    /// prefetch is due, this method may announce events instead.
+    /// Returns true if the caller should now call `prefetch`. While no prefetch is due, it
+    /// announces events instead, if `allowsNodeLookahead`. Call this after each step.
     mutating func update(
         _ simulation: inout Simulation, _ nodes: inout SimulatedNodes, nextCommandTime: Instant,
         allowsNodeLookahead: Bool
@@ -23,10 +22,6 @@ struct CombinedLookahead: Sendable {
         // all announced events have happened.
         let areNodesAhead = simulation.now <= nodeLookahead.latestAnnouncedTime
 
-        // `ClusterLookahead` calls a prefetch an *attempt*, because it may find no events. When one is
-        // due, `requestPrefetchIfDue` returns true and sets `isPrefetchPending`. It does so again on later
-        // calls, until `prefetch` clears the flag or the conditions are no longer steady.
-        //
         // 1. A prefetch became due at an earlier step, and must go on waiting. Announce nothing
         //    more, or the wait might never end.
         let isPrefetchWaiting = areNodesAhead && clusterLookahead.isPrefetchPending

@@ -11,19 +11,15 @@
 ///
 /// The methods take the simulation as `inout` only to avoid copying it.
 struct NodeLookahead: Sendable {
-    /// The latest of the `predictedTimes`. Python may have computed events up to this time, so
-    /// `CombinedLookahead` starts no other kind of lookahead until the clock has passed it.
+    /// The latest of the `predictedTimes`. Python may have computed events up to this time.
     private(set) var latestAnnouncedTime = Instant.zero
-    /// Entry i is the time of the latest event that was predicted for node i, whether or not
-    /// `announceEvent` could pass it on to the runner.
+    /// Entry i is the time of the latest event that was predicted for node i.
     private var predictedTimes: [Instant] = []
     /// The time of the next command or other event that may change any node, such as a fault. Only
-    /// earlier events are announced. It is renewed when the clock has passed it. It starts at zero,
-    /// so announcements begin only after time zero. A fault that is queued between two renewals can
-    /// at worst make a prediction wrong.
+    /// earlier events are announced. It is renewed once the clock has passed it.
     private var horizon = Instant.zero
-    /// The simulation's `eventCount` at which all nodes are looked at again.
-    private var nextSweep = 0
+    /// The simulation's `eventCount` at which the next *sweep* examines all nodes.
+    private var nextSweepEventCount = 0
 
     /// Announces the events that the latest step has made predictable. No command comes before
     /// `nextCommandTime`.
@@ -41,53 +37,52 @@ struct NodeLookahead: Sendable {
             predictedTimes = Array(repeating: .zero, count: nodes.all.count)
         }
 
-        // The timer of a node with an idle inbox can be predicted if no input can come before it.
-        // That input would be a client's next request, or a message that has yet to be sent. This
-        // network may deliver 1 ms early, as Maelstrom's does. So with a constant latency of 100
-        // ms, no new message arrives before now + 99 ms.
-        //
-        // Without a constant latency, assume that a new message may arrive at once. `shortestTrip`
-        // is then -1 ms, so no timer of an idle node is predicted.
-        let shortestTrip = (simulation.network.constantLatency ?? .zero) - .milliseconds(1)
-        let earliestNewInput = min(
-            simulation.now + shortestTrip, simulation.nextOperationTime ?? .distantFuture)
-
-        // Look at the node that has just acted and, now and then, at all nodes. Such a sweep takes
-        // O(nodes), so a larger cluster waits longer for the next.
-        var indices = simulation.actingNode.index..<(simulation.actingNode.index + 1)
-        if simulation.eventCount >= nextSweep {
-            indices = predictedTimes.indices
-            let sweepDistance = 8 + predictedTimes.count / 16
-            nextSweep = simulation.eventCount + sweepDistance
-        }
-
-        for index in indices {
+        let earliestNewInput = Self.earliestNewInput(in: &simulation)
+        for index in nodesToExamine(in: &simulation) {
             // Predict only one event ahead for each node.
             if predictedTimes[index] > simulation.now { continue }
 
-            // The next event is the protocol's timer or the taken message, whichever is strictly
-            // earlier. For an idle node, the next input is unknown, so only a timer that is sure to
-            // precede it can be predicted.
+            // The next event is the protocol's timer or the node's next input, whichever is
+            // strictly earlier. An input is known only if the inbox has taken it.
             let isBusy = simulation.inboxes[index].isBusy
             let inputTime = isBusy ? simulation.inboxes[index].wakeTime : earliestNewInput
-            // All timers that the Python code sets share the number `firstStrategyTimer`. If
-            // another timer of the node comes first, the prediction may be wrong, which is
-            // harmless.
-            let timer = simulation.timers[firstStrategyTimer, of: NodeID(index)] ?? .distantFuture
-            let isTimerNext = timer < inputTime
-            let isMessageNext = isBusy && inputTime < timer
-            let instant = min(inputTime, timer)
-            let isPredictable = (isTimerNext || isMessageNext) && instant < horizon
-            guard isPredictable else { continue }
+            // All timers that the Python code sets share the number `firstStrategyTimer`.
+            let timerTime =
+                simulation.timers[firstStrategyTimer, of: NodeID(index)] ?? .distantFuture
+            let isTimerNext = timerTime < inputTime
+            let isMessageNext = isBusy && inputTime < timerTime
+            let instant = min(inputTime, timerTime)
+            guard isTimerNext || isMessageNext, instant < horizon else { continue }
 
-            // The event that was predicted last may be due at this very instant, and still be in
-            // the queue. Do not announce it twice.
+            // An event that is due now may have been announced already.
             if instant == predictedTimes[index] { continue }
 
             predictedTimes[index] = instant
             latestAnnouncedTime = max(latestAnnouncedTime, instant)
             simulation.announceEvent(of: NodeID(index), at: instant, isTimer: isTimerNext, &nodes)
         }
+    }
+
+    /// Returns the earliest time at which an input can reach a node with an idle inbox: a client's
+    /// next request, or a message that has yet to be sent.
+    @inline(__always)
+    private static func earliestNewInput(in simulation: inout Simulation) -> Instant {
+        // Take a varying latency to be zero. This network may deliver 1 ms early.
+        let leastLatency = simulation.network.constantLatency ?? .zero
+        let shortestTrip = leastLatency - .milliseconds(1)
+        return min(simulation.now + shortestTrip, simulation.nextOperationTime ?? .distantFuture)
+    }
+
+    /// Returns the index of the node that has just acted or, if a sweep is due, those of all nodes.
+    @inline(__always)
+    private mutating func nodesToExamine(in simulation: inout Simulation) -> Range<Int> {
+        let actingIndex = simulation.actingNode.index
+        if simulation.eventCount < nextSweepEventCount { return actingIndex..<(actingIndex + 1) }
+
+        // A sweep takes O(nodes), so a larger cluster waits longer for the next.
+        let sweepDistance = 8 + predictedTimes.count / 16
+        nextSweepEventCount = simulation.eventCount + sweepDistance
+        return predictedTimes.indices
     }
 }
 
@@ -97,8 +92,7 @@ extension Simulation {
         guard let file = currentScenario.broadcastProtocol.traits.file else { return false }
 
         // Announced events are computed out of order, which a handler with side effects would
-        // notice. A file with `hasLegacyCopying` runs under the looser rules of version 0.8.0.
-        // Those let a handler change a global variable, which is a side effect.
+        // notice. With `hasLegacyCopying`, a handler may have one: it may change a global variable.
         let mayHaveSideEffects = file.declarations?.hasSideEffects ?? true
         let needsOrder = mayHaveSideEffects || file.hasLegacyCopying
 
@@ -148,8 +142,8 @@ extension Simulation {
             message = Message(queued, content)
         }
 
-        // `connectionVersion` rises when links or the states of nodes change. The node ignores the
-        // forecast if it has not seen this version yet, since its view of its peers is then stale.
+        // The node ignores the forecast if it has not yet seen the latest change of links or node
+        // states, which `connectionVersion` identifies.
         let forecast = NodeForecast(
             instant: instant, message: message, held: holdings.values(at: node),
             connectionVersion: connectionVersion)

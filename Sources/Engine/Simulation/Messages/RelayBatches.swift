@@ -64,8 +64,8 @@ struct RelayBatch: Sequence, IteratorProtocol, Sendable {
     }
 
     /// Removes and returns the next relay, with the indices in `links` of its remaining links; nil
-    /// if there is none. Unlike `next`, this updates neither `number` nor `remainingCount`, so call
-    /// `finish` after the last relay.
+    /// if there is none. Unlike `next`, this updates neither `nextMessageNumber` nor
+    /// `remainingCount`, so call `finish` after the last relay.
     @inline(__always)
     mutating func nextRelay() -> (relay: Relay, indices: Range<Int>)? {
         guard relayIndex < relays.count else { return nil }
@@ -86,7 +86,7 @@ struct RelayBatch: Sequence, IteratorProtocol, Sendable {
         relays.removeAll(keepingCapacity: true)
         self.sentAt = sentAt
         self.due = due
-        self.nextMessageNumber = number
+        nextMessageNumber = number
         self.links = links
         remainingCount = 0
         relayIndex = 0
@@ -105,7 +105,7 @@ struct RelayBatch: Sequence, IteratorProtocol, Sendable {
 ///
 /// A batch passes through three places, and the event queue refers to it by the number of its slot:
 ///
-///     begin() ──▶ newest ── close() ──▶ slots[slot] ── receive() ──▶ arriving
+///     begin() ──▶ newest ── close() ──▶ slots[slot] ── beginArrival() ──▶ arrivingBatch
 ///
 /// Batches are swapped between these places, not copied, so that their storage is reused.
 struct RelayBatches: Sendable {

@@ -14,12 +14,10 @@ final class ValueEvidence {
     private(set) var entries: [ValueStates.Entry]
     /// True if some node may yet send any value in a way that no message or plan shows.
     private(set) var hasUnforeseeableSends: Bool
-    /// The values that a plan may or may not deliver, because their receiver is a *skipped peer*.
+    /// The values that a plan may or may not deliver, because it skips their receiver for now.
     ///
-    /// The protocol GossipSub, for example, offers values on a timer only to peers outside its
-    /// *mesh*, a changing set of preferred peers. A peer in the mesh is skipped, unless it leaves
-    /// the mesh before the timer fires. That is too uncertain to count the value as waiting, or as
-    /// stopped. Without better evidence, the survey reports the state of such a value as unknown.
+    /// GossipSub, for example, offers values on a timer only to peers outside its *mesh*, a
+    /// changing set of preferred peers. A skipped peer may leave the mesh before the timer fires.
     private(set) var valuesForSkippedPeers = ValueSet()
 
     private let simulation: Simulation
@@ -79,30 +77,34 @@ final class ValueEvidence {
         // The payload `.one` is a plain push of a single value, so there is nothing more to add.
         if case .one = content.payload { return }
 
-        // A message may name a value without carrying it, to offer or to request it. That counts if
-        // just one of the two nodes has the value, or if a protocol file may react to it.
-        let named = content.controlMessage?.namedValues ?? []
-        for index in named.compactMap(entries.index(of:)) {
-            let holders = entries[index].holders
-            if runsProtocolFile || holders.contains(source) != holders.contains(receiver) {
-                raise(index, to: state)
-            }
+        addNamedValues(of: transfer.message, as: state)
+
+        // A reply that is yet to be sent is unforeseeable, unless the protocol repairs losses: the
+        // survey then allows for it. A request can outlast a repair that the user switches off.
+        if mayBeAnsweredWithAnyValue(content) && !protocolInUse.hasFullLossRepair {
+            hasUnforeseeableSends = true
         }
+    }
 
-        // Two kinds of message may be answered with any value: a request of anti-entropy (the
-        // periodic repair of losses), and a protocol file's message that mentions no value.
-        let isFileMessageWithoutValues =
-            runsProtocolFile && named.isEmpty && content.valueCount == 0
-        let mayBringAnyValue = content.kind == .request || isFileMessageWithoutValues
+    /// Returns true for a request of anti-entropy (the periodic repair of losses), and for a
+    /// protocol file's message that mentions no value. Even a blocked one may be answered, for
+    /// example when its paused receiver resumes.
+    private func mayBeAnsweredWithAnyValue(_ content: Message.Content) -> Bool {
+        if content.kind == .request { return true }
+        let namedValues = content.controlMessage?.namedValues ?? []
+        return runsProtocolFile && namedValues.isEmpty && content.valueCount == 0
+    }
 
-        // The reply to such a message is not in flight yet, so the survey could wrongly declare a
-        // value stopped. `hasUnforeseeableSends` prevents that. A blocked message counts too, since
-        // it may still be answered, for example when its paused receiver resumes.
-        //
-        // If the protocol repairs losses, the survey already allows for such replies. But a request
-        // can outlast the repair, if the user has just switched anti-entropy off.
-        let isCoveredByRepair = protocolInUse.hasFullLossRepair
-        if mayBringAnyValue && !isCoveredByRepair { hasUnforeseeableSends = true }
+    /// Passes the `state` of a message on to the values that it offers or requests by name. A value
+    /// counts if just one of the two nodes has it, or if a protocol file may react to it.
+    private func addNamedValues(of message: Message, as state: ValueState) {
+        let namedValues = message.content.controlMessage?.namedValues ?? []
+        for index in namedValues.compactMap(entries.index(of:)) {
+            let holders = entries[index].holders
+            let hasOneHolder =
+                holders.contains(message.source) != holders.contains(message.destination)
+            if runsProtocolFile || hasOneHolder { raise(index, to: state) }
+        }
     }
 
     /// Passes the `state` of a message, in flight or blocked, on to the values that it carries.
@@ -222,9 +224,7 @@ final class ValueEvidence {
             return .unlisted
         }
 
-        // The protocol follows the topology, so the neighbours may get the values. A skipped peer
-        // need not be among them: in a mesh, a node also sends back over a one-way link that leads
-        // to it. A node in both lists merely gives the same sign twice.
+        // A skipped peer need not be a neighbour: a mesh also sends back over a one-way link.
         return .nodes(simulation.links.neighbors(of: node) + plan.skippedPeers)
     }
 

@@ -11,9 +11,8 @@
 /// - The *test of pairs* examines the pairs of nodes one by one, and has neither weakness. In a
 ///   large cluster it is skipped, and answers unknown.
 ///
-/// Some rules concern memberlist, a protocol in which each node has a failure detector, its
-/// `failureDetector`. After a long partition, groups of such nodes may have declared each other dead. That
-/// is a *split brain*, and it can outlast the partition.
+/// In the protocol memberlist, groups of nodes may have declared each other dead during a long
+/// partition. That is a *split brain*, and it can outlast the partition.
 final class ValueReachability {
     /// The answer to the question whether a value can get to another node.
     enum Answer {
@@ -37,10 +36,8 @@ final class ValueReachability {
 
     /// The groups of live nodes that faults or the topology separate from each other.
     ///
-    /// They can be too optimistic. If nodes may contact any peer, the grouping is a shortcut: it
-    /// first divides all nodes by the cuts, and only then removes the stopped ones. Suppose that
-    /// only the link A–B is cut, and that the third node C is down. The first step joins A and B by
-    /// way of C. They remain one part, although no message can pass between them.
+    /// They can be too large, because stopped nodes may be removed only after the grouping. If the
+    /// link A–B is cut and C is down, A and B then remain one part, joined by way of C.
     private lazy var parts: [NodeSet] = cluster.simulation.liveParts().map { NodeSet($0) }
     /// The groups of nodes that have declared each other dead; empty without a split brain.
     private lazy var splitBrainSides: [NodeSet] = (cluster.membership?.splitBrainSides ?? []).map {
@@ -61,6 +58,11 @@ final class ValueReachability {
             guard blocksLinks, let links = active.fault.links else { return false }
             return !links.isMutual
         }
+    }
+
+    /// The memberlist settings, which all nodes share; nil if the nodes have no failure detector.
+    private var memberlistSettings: GossipSettings? {
+        cluster.nodes.all.first?.failureDetector?.gossipSettings
     }
 
     // MARK: Sending
@@ -92,12 +94,9 @@ final class ValueReachability {
     func isEnclosedByTopology(_ holders: NodeSet) -> Bool {
         guard isBoundToTopology, !holders.isEmpty else { return false }
 
-        // A large complete graph stores no links, so the test below would find the holders
-        // enclosed. In truth, they have links to all other nodes.
-        if cluster.simulation.currentScenario.overlay.isImplicitCompleteGraph(nodeCount: nodeCount)
-        {
-            return false
-        }
+        // A large complete graph stores no links, but every node has one to every other.
+        let overlay = cluster.simulation.currentScenario.overlay
+        if overlay.isImplicitCompleteGraph(nodeCount: nodeCount) { return false }
 
         if let isEnclosed = enclosureAnswers[holders] { return isEnclosed }
 
@@ -117,40 +116,23 @@ final class ValueReachability {
     // MARK: Repair
 
     /// Answers whether the protocol's repair of losses can take a value from `holders` to another
-    /// node. The protocol must have such a repair (`hasFullLossRepair`). The usual one is anti-entropy,
-    /// a periodic exchange with random peers.
-    ///
-    /// On a yes, the survey tells the user that the value waits for its repair, so a wrong yes
-    /// would mislead. The steps below therefore choose the test as follows:
-    ///
-    ///     the direction of links matters                     the pairs answer
-    ///     the parts say no                                   no
-    ///     the parts say yes, with a cut and a stopped node   the pairs may overrule them
-    ///     the parts say yes otherwise                        yes
+    /// node. The protocol must have such a repair (`hasFullLossRepair`). The usual one is
+    /// anti-entropy, a periodic exchange with random peers.
     func canExchange(from holders: NodeSet) -> Answer {
-        // 1. The `parts` ignore the direction of links, which decides who can begin an exchange. If
-        //    direction matters, only the pairs can answer.
+        // The direction of links decides who can begin an exchange, and only the pairs show it.
         let hasOneWayLinks =
             protocolInUse.gossipsWithNeighbors
             && !cluster.simulation.currentScenario.overlay.isUndirected
         if hasOneWayCut || hasOneWayLinks { return canAnyPairExchange(across: holders) }
 
-        // 2. No part has both holders and other nodes.
         guard hasMixedGroup(in: parts, holders: holders) else { return .no }
 
-        // 3. The parts say yes. That is doubtful if there is both a cut and a stopped node, as in
-        //    the example at `parts`.
+        // The parts say yes. With both a cut and a stopped node, the pairs may overrule them.
         let mayRouteBeBroken =
             cluster.simulation.outages.areAnyStopped
             && !cluster.simulation.network.blockedLinks.isEmpty
         guard mayRouteBeBroken else { return .yes }
-
-        // 4. Check the doubtful yes. If the test of pairs has no answer, the yes of the parts
-        //    stands.
-        switch canAnyPairExchange(across: holders) {
-        case .no: return .no
-        case .yes, .unknown: return .yes
-        }
+        return canAnyPairExchange(across: holders) == .no ? .no : .yes
     }
 
     /// Answers `canExchange` by examining the pairs of nodes.
@@ -159,12 +141,8 @@ final class ValueReachability {
             return canRepairWithoutAntiEntropy(from: holders)
         }
 
-        // Memberlist has an exchange of its own, over TCP, which needs both directions of the link.
-        // `pushPullCarriesValues` is true if anti-entropy uses that exchange. It does so only in the mode
-        // `.pushPull`, so the other modes need no connection. All nodes have the same settings, so
-        // the first node stands for them.
-        let needsConnection =
-            cluster.nodes.all.first?.failureDetector?.gossipSettings.pushPullCarriesValues == true
+        // Memberlist's own push/pull runs over TCP, which needs both directions of the link.
+        let needsConnection = memberlistSettings?.pushPullCarriesValues == true
         // Some protocols push their values to a peer that does not answer their summary (a
         // version vector).
         let fallsBackToPush =
@@ -185,8 +163,8 @@ final class ValueReachability {
         }
     }
 
-    /// Answers `canExchange` for a protocol that repairs losses, as that method requires, but not
-    /// by anti-entropy. There are two: push-sum and the hub.
+    /// Answers `canExchange` for the two protocols that repair losses without anti-entropy:
+    /// push-sum and the hub.
     private func canRepairWithoutAntiEntropy(from holders: NodeSet) -> Answer {
         // Push-sum is the only protocol with a `goal`: it computes an average. It repairs by
         // pushing again in each round.
@@ -207,13 +185,9 @@ final class ValueReachability {
         let canSpreadWithinSide = hasMixedGroup(in: splitBrainSides, holders: holders)
         if canSpreadWithinSide { return nil }
 
-        // Old runs are replayed with a legacy model of memberlist. There, nodes exchange values
-        // even with the nodes that they have declared dead, so a split brain confines no value. All
-        // nodes have the same settings, so the first node stands for them.
-        guard let member = cluster.nodes.all.first?.failureDetector, !member.gossipSettings.isLegacy
-        else {
-            return nil
-        }
+        // Old runs are replayed with a legacy model of memberlist, whose nodes exchange values even
+        // with the nodes that they have declared dead.
+        guard let settings = memberlistSettings, !settings.isLegacy else { return nil }
 
         // Nodes with a rejoin interval contact the others again, on a timer that can be awaited.
         let triesToRejoin = cluster.simulation.membership.rejoinInterval != nil
