@@ -24,7 +24,7 @@ struct LessonCatalog: Hashable {
         LessonStep(lesson, index: index ?? progress.resumption(of: lesson))
     }
 
-    /// Remembers `step` for `resumption`. A lesson from a file moves to the top of the list.
+    /// Remembers `step` as the `stepToResume`. A lesson from a file moves to the top of the list.
     mutating func noteOpening(of step: LessonStep) {
         let lesson = step.lesson
         lastOpenedStep = step

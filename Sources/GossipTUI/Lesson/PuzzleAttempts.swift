@@ -24,8 +24,8 @@ struct PuzzleAttempts: Hashable {
     /// puzzle.
     ///
     /// - Parameters:
-    ///   - result: The results of running the chapter in advance. For a puzzle, they have the
-    ///     grades without any move (`start`) and of the author's solution (`sample`).
+    ///   - result: The chapter's precomputed results, with the grades of no moves (`start`) and of
+    ///     the author's solution (`sample`).
     ///   - given: The attempt to begin with; nil for the attempt in `record`.
     ///   - record: The user's stored progress, with the last attempt and the best solution.
     ///   - known: Grades whose moves need not be run again.
@@ -41,8 +41,7 @@ struct PuzzleAttempts: Hashable {
             Grade.of($0, in: chapter, known: known, within: budget)
         }
 
-        // Without a playable attempt, begin with no moves. The stored best solution may no longer
-        // be a solution, if the puzzle has changed.
+        // If the puzzle has changed, the stored best solution may no longer solve it.
         let isStillSolution = grades.best?.isSolved ?? false
         self.init(grades.attempt ?? gradeWithoutMoves, best: isStillSolution ? grades.best : nil)
     }

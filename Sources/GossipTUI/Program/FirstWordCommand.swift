@@ -7,17 +7,10 @@ import Formats
 /// options first, so the subcommand would never get an option that `gossip-tui` has too, such as
 /// `--speed`. Instead, `GossipTUI.main` looks at the first argument, and runs the command as a root
 /// command of its own.
-///
-/// The parser therefore meets such a command in three roles:
-///
-///     role                                     type               name
-///     the root command that runs               the command        gossip-tui race
-///     a subcommand in the parent's help        MisplacedCommand   race
-///     a subcommand in generated documentation  the command        race
 protocol FirstWordCommand: ParsableCommand {
     /// The command's name after `gossip-tui`.
     static var word: String { get }
-    /// Returns the command's configuration, with the `name` that it has in one of its roles.
+    /// Returns the command's configuration, under a `name` such as `race` or `gossip-tui race`.
     static func command(called name: String) -> CommandConfiguration
 }
 
@@ -52,8 +45,8 @@ enum FirstWordCommands {
         "--experimental-dump-help", "--generate-completion-script",
     ].contains(Swift.CommandLine.arguments.dropFirst().first)
 
-    /// Returns the name for the help of the command `word`. A root command must include the
-    /// program's name. In generated documentation it is a subcommand, so the parser adds that.
+    /// Returns the name that the help shows for the command `word`. It includes the program's name,
+    /// except in generated documentation, where the parser adds that.
     static func name(of word: String) -> String {
         isGeneratingDocumentation ? word : "gossip-tui \(word)"
     }

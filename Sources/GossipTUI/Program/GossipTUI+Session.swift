@@ -2,14 +2,11 @@ import Engine
 import Files
 import Formats
 
-/// The opening of a *session*, which comes from a file (`--scenario`) or from the command line
-/// (`--do`). A session is a scenario, with two optional parts that decide how it opens:
+/// The opening of a *session*: a scenario, and perhaps a recording of the user's commands in it.
+/// It comes from a file (`--scenario`) or from the command line (`--do`).
 ///
-/// - A *recording* of what happened in a run, such as the user's commands and their times. A
-///   session that has one (`isRecorded`) is repeated from it. A bare scenario starts as a new run.
-/// - A *digest*, the checksum of the events, which the dashboard adds when it exports a session.
-///   Such a session is checked against its digest, and opens paused at its end. Any other session
-///   plays from the start.
+/// A session that the dashboard has exported also has a *digest*, the checksum of its events. Such
+/// a session opens paused at its end. Any other session plays from the start.
 extension GossipTUI {
     /// Shows `session` in the dashboard, or prints it if `--print` was given.
     func openSession(_ session: Session, _ configuration: Configuration) throws {
@@ -25,24 +22,19 @@ extension GossipTUI {
     }
 
     private func openAtEnd(_ session: Session, _ configuration: Configuration) throws {
-        // `ClusterRun(session)` simulates the recording up to its end. A session that was exported
-        // at time 0, before any command, has no recording, so a new run is at its end already.
+        // Simulate the recording up to its end. A session without a recording ends at time 0.
         let run = session.isRecorded ? ClusterRun(session) : ClusterRun(session.scenario)
 
-        // The run should end with the session's digest. But another release of this program may
-        // have exported the session. `substitute` takes the first row that fits:
-        //
-        //     the digests are equal                        nil: show this run
-        //     that release's digests are not comparable    nil: show this run, unchecked
-        //     that release ran this protocol differently   the same commands, without a digest
-        //     otherwise the file seems to be edited        throws an error
+        // Check the run against the session's digest. If the file seems to be edited, this throws.
+        // If it is from a release of this program that ran the protocol differently, the substitute
+        // has the same commands and no digest.
         let digest = run.session.digest
         if let substitute = try sessionOptions.substitute(for: session, endingWith: digest) {
             return try openSession(substitute, configuration)
         }
 
-        let moment = defaultPrintMoment(of: session)
-        if try printIfRequested(session, in: run, at: moment, speed: .realTime, configuration) {
+        let time = defaultPrintTime(of: session)
+        if try printIfRequested(session, in: run, at: time, speed: .realTime, configuration) {
             return
         }
 
@@ -55,16 +47,18 @@ extension GossipTUI {
     }
 
     private func playFromStart(_ session: Session, _ configuration: Configuration) throws {
-        // Playback repeats the commands in a run's history, and they get there by being simulated.
-        // So simulate the recording first, and rewind below. Leaving out its end stops that
-        // simulation at the last command, which saves time: playback simulates the rest.
+        // Playback repeats the commands in the run's history. To put them there, simulate up to the
+        // last command; the run is rewound below.
         let withoutEnd = Session(scenario: session.scenario, entries: session.entries)
         var run = session.isRecorded ? ClusterRun(withoutEnd) : ClusterRun(session.scenario)
 
-        let speed = playbackSpeed(for: session)
+        // `--do` without a preset runs the default scenario, which plays in slow motion.
+        let playsSlowly = session.isRecorded && !options.presetWasGiven
+        let speed: Speed = playsSlowly ? .opening : .realTime
+
         let end = session.end?.instant
-        let moment = end ?? defaultPrintMoment(of: session)
-        if try printIfRequested(session, in: run, at: moment, speed: speed, configuration) {
+        let time = end ?? defaultPrintTime(of: session)
+        if try printIfRequested(session, in: run, at: time, speed: speed, configuration) {
             return
         }
 
@@ -76,45 +70,30 @@ extension GossipTUI {
         }
     }
 
-    /// Returns the speed at which `session` plays from its start.
-    ///
-    ///     the session                   speed
-    ///     `--do` without `--preset`     slow motion (`.opening`), which suits the default scenario
-    ///     `--do` with `--preset`        real time
-    ///     a file with a bare scenario   real time
-    ///
-    /// The test for the first row is only "recorded, and no preset". So a file with a recording but
-    /// no digest plays in slow motion too, whatever its scenario.
-    private func playbackSpeed(for session: Session) -> Speed {
-        let assumesDefaultScenario = session.isRecorded && !options.presetWasGiven
-        return assumesDefaultScenario ? .opening : .realTime
-    }
-
     /// Returns the time that `--print` shows by default. It is nil for a recorded session, which is
     /// shown as far as it has been simulated.
-    private func defaultPrintMoment(of session: Session) -> Instant? {
+    private func defaultPrintTime(of session: Session) -> Instant? {
         session.isRecorded ? nil : PrintOptions.defaultPrintTime
     }
 
     /// Prints the session's notes, and its `run`. Returns false if `--print` was not given.
     ///
-    /// Unless `--at` names a time, the run is shown at `moment`, or as it is if that is nil.
+    /// Unless `--at` names a time, the run is shown at `time`, or as it is if that is nil.
     private func printIfRequested(
-        _ session: Session, in run: ClusterRun, at moment: Instant?, speed: Speed,
+        _ session: Session, in run: ClusterRun, at time: Instant?, speed: Speed,
         _ configuration: Configuration
     ) throws -> Bool {
         guard output.isRequested else { return false }
         for note in session.notes { StandardError.writeLine("gossip-tui: \(note)") }
 
-        return try output.printIfRequested(run, defaultMoment: moment, speed: speed, configuration)
+        return try output.printIfRequested(run, defaultMoment: time, speed: speed, configuration)
     }
 
     /// Remembers the opening settings for `:reset`, and shows the session's notes.
     private func finishOpening(_ session: Session, in model: inout DashboardModel) {
         // The dashboard may change how often clients broadcast, unless the user has chosen that
-        // *pace*. `--value-interval` counts as such a choice. `--rest` sets a pace too, but the
-        // dashboard itself writes that option into the command line that repeats a session. A typed
-        // `--rest` looks the same. So neither counts, and the dashboard may replace its pace.
+        // pace. The options are no evidence of a choice: a command line that the dashboard has
+        // printed spells out even the default pace.
         let hasValueInterval = session.scenario.workload.valueInterval != nil
         model.state.run.exploration.hasChosenPace = hasValueInterval
 

@@ -88,8 +88,8 @@ struct GossipTUI: ParsableCommand {
     // MARK: Reading the options
 
     mutating func validate() throws {
-        // `words` are the arguments without an option's name, such as `heap`. A command such as
-        // `race` gets here only if options came before it: otherwise `main` has run it.
+        // `words` are the arguments without an option's name, such as `heap`. A command among them
+        // is misplaced: `main` would have run it if it had come first.
         if let word = sessionOptions.words.first,
             FirstWordCommands.commands.contains(where: { $0.word == word })
         {
@@ -142,9 +142,8 @@ struct GossipTUI: ParsableCommand {
         try screen.openDashboard(on: run, speed: .realTime, configuration)
     }
 
-    /// Opens the default scenario, changed by the options.
+    /// Opens the scenario of the configuration file or the standard one, changed by the options.
     private func openScenario(_ configuration: Configuration) throws {
-        // `opening` describes the scenario to start from, which the configuration file may choose.
         let opening = configuration.scenario ?? .standard
         let scenario = try opening.scenario(with: options)
         // For a large cluster, a debug build may replace itself here with an optimized build.
@@ -175,7 +174,6 @@ struct GossipTUI: ParsableCommand {
             model.state.run.exploration.defersAntiEntropy = defersAntiEntropy
             // The dashboard may change how often clients broadcast, unless the user has chosen it.
             model.state.run.exploration.hasChosenPace = scenario.hasChosenPace(with: options)
-            // Remember these settings for `:reset`.
             model.rememberSettingsForReset()
             if hasIntro { model.replaceInitialRun(with: .run(.intro), speed: .realTime) }
         }
@@ -199,5 +197,4 @@ struct GossipTUI: ParsableCommand {
             state.run.mode = .intro(IntroMode())
         }
     }
-
 }

@@ -58,8 +58,8 @@ struct PlayLessonCommand: FirstWordCommand {
             return
         }
 
-        // The dashboard needs a run to open on, which `startLesson` replaces with the chapter's run. If
-        // no chapter is named, `startLesson` opens the chapter at which the user left off.
+        // The dashboard needs a run to open on, which `startLesson` replaces with the chapter's
+        // run. If no chapter is named, it starts the chapter at which the user left off.
         let initialRun = ClusterRun(lesson.chapters[index ?? 0].scenes[0])
         try screen.openDashboard(on: initialRun, speed: .opening, configuration) { model in
             // Running a chapter may take long. It is deferred until the dashboard reads keys, so

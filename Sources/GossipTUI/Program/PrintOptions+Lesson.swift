@@ -7,7 +7,7 @@ import Lessons
 extension PrintOptions {
     /// The frames per second at which a chapter is played for a picture. Only the last frame is
     /// drawn, so a higher rate would only take more steps.
-    private static let stillRate: Int64 = 4
+    private static let stillFrameRate: Int64 = 4
     /// The time for which a recording rests on its last screen.
     private static let finalPauseSeconds: Int64 = 3
 
@@ -35,7 +35,7 @@ extension PrintOptions {
         let text = encode(
             in: state.preferences.theme,
             still: {
-                var player = makePlayer(from: attempt, rate: Self.stillRate)
+                var player = makePlayer(from: attempt, rate: Self.stillFrameRate)
                 player.play { _, _ in }
                 return render(player.model.state)
             },
@@ -75,7 +75,6 @@ private struct LessonPlayer {
     /// `requestedEnd`, it also stops at the chapter's question.
     mutating func play(_ receive: FrameReceiver) {
         guard case .lesson(var mode) = model.state.run.mode else { return }
-        // `mode.shown` is the state of the chapter on the screen.
         skipWaits(in: &mode.chapterState)
         model.state.run.mode = .lesson(mode)
 
@@ -85,21 +84,20 @@ private struct LessonPlayer {
         emit(receive)
         while model.clusters.now < end, !model.clusters.isOver {
             model.clusters.advance(to: min(end, model.clusters.now + step))
-            // To show the effect of a change, the dashboard also simulates the cluster without it.
-            // That *control run* may take as long as it needs here.
-            let noTimeLimit: Duration? = nil
-            model.updateState(runningControlFor: noTimeLimit)
+            // The control run, a hidden simulation for comparisons, gets no time limit.
+            model.updateState(runningControlFor: nil)
             emit(receive)
         }
     }
 
     /// Does what a user would do with keys: leaves the introduction, and skips a question that
     /// comes before `requestedEnd`.
-    private func skipWaits(in shown: inout ChapterState) {
-        // `nextStopTime` is the time of the question while that is open, and afterwards the run's end.
-        let hasQuestion = shown.chapter.question != nil
-        if let requestedEnd, requestedEnd > shown.nextStopTime, hasQuestion { shown.answer(nil) }
-        shown.hasReadIntroduction = true
+    private func skipWaits(in chapterState: inout ChapterState) {
+        let hasQuestion = chapterState.chapter.question != nil
+        if hasQuestion, let requestedEnd, requestedEnd > chapterState.nextStopTime {
+            chapterState.answer(nil)
+        }
+        chapterState.hasReadIntroduction = true
     }
 
     /// Types `move` into the command line, and enters it.

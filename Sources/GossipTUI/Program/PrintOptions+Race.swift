@@ -16,8 +16,7 @@ extension PrintOptions {
         var state = configuration.state(
             showing: runs[0], size: (size.columns, size.rows),
             glyphs: configuration.glyphs ?? .braille, speed: .realTime)
-        // This puts the state into race mode. Its result is a request to create the clusters, which
-        // is not needed: they are the `runs`.
+        // Enter race mode. The result only asks for the clusters, which `runs` has already.
         _ = state.start(race: scenarios, names: names)
         state.run.clock.speed = configuration.speed ?? state.run.clock.speed
         state.run.views.open(configuration.view ?? .map)
@@ -29,16 +28,15 @@ extension PrintOptions {
         return true
     }
 
-    /// Runs the race's load test, a `RaceLoadTest`, to its end, and stores the results. That is a
-    /// separate run of each scenario under load, from which the statistics view is drawn.
+    /// Runs each scenario separately under load, and stores the results for the statistics view.
     private static func runLoadTest(for state: inout DashboardState, _ clusters: inout Clusters) {
         guard case .race(var racing) = state.run.mode else { return }
 
-        var trial = RaceLoadTest(racing.race.loadTestScenarios)
-        trial.advance(while: { true })
-        racing.race.loadTests = trial.snapshots
+        var loadTest = RaceLoadTest(racing.race.loadTestScenarios)
+        loadTest.advance(while: { true })
+        racing.race.loadTests = loadTest.snapshots
         state.run.mode = .race(racing)
-        clusters.loadTest = trial
+        clusters.loadTest = loadTest
     }
 
     /// Plays the race from its `initial` state, and writes it in the chosen format.

@@ -10,7 +10,6 @@ import Formats
 ///
 /// A command first calls one of the `printIfRequested` methods, and opens the dashboard only if
 /// that returns false. `RunPlayer` produces the screens, and `encode` turns them into text.
-/// Races and lessons are printed in `PrintOptions+Race.swift` and `PrintOptions+Lesson.swift`.
 struct PrintOptions: ParsableArguments {
     enum Format: String, CaseIterable, ExpressibleByArgument {
         case text
@@ -76,8 +75,7 @@ struct PrintOptions: ParsableArguments {
     ) throws -> Bool {
         guard let size = print else { return false }
 
-        // The moment may be before or after the run's current time. `seek` moves within the part
-        // that has been simulated, and `advance` simulates any time beyond that part.
+        // `seek` moves only within the time that has been simulated; `advance` goes beyond it.
         var run = run
         if let moment = requestedMoment ?? defaultMoment {
             run.seek(to: moment)
@@ -104,8 +102,7 @@ struct PrintOptions: ParsableArguments {
         return true
     }
 
-    /// Writes `text` to standard output. It then throws if there is a `failure`, which means that a
-    /// protocol written in Python has failed during the run.
+    /// Writes `text` to standard output, and then throws any `failure` of a protocol in Python.
     func write(_ text: String, thenReport failure: ProtocolFailure?) throws {
         try StandardOutput.writeData(text)
         if let failure { throw InputFailure("\(failure)") }
@@ -114,7 +111,7 @@ struct PrintOptions: ParsableArguments {
     // MARK: Formats
 
     // The frames per second of the formats `cast` and `animation`.
-    private static let castRate: Int64 = 15
+    private static let castFrameRate: Int64 = 15
     static let animationFrameRate: Int64 = 10
 
     /// The receiver of each screen of a recording, with its time in seconds.
@@ -146,7 +143,7 @@ struct PrintOptions: ParsableArguments {
         case .cast:
             var encoder = Asciicast()
             var lines: [String] = []
-            recording(Self.castRate) { screen, time in
+            recording(Self.castFrameRate) { screen, time in
                 lines += encoder.lines(showing: screen, in: theme, at: time)
             }
             return lines.joined(separator: "\n")

@@ -7,8 +7,8 @@ import Engine
 /// Frame n of a recording has the playback time n / rate, and the speed converts that to simulated
 /// time: at 10 frames a second and a speed of 0.25, each frame is 25 ms later in the cluster.
 ///
-/// To show the effect of a change, the dashboard may also simulate the cluster without it, in a
-/// *control run*. `DashboardState.updateState` continues that run while its closure returns true.
+/// A *control run* is a hidden simulation without the user's latest change, with which the screen
+/// compares the run. It must finish before a state is drawn.
 struct RunPlayer {
     /// The state with which playback begins.
     let initial: DashboardState
@@ -25,9 +25,8 @@ struct RunPlayer {
 
     /// Returns the screen of `run` as a terminal would show it.
     ///
-    /// The map follows one value, and stays with that value from frame to frame while it spreads. A
-    /// state without earlier frames would pick the newest value instead. So the state first sees
-    /// the last 2.5 s of the run, in steps.
+    /// The map stays with one value from frame to frame while that value spreads. So the state
+    /// first sees the last 2.5 s of the run, in steps. Otherwise it would pick the newest value.
     func screen(following run: ClusterRun) -> Canvas {
         var state = initial
         if run.scenario.nodeCount <= Self.maxReplayedNodeCount {
@@ -39,7 +38,6 @@ struct RunPlayer {
             }
         }
 
-        // Without a closure, `updateState` lets any control run finish.
         state.updateState(from: Clusters(run))
         return render(state)
     }
@@ -66,7 +64,6 @@ struct RunPlayer {
                 clusters = Clusters(last)
             }
 
-            // Let any control run finish, because this state is drawn.
             state.updateState(from: &clusters, runningControlWhile: { true })
             body(render(state), Double(elapsedMicroseconds) / 1e6)
             frame += 1
@@ -75,11 +72,8 @@ struct RunPlayer {
 
     // MARK: A race
 
-    /// Plays a race up to `end` or the end of its first lap, at `rate` frames a second, and calls
-    /// `body` with each state and its time in seconds. Returns the last state.
-    ///
-    /// A race starts one value after another, each at the same node in all clusters. A lap is over
-    /// when each running node has been the origin of a value, and the race then pauses.
+    /// Plays a race up to `end` or until it pauses, at `rate` frames a second, and calls `body`
+    /// with each state and its time in seconds. Returns the last state.
     ///
     /// The race may speed up as it goes. So that the run does not depend on that, it is simulated
     /// in equal *steps*, each as long as a frame at the initial speed. At a higher speed, a step
@@ -126,8 +120,8 @@ struct RunPlayer {
         _ clusters: inout Clusters, _ state: inout DashboardState, to now: Instant
     ) {
         clusters.advance(to: now)
-        // A *heat* is the race of one value. At the end of a lap, no heat begins: the race pauses
-        // instead, with a notice.
+        // A heat is the race of one value. Once each running node has started a value, the race
+        // pauses instead, with a notice.
         if let notice = clusters.beginHeatIfDue(in: &state) { state.notice.show(notice, at: .now) }
         state.updateState(from: clusters)
         if let automaticSpeed = state.run.mode.behavior.speed(in: state) {

@@ -70,11 +70,10 @@ extension ScreenOptions {
         }
     }
 
-    /// The text before the error that the terminal cannot be opened; usually empty.
+    /// An explanation to put before the error that the terminal cannot be opened; usually empty.
     ///
-    /// One binary contains several programs, and the name of its file selects one. A user may copy
-    /// it to serve as a node for the test tool Maelstrom, but under a name that selects the
-    /// dashboard. That copy then fails for lack of a terminal, and this text explains why.
+    /// One binary contains several programs, and its file name selects one. A copy that is meant as
+    /// a node, but has the wrong name, starts the dashboard and finds no terminal.
     private static var terminalErrorPrefix: String {
         let name = (Swift.CommandLine.arguments.first ?? "").pathParts.name
         let hasUsualName = name.hasPrefix("gossip")
@@ -104,7 +103,6 @@ extension ScreenOptions {
         // Stopping waits for the model's current work. That would never end if the model hangs in
         // the code of a protocol written in Python, so such a model is not stopped.
         let isStuck = dashboard.isStuckInProtocolFile()
-        // If the next step takes more than a second, `announcingDelay` tells the user why.
         let lines = Dashboard.announcingDelay {
             if isStuck {
                 terminal.close()

@@ -73,14 +73,13 @@ struct DashboardState: Hashable {
     var challenges: [BroadcastChallenge] { challenges(for: run.cluster.snapshot.scenario) }
 
     private func challenges(for scenario: Scenario) -> [BroadcastChallenge] {
-        // Only 3d and 3e have limits for latency and messages. Both prescribe the same cluster and
-        // load, so a scenario that suits one suits the other, and the screen shows both verdicts.
-        let suits3dAnd3e = ChallengeLimits.areMeant(for: scenario)
-        let both3dAnd3e = BroadcastChallenge.withLimits
-
-        guard let chosen = preferences.challenge else { return suits3dAnd3e ? both3dAnd3e : [] }
-        let chose3dOr3e = chosen.limits != nil
-        return chose3dOr3e && suits3dAnd3e ? both3dAnd3e : [chosen]
+        // Only 3d and 3e have limits for latency and messages. They prescribe the same cluster and
+        // load, so such a scenario is judged in both, unless the user has chosen another challenge.
+        let chosen = preferences.challenge
+        if let chosen, chosen.limits == nil { return [chosen] }
+        if ChallengeLimits.areMeant(for: scenario) { return BroadcastChallenge.withLimits }
+        if let chosen { return [chosen] }
+        return []
     }
 
     /// True if the run is judged: the mode judges runs, and either the nodes are real programs or a

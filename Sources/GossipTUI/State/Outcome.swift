@@ -28,7 +28,6 @@ package struct Outcome: Hashable, Sendable {
         let verdict = result.overallVerdict
         let reason: String
         if case .excess(let excess)? = verdict.failures.first {
-            // An exceeded limit has a short form of its own.
             reason = excess.text
         } else {
             // A proviso qualifies a pass: "without partitions".
@@ -51,16 +50,14 @@ package struct Outcome: Hashable, Sendable {
     /// than a verdict, unless its faults or its load already rule the challenge out.
     init(of snapshot: ClusterSnapshot, in challenge: BroadcastChallenge) {
         let result = challenge.result(of: [ChallengeEvidence(snapshot)])
-        // The *gaps* are the reasons why the run cannot be judged. A run that has already failed,
-        // such as by exceeding a limit, has none, and so gets its verdict at once.
+        // The gaps are the reasons why the run cannot be judged. A run that has failed has none.
         let gaps = result.overallVerdict.gaps
         let awaitsEnd = gaps.contains(.unfinished) && snapshot.phase != .finished
         let hasLimits = challenge.limits != nil
         let hasWrongLoad = hasLimits && !ChallengeLimits.areMeant(for: snapshot.scenario)
         let isRuledOut = gaps.contains(.faults) || hasWrongLoad
-        let showsVerdict = !awaitsEnd || isRuledOut
 
-        if showsVerdict {
+        if isRuledOut || !awaitsEnd {
             self.init(result)
         } else if !hasLimits {
             self.init("\(challenge.name) RUNNING", "the final reads decide", .unmeasured)

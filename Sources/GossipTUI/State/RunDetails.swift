@@ -4,8 +4,8 @@ import Engine
 /// The facts about a run that the panes need beyond its `ClusterSnapshot`.
 ///
 /// `ClusterRun.details(for:)` fetches them for the panes on the screen and for the selection, so a
-/// field may be empty only because nothing shows it. The *followed value* is the value that the map
-/// shows, and its *arrivals* record when each node got it, and from where.
+/// field may be empty only because nothing shows it. The *shown value* is the value on the map, and
+/// its *arrivals* record when each node got it, and from where.
 ///
 /// A race or a chapter of a lesson shows several clusters. The clusters after the first are its
 /// *rivals*. A field is about the first cluster unless it says otherwise.
@@ -33,9 +33,9 @@ struct RunDetails: Hashable {
 
     /// Entry i is the load of node i; empty unless the load tab is open.
     var loads: [NodeLoad] = []
-    /// The arrivals of the followed value; nil if there is none, or if it is too old.
+    /// The arrivals of the shown value; nil if there is none, or if it is too old.
     var shownValueArrivals: ValueArrivals?
-    /// The arrivals of the followed value once it has reached every node. While it spreads, they
+    /// The arrivals of the shown value once it has reached every node. While it spreads, they
     /// are those of the latest complete value before it. Nil if there is no such value.
     var finishedArrivals: ValueArrivals?
     /// The chain of hops by which a value reached its last node, or the selected node; nil if there
@@ -55,9 +55,9 @@ struct RunDetails: Hashable {
 
     // MARK: The clusters of a race or a chapter
 
-    /// The arrivals of the followed value in each rival.
+    /// The arrivals of the shown value in each rival.
     var rivalArrivals: [ValueArrivals?] = []
-    /// For each cluster, the arrival with which the followed value got across a healed cut.
+    /// For each cluster, the arrival with which the shown value got across a healed cut.
     var arrivalsAcrossCut: [ValueArrivals.Arrival?] = []
     /// The membership lists of all nodes in each rival; nil where they run no failure detector.
     var rivalMemberships: [MembershipMatrix?] = []
@@ -76,10 +76,12 @@ struct RunDetails: Hashable {
     /// The membership lists of all nodes; nil if they run no failure detector.
     var membership: MembershipMatrix?
 
-    func trails(inCluster side: Int) -> [MessageTrail] { side < trails.count ? trails[side] : [] }
+    func trails(inCluster index: Int) -> [MessageTrail] {
+        index < trails.count ? trails[index] : []
+    }
 
-    func arrivalAcrossCut(inCluster side: Int) -> ValueArrivals.Arrival? {
-        side < arrivalsAcrossCut.count ? arrivalsAcrossCut[side] : nil
+    func arrivalAcrossCut(inCluster index: Int) -> ValueArrivals.Arrival? {
+        index < arrivalsAcrossCut.count ? arrivalsAcrossCut[index] : nil
     }
 }
 
@@ -91,6 +93,6 @@ struct EarlierRun: Hashable {
     let end: Instant
     /// The statistics at its end.
     @Indirect var statistics: RunFigures
-    /// The arrivals of the followed value in it; nil if there is none.
+    /// The arrivals of the shown value in it; nil if there is none.
     let arrivals: ValueArrivals?
 }
