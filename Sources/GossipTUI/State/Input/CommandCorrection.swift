@@ -6,7 +6,6 @@ import Formats
 /// A `CommandGuesser` guesses freely at what was meant, such as `partition n3,n4` for
 /// `isolate 3 4`. That is safe because each guess is tried on the present cluster before the user
 /// sees it. If no guess works, the notice offers an example of the command instead.
-/// `DashboardState.runCommand` shows the result.
 struct CommandCorrection {
     private let context: ActionContext
     private let line: String
@@ -48,8 +47,7 @@ struct CommandCorrection {
         for guess in guesser.guesses {
             do {
                 guard try accepts(guess) else { continue }
-                // Leave out the original error, whose advice may contradict the guess. `typedCommand`
-                // puts the key of the command line before the guess, as in `:heal`.
+                // Leave out the original error, whose advice may contradict the guess.
                 let reason = unknownWordReason ?? "'\(line)' does not work"
                 return ActionResult(notice: reason, advice: "try \(context.typedCommand(guess))")
             } catch let noChange as TypedCommand.NoChange {

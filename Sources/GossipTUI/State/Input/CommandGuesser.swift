@@ -6,8 +6,7 @@ import Formats
 ///
 /// The guesses need not be valid: `CommandCorrection` tries them in order, and suggests the first
 /// that works. Each guess combines one of the `commands` that the first word may stand for with one
-/// of the `spellings` of the arguments. `CommandGuesser+Examples.swift` has the lines to fall back
-/// on.
+/// of the `spellings` of the arguments.
 struct CommandGuesser {
     /// The first word in lower case, without the punctuation of other command lines: `latency` for
     /// `--latency=200`.
@@ -16,7 +15,7 @@ struct CommandGuesser {
     let arguments: [String]
 
     /// Each command, with the other words that users may type for it.
-    private static let meanings: KeyValuePairs<String, [String]> = [
+    private static let otherWords: KeyValuePairs<String, [String]> = [
         "cut": ["partition", "block", "break", "disconnect"],
         "partition": ["isolate", "split", "disconnect", "separate", "cutoff", "cut-off", "cut"],
         "heal": ["repair", "fix", "reconnect", "uncut", "unpartition"],
@@ -62,7 +61,7 @@ struct CommandGuesser {
 
     /// The commands that the first word may stand for, the most likely first.
     var commands: [String] {
-        let meant = Self.meanings.filter { $0.value.contains(verb) }.map(\.key)
+        let meant = Self.otherWords.filter { $0.value.contains(verb) }.map(\.key)
         if let known = TypedCommand.named(verb) { return [known.name] + meant }
         guard meant.isEmpty else { return meant }
 

@@ -2,9 +2,6 @@ import Text
 
 /// The line that the user types after `:`, with a small editor: the keys of a shell, a history,
 /// and completion with Tab. `TypedCommand` parses the finished line.
-///
-/// `action(for:)` decides what a key means, and `edit(with:)` applies the keys that edit.
-/// `CommandLine+Suggestions.swift` finds the `candidates` for completion. `Footer` draws the line.
 struct CommandLine: Hashable {
     /// The longest text that can be pasted, in characters; commands are much shorter.
     private static let maxPasteLength = 2_000
@@ -20,8 +17,8 @@ struct CommandLine: Hashable {
     private var draft = ""
     /// The number of times that Tab was pressed on this line.
     private(set) var tabCount = 0
-    /// True if the whole text is selected, as a line is that has just been refused. As in other
-    /// editors, typing replaces the selected text, whereas an editing key only ends the selection.
+    /// True if the whole text is selected, as it is after the line was refused. Typing then
+    /// replaces the text, whereas an editing key only ends the selection.
     private(set) var isSelected: Bool
     /// The settings of a protocol written in Python, with their present values, such as `fanout=3`.
     /// The command `set` changes them.
@@ -171,11 +168,11 @@ struct CommandLine: Hashable {
         cursor = line.count
     }
 
-    /// Shows the line of the history at index `next`, or the draft after the last line.
-    private mutating func recall(_ next: Int) {
-        guard next != historyIndex, (0...history.count).contains(next) else { return }
+    /// Shows the line of the history at `index`, or the draft after the last line.
+    private mutating func recall(_ index: Int) {
+        guard index != historyIndex, (0...history.count).contains(index) else { return }
         if historyIndex == history.count { draft = text }
-        historyIndex = next
-        replaceAll(with: next == history.count ? draft : history[next])
+        historyIndex = index
+        replaceAll(with: index == history.count ? draft : history[index])
     }
 }

@@ -64,9 +64,9 @@ struct FooterKeys {
     /// Returns `bindings`, with the entries of `words` in place of their usual words.
     func applyingWords(_ bindings: [KeyBinding]) -> [KeyBinding] {
         bindings.map { binding in
-            var named = binding
-            if let word = words[binding.action] { named.footerWord = word }
-            return named
+            var relabeled = binding
+            if let word = words[binding.action] { relabeled.footerWord = word }
+            return relabeled
         }
     }
 

@@ -179,8 +179,7 @@ enum KeyTable {
 
     /// The footer's entries while the menu of settings is open.
     ///
-    /// These rows are only displayed, and their actions merely identify them. The keys are handled
-    /// by `menuActions` in `DashboardState+Keys.swift`, where Up and Left have the step -1.
+    /// These rows are only displayed: their actions identify them, but are not performed.
     static let menu: [KeyBinding] = [
         .init(nil, [.up, .down], "choose a line", footer: "choose", .screen, .menu(.choose(1))),
         .init(nil, [.left, .right], "change it", footer: "change", .screen, .menu(.change(1))),

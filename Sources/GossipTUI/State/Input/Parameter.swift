@@ -45,9 +45,8 @@ struct Parameter: Hashable {
         return regroupingThoseAfterSeed(topologyFirst)
     }
 
-    /// Moves each setting that follows the seed to the end of its group. That is needed because
-    /// `Setting.all` is in the order in which settings are saved, where newer settings follow the
-    /// seed, whatever their group.
+    /// Moves each setting that follows the seed to the end of its group. `Setting.all` has the
+    /// order of a saved file, in which newer settings follow the seed, whatever their group.
     private static func regroupingThoseAfterSeed(_ settings: [Setting]) -> [Setting] {
         guard let seedIndex = settings.firstIndex(where: { $0.name == "seed" }) else {
             return settings
@@ -128,7 +127,6 @@ struct Parameter: Hashable {
         // A plain number, or a speed such as `x2`.
         return Double(text.trimmingPrefix("x"))
     }
-
 }
 
 extension Parameter {
@@ -141,8 +139,7 @@ extension Parameter {
 
 // MARK: Text
 
-/// The text of a row in the menu of settings. A parameter's value is kept as the user would type
-/// it, such as `50ms` or `0.1`. The menu shows it as a phrase, such as `50 ms` or `10 %`.
+/// The menu shows a typed value, such as `50ms` or `0.1`, as a phrase: `50 ms` or `10 %`.
 extension Parameter {
     /// The name that the menu shows: the usual spelling of `name`. Commands and options accept it.
     var label: String { Setting.usualName(of: name) }

@@ -2,8 +2,7 @@ import Drawing
 import Engine
 import Formats
 
-/// The rows of the menu of settings, with the present values of their parameters. It stores nothing
-/// of its own, but reads the state. `ParameterMenuBox` draws it.
+/// The rows of the menu of settings, with the present values of their parameters.
 ///
 /// The rows are narrowed down in three steps:
 ///

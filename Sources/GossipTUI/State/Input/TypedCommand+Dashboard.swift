@@ -46,7 +46,7 @@ extension TypedCommand {
             .view(.filterLog(try LogFilter(words: arguments.references, nodes: arguments.nodes)))
         },
         simple("view", choices: ViewKind.named.map(\.rawValue), example: "nodes") {
-            try formerViews[$0] ?? .view(.open(choice($0, of: "view")))
+            try viewAliases[$0] ?? .view(.open(choice($0, of: "view")))
         },
         simple("tab", choices: PaneKind.shortcuts.map(\.name), example: "load") { name in
             guard let shortcut = PaneKind.shortcuts.first(where: { $0.name == name }) else {
@@ -90,8 +90,8 @@ extension TypedCommand {
         simple("quit", alone: .quit),
     ]
 
-    /// The names of views in earlier releases, which `view` still accepts but does not offer.
-    private static let formerViews: [String: Action] = [
+    /// Further names that `view` accepts, but does not offer.
+    private static let viewAliases: [String: Action] = [
         "projector": .view(.open(.map)), "everything": .view(.open(.statistics)),
         "details": .view(.zoom(true)),
     ]

@@ -9,9 +9,8 @@ import Formats
 ///     :race heap ring                             against one rival for each word
 ///     :race topology tree4 batch-interval 50ms    against one rival with these settings
 ///
-/// A *bare word* (see `BareWord`) names a rival without the name of a setting before it. It is a
-/// topology, a preset (a named scenario), a protocol, a protocol file, or a kind of gossip such as
-/// `push`.
+/// A *bare word*, such as `heap`, has no name of a setting before it. It is a topology, a preset
+/// (a named scenario), a protocol, a protocol file, or a kind of gossip such as `push`.
 extension TypedCommand {
     /// A cluster to race against.
     private struct Rival {
@@ -22,8 +21,8 @@ extension TypedCommand {
         let name: String
     }
 
-    /// Returns the action that races `present` against the rivals in `words`: up to three names, or
-    /// the settings of one rival. Without words, it races the usual rival.
+    /// Returns the action that races `present` against the rivals in `words`: up to three bare
+    /// words, or the settings of one rival. Without words, it races the usual rival.
     static func race(of present: Scenario, against words: [String]) throws -> Action {
         let words = words.isEmpty ? [present.usualRival.word] : words
 
@@ -44,7 +43,7 @@ extension TypedCommand {
         let scenarios = [present, try present.changed(by: words).seeded(present.seed)]
         try checkRivals(in: scenarios, called: [words.joined(separator: " ")])
 
-        // Neither cluster is given a name, so `Race.names` names both by their differences.
+        // A cluster without a given name is named by the settings in which it differs.
         return .run(.race(scenarios, names: Race.names(of: scenarios, given: [nil, nil])))
     }
 
@@ -135,36 +134,33 @@ extension TypedCommand {
 
     // MARK: The name of the present cluster
 
-    /// Returns a short name for the `present` cluster; nil leaves the choice to `Race.names`, which
-    /// lists the settings that differ.
+    /// Returns a short name for the `present` cluster, to set beside the names of its rivals; nil
+    /// to name it by the settings in which it differs from them.
     ///
-    /// The name should be of the same kind as the rivals' names: a protocol against a protocol, and
-    /// a topology against a topology, as in "grid" against "heap". The kind is read from `words`,
-    /// all that the user has typed. So a word counts even if it describes `present` itself, and has
-    /// no rival in `scenarios`.
+    /// - Parameters:
+    ///   - scenarios: All clusters of the race.
+    ///   - words: All bare words as they were typed, even one that describes `present` itself.
     private static func name(
         of present: Scenario, among scenarios: [Scenario], against words: [String]
     ) -> String? {
-        // Against a built-in protocol, name the protocol.
         let hasProtocolRival = words.contains(where: BareWord.protocolNames.contains)
         if hasProtocolRival { return present.protocolName }
 
-        // A preset is a whole scenario, so no one kind of name matches it. If `present` uses no
-        // topology, its protocol alone decides where values go, so name the protocol.
-        let hasPresetRival = words.contains { NamedScenario.named($0) != nil }
-        if hasPresetRival, !present.broadcastProtocol.usesTopology { return present.protocolName }
-
-        // If `present` runs a protocol file that some rival does not, name the file.
         let allShareFile = scenarios.allSatisfy { $0.protocolFile == present.protocolFile }
-        if !allShareFile, let fileName = present.protocolFile?.name { return fileName }
+        let distinctiveFileName = allShareFile ? nil : present.protocolFile?.name
 
-        // Here `present` has both a protocol and a topology, and a preset may differ in either.
-        // "grid" would say nothing against a preset on a grid, so let the differences be listed.
-        if hasPresetRival { return nil }
+        let hasPresetRival = words.contains { NamedScenario.named($0) != nil }
+        if hasPresetRival {
+            // The topology is no name here: "grid" would say nothing against a preset on a grid.
+            let usesTopology = present.broadcastProtocol.usesTopology
+            return usesTopology ? distinctiveFileName : present.protocolName
+        }
+        return distinctiveFileName ?? gossipOrTopologyName(of: present)
+    }
 
-        // Otherwise name what carries the values. If gossip alone does, `BareWord.name` returns its
-        // kind, such as "push". If not, it returns nil, and the topology is named.
-        let kindOfGossip = BareWord.name(of: present)
-        return kindOfGossip ?? present.overlay.title
+    /// Returns the kind of gossip, such as "push", if gossip alone spreads the values of
+    /// `scenario`; otherwise its topology, such as "grid".
+    private static func gossipOrTopologyName(of scenario: Scenario) -> String {
+        BareWord.name(of: scenario) ?? scenario.overlay.title
     }
 }

@@ -46,11 +46,8 @@ struct TypedCommand: Sendable {
     /// An example of the words that may follow; nil if there is none.
     var example: String?
     /// Returns the action of a line that begins with `name`, or nil to hand that line on to
-    /// `CommandEffect`, the general parser of verbs and settings.
-    ///
-    /// A setting returns nil for every line. A verb decides line by line: `delay 200ms` means the
-    /// message that is selected on the screen, which the general parser cannot know, and so gets
-    /// its action here. `kill n3` needs nothing from the screen, and gets nil.
+    /// `CommandEffect`, the general parser of verbs and settings. `kill n3` and `latency 200` are
+    /// handed on. `delay 200ms` is not: it refers to the message that is selected on the screen.
     let parse: @Sendable (Arguments) throws -> Action?
 
     static let all = verbs + commands + settings

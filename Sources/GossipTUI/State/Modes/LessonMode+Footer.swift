@@ -7,8 +7,8 @@ import Lessons
 /// A lesson's own keys are not in the main screen's key table, so they are listed here by hand.
 /// They must agree with `action(for:in:)`. `LessonScreen` shows as many entries as fit.
 ///
-/// `chapterState` is the chapter on the screen. Its `stage` says whether its run is playing, or has
-/// stopped for the text (`reading`), the question (`asking`) or the answer (`answered`).
+/// A chapter's `stage` says whether its run is playing, or has stopped for the text (`reading`),
+/// the question (`asking`) or the answer (`answered`).
 extension LessonMode {
     /// An entry of the footer.
     struct Entry {
@@ -140,7 +140,7 @@ extension LessonMode {
         if !chapterState.isLast { entries.append(Entry(nextKey, isSolved ? "next" : "skip")) }
         if isSolved { entries.append(Entry("s", "share")) }
         if hasMoves { entries.append(Entry("u", "undo")) }
-        if let word = extraTextWord {
+        if let word = proofOrHintWord {
             entries.append(Entry("m", chapterState.showsMore ? "back" : word))
         }
         if hasMovesOnNodes && !chapterState.selectsWithArrows {
@@ -159,7 +159,7 @@ extension LessonMode {
 
     /// The word for the text that `m` opens in a puzzle; nil if there is none. The proof that the
     /// best score is optimal replaces the hint once the user has reached that score.
-    private var extraTextWord: String? {
+    private var proofOrHintWord: String? {
         if chapterState.hasBestScore && chapterState.proof != nil { return "proof" }
         return chapterState.chapter.more.isEmpty ? nil : "hint"
     }

@@ -4,8 +4,8 @@ import Lessons
 /// The keys of a lesson's chapters, which are fixed rather than taken from the user's key bindings.
 /// A chapter that is a puzzle has further keys, which are in `LessonMode+PuzzleKeys.swift`.
 ///
-/// `chapterState` is the chapter on the screen. Its run stops at *still frames*, whose stages are
-/// `reading` for the text, `asking` for the question, and `answered` for the answer.
+/// A chapter's run stops for the text (the stage `reading`), the question (`asking`) and the answer
+/// (`answered`).
 extension LessonMode {
     /// Returns the action of `key`. Whatever is on top gets the key first: the help, which any
     /// key but Ctrl-C closes, then the list of courses, a puzzle, and the chapter.
@@ -40,7 +40,7 @@ extension LessonMode {
         case "?": return .lesson(.toggleHelp)
         case .escape where chapterState.showsMore: return .lesson(.toggleMore)
 
-        // Moving between the chapter's still frames: its text, its question and its answer.
+        // Moving between the chapter's stops: its text, its question and its answer.
         case " " where !stage.holdsClock: return .time(.togglePause)
         case .right, .enter, " ": return .lesson(.forward)
         case .left: return backwardAction
@@ -52,12 +52,12 @@ extension LessonMode {
         case .backspace, .pageUp, "p": return previousChapterAction
         case .pageDown, "n": return nextChapterAction
         case .escape, "u": return .run(.returnToPrevious)
-        case "R": return .lesson(.openChapter(chapterState.step.index))  // Starts the chapter again.
+        case "R": return restartChapterAction
         case "L": return .lesson(.openChapter(nil))  // Leaves the lesson, and keeps its cluster.
         case "c": return .lesson(.showContents(selectionOfThisLesson(in: state)))
 
         // During the question, `m` shows the chapter's text again. After the answer, it shows the
-        // further reading, `chapter.more`, which not every chapter has.
+        // further reading, if the chapter has any.
         case "m" where stage == .asking: return .lesson(.toggleMore)
         case "m" where stage == .answered && !chapterState.chapter.more.isEmpty:
             return .lesson(.toggleMore)
@@ -87,6 +87,8 @@ extension LessonMode {
         return question.choices.indices.contains(index) ? .lesson(.answer(index)) : nil
     }
 
+    private var restartChapterAction: Action { .lesson(.openChapter(chapterState.step.index)) }
+
     /// The action that starts the next chapter; nil in the last chapter.
     private var nextChapterAction: Action? {
         chapterState.step.nextIndex.map { .lesson(.openChapter($0)) }
@@ -105,8 +107,8 @@ extension LessonMode {
         return ContentsSelection(lesson: index ?? 0)
     }
 
-    /// The action that goes back by one still frame. From the first frame, it goes to the end of
-    /// the preceding chapter or puzzle (either is a `step`). Nil at the start of the lesson.
+    /// The action that goes back by one stop, or from the first stop to the preceding chapter or
+    /// puzzle; nil at the start of the lesson.
     var backwardAction: Action? {
         if chapterState.stateAtPreviousStop != nil { return .lesson(.back) }
         return chapterState.step.previous.map { .lesson(.returnToStep($0)) }

@@ -3,14 +3,9 @@ import Lessons
 
 /// The keys of a puzzle, a chapter in which the user changes the cluster to reach a goal.
 ///
-/// Some moves need a *pair* of nodes. The user picks one node after the other with a key, or drags
-/// from one to the other with the mouse. Both ways have the same effect, which depends on the
-/// puzzle:
-///
-///     the puzzle allows changes of links   the pair's link is added or removed
-///     it allows drops, but not links       a message between the two is dropped (`dragsDrop`)
-///
-/// `chapterState` is the chapter on the screen.
+/// Some moves need a *pair* of nodes, which the user picks one after the other. If the puzzle
+/// allows changes of links, the pair's link is added or removed. Otherwise, if it allows drops, a
+/// message between the two nodes is dropped.
 extension LessonMode {
     /// Returns the action of `key` in a puzzle; nil if it has the same meaning as in any chapter.
     func puzzleAction(for key: Key, at puzzle: Puzzle, in state: DashboardState) -> Action? {
@@ -19,7 +14,7 @@ extension LessonMode {
 
         // The key keeps its meaning from the main screen, if puzzles allow that.
         let usual = KeyMap.action(for: key, in: state.keys.mainScreen)
-        if let usual, let action = meaning(of: usual, in: puzzle, state) { return action }
+        if let usual, let action = meaning(of: usual, at: puzzle, in: state) { return action }
 
         // Otherwise it may be one of the puzzle's own keys.
         let hasSelection = isChoosingPair(in: state) || state.run.selectedMessage != nil
@@ -41,25 +36,24 @@ extension LessonMode {
     }
 
     /// Returns the meaning of an action of the main screen in a puzzle; nil if it has none.
-    private func meaning(of action: Action, in puzzle: Puzzle, _ state: DashboardState) -> Action? {
-        // Despite its name, `.pickLinkEnd` only picks the selected node as one of a pair. The pair
-        // then has the effect in the table above. At most one of the two flags is true.
+    private func meaning(of action: Action, at puzzle: Puzzle, in state: DashboardState) -> Action?
+    {
         let pickNode = Action.cluster(.pickLinkEnd)
-        let pairDropsMessage = puzzle.dragsDrop
-        let pairTogglesLink = puzzle.changes.contains(.links)
-
-        // The key that picks a node keeps its action, unless the puzzle has no use for a pair.
-        if case .cluster(.pickLinkEnd) = action {
-            return pairDropsMessage || pairTogglesLink ? pickNode : .puzzle(.explainAllowedMoves)
+        if action == pickNode {
+            let usesPairs = puzzle.changes.contains(.links) || puzzle.changes.contains(.drops)
+            return usesPairs ? action : .puzzle(.explainAllowedMoves)
         }
+
         // The menu's key, usually Enter, also confirms the second node of a pair.
-        if case .menu(.open) = action {
+        if action == .menu(.open) {
             if isChoosingPair(in: state) { return pickNode }
             return state.menu.parameters.isEmpty ? nil : action
         }
-        // The key that drops a message has the target nil, which means the selected message. If
-        // none is selected, the key lets the user name a message by picking its two nodes.
-        if case .message(.alter(.drop, nil)) = action {
+
+        // With no message selected, the key that drops one lets the user pick its two nodes.
+        let dropSelectedMessage = Action.message(.alter(.drop, nil))
+        if action == dropSelectedMessage {
+            let pairDropsMessage = puzzle.dragsDrop
             return pairDropsMessage && state.run.selectedMessage == nil ? pickNode : action
         }
         return worksAsOnMainScreen(action) ? action : nil

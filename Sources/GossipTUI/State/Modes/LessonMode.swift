@@ -3,23 +3,22 @@ import Engine
 import Formats
 import Lessons
 
-/// A chapter of a lesson, which may be a puzzle or show several clusters.
+/// The dashboard's mode while a lesson is open.
 ///
-/// A chapter plays a run, and stops at up to three *still frames*. `.forward` and `.back` move
-/// between them, through the stages of `ChapterState`:
+/// A lesson is a sequence of *steps*. A step is a chapter, or the puzzle that follows a chapter. In
+/// a puzzle, the user's actions on the cluster are *moves*, which are graded.
+///
+/// A chapter plays a run of one or more clusters, and stops up to three times. `.forward` and
+/// `.back` move through its stages:
 ///
 ///     watching ─▶ reading ─▶ asking ─▶ answering ─▶ answered
 ///                 (text)    (question)              (answer)
 ///
-/// The chapter's text, its introduction, is on the screen from the start. The run stops at
-/// `reading` only so that the question does not replace a text that the user is still reading.
+/// The text is on the screen from the start. The run stops at `reading` so that the question does
+/// not replace a text that the user is still reading.
 ///
-/// A lesson is a sequence of *steps*. A step is a chapter, or the puzzle that follows a chapter. In
-/// a puzzle, the usual actions on the cluster are *moves*, which the model grades.
-///
-/// The methods are called on a copy of the mode in `state.run.mode`. To change the chapter, they
-/// store a new mode there, usually with `updateChapter`. `ModeBehavior` says when they are called.
-/// The keys and the footer are in the extensions of this type.
+/// `self` is a copy of `state.run.mode`. A method changes the chapter by storing a new mode there,
+/// usually with `updateChapter`.
 struct LessonMode: ModeBehavior, Hashable {
     /// The chapter on the screen, and the user's progress in it.
     @Indirect var chapterState: ChapterState
@@ -32,13 +31,10 @@ struct LessonMode: ModeBehavior, Hashable {
     var clusterNames: [String] { hasOneCluster ? [] : chapterState.scenes.map(\.name) }
 
     var traits: ModeTraits {
-        // A chapter is a prepared run with keys of its own, and its text explains the picture
-        // (`isNarrated`). The dashboard starts no broadcast or run of its own to show the effect of
-        // a command (`demonstratesCommands`).
+        // A chapter is a prepared run with keys of its own, and its text explains the picture.
         var traits = ModeTraits(
             hasMainKeys: false, click: .nothing, drag: .link, demonstratesCommands: false,
             isUserRun: false, allowsVerdict: false, isNarrated: true, selectsMessages: false)
-        // Until the question is answered, the picture must not predict where a value will arrive.
         traits.withholdsAnswer = chapterState.hidesCounts
         traits.latencyMeasure = chapterState.latencyMeasure
 
@@ -49,10 +45,8 @@ struct LessonMode: ModeBehavior, Hashable {
         traits.commandsAreMoves = true
         traits.selectsMessages = true
         traits.click = puzzle.changes.contains(.crashes) ? .crash : .nothing
-        // A drag from node to node either makes the network lose (*drop*) a message between them,
-        // or changes their link.
+        // A drag from node to node either drops a message between them, or changes their link.
         traits.drag = puzzle.dragsDrop ? .drop : .link
-        // A drag that begins beside the nodes may cut the links that it crosses.
         traits.cutsAcrossLinks = puzzle.changes.contains(.links)
         // The map marks the messages that the user's moves have dropped.
         traits.drops = attempts.current.attempt.drops
@@ -66,8 +60,8 @@ struct LessonMode: ModeBehavior, Hashable {
         case .lesson(let action): return apply(action, in: &state)
         case .help(.toggle): return apply(.toggleHelp, in: &state)
         case .display(.nextLatencyScale):
-            // A lesson reuses this action, of the key `y`, for another axis: it switches the curves
-            // between the nodes that have the value and those that lack it.
+            // In a lesson, this switches the curves between the nodes that have the value and those
+            // that lack it.
             updateChapter(in: &state) { $0.chosenMeasure = chapterState.curveMeasure.other }
             return .done
         case .view(.toggleSpread) where state.run.views.showsSpread:
@@ -121,15 +115,11 @@ struct LessonMode: ModeBehavior, Hashable {
     /// Applies `action`; returns nil if it has the same meaning as outside a lesson.
     private func apply(_ action: LessonAction, in state: inout DashboardState) -> ActionResult? {
         switch action {
-        // `.chapter(nil)` is the action of the key that both opens and leaves a lesson.
+        // The key that opens a lesson also leaves it.
         case .openChapter(nil): return leave(in: &state)
-        // Opens another chapter of this lesson, by its index.
         case .openChapter(let index?):
             return .perform(.openLesson(LessonStep(chapterState.step.lesson, index: index)))
-        // These name their own lesson, and open it as they do in any mode: `.open` at a chapter,
-        // and `.step` at the beginning of a step.
         case .openLesson, .openStep: return nil
-        // Goes back to an earlier step. A chapter then opens at its answer, not at its beginning.
         case .returnToStep(let step): return .perform(.openLesson(step, atAnswer: true))
         case .back: return goBack(in: &state)
         case .forward: return goForward(in: &state)
@@ -142,12 +132,12 @@ struct LessonMode: ModeBehavior, Hashable {
         return .done
     }
 
-    /// Returns to the chapter's previous still frame, and rewinds the run to it.
+    /// Returns to the chapter's previous stop, and rewinds the run to it.
     private func goBack(in state: inout DashboardState) -> ActionResult {
         guard let earlier = chapterState.stateAtPreviousStop else { return .done }
 
         state.run.mode = .lesson(LessonMode(chapterState: earlier))
-        // End any pause by the user. The run still stays at the frame, because of `holdsClock`.
+        // End any pause by the user. `holdsClock` still keeps the run at the stop.
         state.run.clock.playback = .playing
 
         // Going from the question back to the text needs no rewind: both are at the same instant.
@@ -155,7 +145,7 @@ struct LessonMode: ModeBehavior, Hashable {
         return needsRewind ? .perform(.seek(earlier.nextStopTime)) : .done
     }
 
-    /// Goes to the next still frame or, from the answer or a puzzle, to the lesson's next step.
+    /// Goes to the next stop or, from the answer or a puzzle, to the lesson's next step.
     private func goForward(in state: inout DashboardState) -> ActionResult {
         if isPuzzle { return openNextStep() }
 
@@ -164,8 +154,7 @@ struct LessonMode: ModeBehavior, Hashable {
             updateChapter(in: &state) { $0.hasReadIntroduction = true }
             return .done
         case .watching, .answering:
-            // Fast-forward to `chapterState.nextStopTime`, the time of the question or the answer. A user who
-            // hurries on has finished with the text, so the frame `reading` is skipped.
+            // Fast-forward to the question or the answer, without a stop for the text.
             updateChapter(in: &state) { $0.hasReadIntroduction = true }
             return .perform(
                 .advance(Waypoint(limit: chapterState.nextStopTime, resumesPlayback: true)))
@@ -188,7 +177,7 @@ struct LessonMode: ModeBehavior, Hashable {
 
     // MARK: Leaving
 
-    /// Keeps the chapter's cluster running in the playground, or races its clusters.
+    /// Hands the chapter's cluster over to the user in the playground, or races its clusters.
     private func leave(in state: inout DashboardState) -> ActionResult {
         if chapterState.scenes.count > 1 { return leaveForRace(in: &state) }
 
@@ -237,8 +226,8 @@ struct LessonMode: ModeBehavior, Hashable {
 
     /// Returns the settings that a puzzle lets the user change; none in any other chapter.
     func parameters(in state: DashboardState) -> [Parameter] {
-        (chapterState.puzzle?.changes ?? []).compactMap { Setting.named($0.name) }.map(
-            Parameter.init)
+        let allowedChanges = chapterState.puzzle?.changes ?? []
+        return allowedChanges.compactMap { Setting.named($0.name) }.map(Parameter.init)
     }
 
     /// Returns true if this chapter is saved for undo when `effect` replaces it. It is not saved
@@ -247,7 +236,7 @@ struct LessonMode: ModeBehavior, Hashable {
         if case .openLesson = effect { false } else { true }
     }
 
-    /// The clock stops at the text, the question and the answer, and behind the list of courses.
+    /// Returns true at the chapter's stops, and while the list of courses is open.
     func holdsClock(at now: Instant) -> Bool {
         let isCourseListOpen = chapterState.contentsSelection != nil
         return isCourseListOpen || chapterState.stage(at: now).holdsClock
