@@ -51,7 +51,7 @@ extension RunHistory {
     /// repeated, or the clients would stay silent.
     ///
     ///     ────┬────────────┬─────────────┬────▶ simulated time
-    ///       rate 0    moment shown    `nextCommands`: topology heap, rate 100
+    ///       rate 0    moment shown    topology heap, rate 100
     var upcomingClientRestarts: [LiveCommand] {
         let hasStoppedClients = appliedEntries.last?.liveCommand == .change(.rate(0))
         let later = entries.dropFirst(appliedEntries.count)

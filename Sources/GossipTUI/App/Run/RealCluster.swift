@@ -3,7 +3,7 @@ import Engine
 /// The real nodes of a run, and what the dashboard has asked of them.
 ///
 /// Real nodes are programs under test, which run outside the dashboard. `ClusterRun` sends them
-/// commands and steps through this type, and calls `fetchEvents` to copy their events into its history.
+/// commands and steps through this type, and copies their events into its history.
 struct RealCluster: Sendable {
     /// The memory for the events in the history. Older events remain only in the log.
     private static let maxHistoryBytes = 24_000_000

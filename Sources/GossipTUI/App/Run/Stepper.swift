@@ -6,8 +6,8 @@ import Lessons
 /// A waypoint is a time limit, and may have a *milestone*: a kind of event that ends the step
 /// earlier. Milestones are given as a `StepUnit`:
 ///
-///     .wave     the next *news*, a message from which a node learns a value, together with all
-///               messages that arrive at nearly the same time
+///     .wave     the next message from which a node learns a value, together with all messages
+///               that arrive at nearly the same time
 ///     .single   the next event of any kind, the next delivery, or the next batch
 ///     .upload   the next value that a certain node queues for sending
 ///

@@ -9,8 +9,7 @@ import Lessons
 /// files, which `DashboardModel` then performs.
 ///
 /// The *mode* is the activity, such as free play, a race or a lesson. The *view* is the set of
-/// panes on the screen. There is always a selected node, but the map highlights it only once it is
-/// *marked*.
+/// panes on the screen.
 extension DashboardState {
     /// Applies `action`, and shows its notice in place of the last. The model performs its effect.
     mutating func perform(_ action: Action, at now: ContinuousClock.Instant) -> ActionResult {
@@ -129,7 +128,7 @@ extension DashboardState {
     }
 
     mutating func select(_ action: SelectionAction) -> ActionResult {
-        // Mark the node before the geometry is computed. A marked node may get a pane beside the
+        // Highlight the node before the geometry is computed. It may then get a pane beside the
         // map, which moves the nodes, and `neighbor` must find the next node in that new layout.
         if case .move = action { run.selection.isNodeHighlighted = true }
         let geometry = ScreenGeometry(state: self)
@@ -179,15 +178,15 @@ extension DashboardState {
             run.selection.isNodeHighlighted = true
             return clusterCommands.toggleOutage(
                 of: run.selection.node, kills: action == .killOrRestart)
-        case .pickLinkEnd: return markOrToggleLink()
+        case .pickLinkEnd: return pickLinkEnd()
         case .addNode: return addNode()
         case .removeNode: return removeNode()
         case .commands(let commands): return .perform(.commands(commands))
         }
     }
 
-    /// Marks the selected node as one end of a link, or adds or removes the link to it.
-    private mutating func markOrToggleLink() -> ActionResult {
+    /// Takes the selected node as one end of a link. The second end adds or removes that link.
+    private mutating func pickLinkEnd() -> ActionResult {
         let node = run.selection.node
         run.selection.isNodeHighlighted = true
 
@@ -197,7 +196,7 @@ extension DashboardState {
                 ? .notice("no link is changed") : clusterCommands.toggleLink(start, node)
         }
 
-        // The first press marks the start, if links can be changed at all.
+        // The first press chooses the start, if links can be changed at all.
         guard run.cluster.snapshot.neighbors.count > 1 else {
             return .notice(
                 "a link needs two nodes: \(keys.label(for: .cluster(.addNode))) adds one")

@@ -7,44 +7,29 @@ import Formats
 /// The steps build on each other: the snapshot comes first, then the comparison of the latest
 /// change, then the value that the map shows, and last the details about that value.
 ///
-/// The map shows one value, `selection.value`. The dashboard proposes a value, the `focus`. But the
-/// user may ask for the *path* that a value has taken, and may *pin* the path to that value:
-///
-///     the user asks for   `followedValue`     the map shows
-///     no path             nil                 the focus
-///     a path              the latest focus    `followedValue`
-///     a pinned path       the pinned value    `followedValue`
-///
-/// * A *demonstration* is a value that shows the effect of the user's latest command.
-/// * A *control run* is a hidden run without the latest change, for the comparison.
-/// * *Rivals* are the clusters beside the first, in a race or a lesson.
+/// A race or a lesson may have several clusters. Those beside the first are its *rivals*.
 extension DashboardState {
-    /// Takes the latest snapshot and details from the clusters, and waits for a control run.
+    /// Takes the latest snapshot and details from the clusters, and finishes the comparison.
     mutating func updateState(from clusters: Clusters) {
         var clusters = clusters
         updateState(from: &clusters) { true }
     }
 
-    /// Takes the latest snapshot and details from the clusters. Their control run, if they need
-    /// one, continues while `shouldContinue` returns true.
+    /// Takes the latest snapshot and details from the clusters. The comparison may need a *control
+    /// run*, a hidden run without the latest change, which runs while `shouldContinue` is true.
     mutating func updateState(
         from clusters: inout Clusters, runningControlWhile shouldContinue: () -> Bool
     ) {
         let previousTime = run.cluster.snapshot.now
         let previousDemonstration = run.cluster.demonstration
 
-        // A snapshot lists only the newest values: at least as many as its argument `columns` says,
-        // which is usually the terminal's width. The first cluster may need more values than that,
-        // to include its demonstration.
-        let terminalWidth = columns
-        let recentValueCount = max(terminalWidth, valueCountToIncludeDemonstration)
-        run.cluster.snapshot = clusters.first.snapshot(
-            columns: recentValueCount, including: run.selection.followedValue)
+        updateSnapshot(from: clusters)
         updateRivalsAndRealNodes(from: clusters)
         updateMode(from: clusters)
         updateComparison(from: &clusters, runningControlWhile: shouldContinue)
         updateFileFailure(from: clusters)
         updateFocus(previousTime: previousTime, previousDemonstration: previousDemonstration)
+        updateShownValue()
         updateDetails(from: clusters)
         run.cluster.timeline = clusters.timeline
 
@@ -52,15 +37,21 @@ extension DashboardState {
         preferences.seenSteps.formUnion(TourStep.shown(in: run))
     }
 
-    /// The number of newest values that the snapshot needs for the demonstration. Under load, many
-    /// newer values begin while the demonstration's value is still on the map, and would push it
-    /// out of the snapshot. It is 0 if that value is no longer needed.
+    /// Takes the snapshot of the first cluster. It lists enough of the newest values to draw one in
+    /// each of the terminal's `columns`, and more if the demonstration needs them.
+    private mutating func updateSnapshot(from clusters: Clusters) {
+        run.cluster.snapshot = clusters.first.snapshot(
+            columns: max(columns, valueCountToIncludeDemonstration),
+            including: run.selection.followedValue)
+    }
+
+    /// The number of newest values that reaches back to the *demonstration*, the value that shows
+    /// the effect of the user's latest command; 0 if it is no longer needed. Under load, newer
+    /// values would otherwise push it out of the snapshot.
     private var valueCountToIncludeDemonstration: Int {
         guard let demonstration = run.cluster.demonstration, let value = demonstration.value
         else { return 0 }
 
-        // The value is needed while the map shows it, and while the repair after a healed cut
-        // lasts.
         let isNeeded = value == run.selection.focus || demonstration.isBeingRepaired
         guard isNeeded else { return 0 }
 
@@ -76,8 +67,8 @@ extension DashboardState {
         let rivals = clusters.rivals.map {
             $0.snapshot(columns: columns, including: run.selection.followedValue)
         }
-        // A chapter may be on the screen before its clusters have started. Until then, the state
-        // must keep the placeholders for the rivals, which `RunState.next` has made.
+        // A chapter may be on the screen before its clusters have started. Until then, its rivals
+        // keep the placeholder snapshots with which a new run begins.
         let modeHasRivals = !run.mode.behavior.clusterNames.isEmpty
         let awaitsRivals = modeHasRivals && rivals.isEmpty
         if !awaitsRivals { run.cluster.rivals = rivals }
@@ -99,7 +90,6 @@ extension DashboardState {
             }
             run.mode = .race(racing)
         case .lesson(var lesson):
-            // A cluster is full when it has as many values as memory allows.
             lesson.chapterState.hasEnded =
                 clusters.now >= lesson.chapterState.end || clusters.isOver
                 || run.cluster.hasReachedValueLimit
@@ -123,8 +113,7 @@ extension DashboardState {
     /// Shows the failure of a protocol file, or none. A new failure selects its node.
     private mutating func updateFileFailure(from clusters: Clusters) {
         var failure = clusters.protocolFailure
-        // A protocol file may also fail in `loadTest`, the load test of a race. Only the statistics
-        // view shows that test, so only that view shows its failure.
+        // Only the statistics view shows a race's load test, and so a failure in that test.
         if failure == nil, run.views.current == .statistics {
             failure = clusters.loadTest?.protocolFailure
         }
@@ -136,30 +125,29 @@ extension DashboardState {
 
     // MARK: The value on the map
 
-    /// Chooses the value on the map, and the `pictureSpeed` for which its messages are drawn. The
-    /// arguments are from the previous update.
+    /// Chooses the *focus*, the value that the dashboard proposes for the map, and the speed for
+    /// which messages are drawn. The arguments are from the previous update.
     private mutating func updateFocus(previousTime: Instant, previousDemonstration: Demonstration?)
     {
-        // 1. The focus and `pictureSpeed` both follow the playback speed. At a speed too high for
-        //    the eye, there is usually no focus. A paused picture of a value must not change when
-        //    the user chooses another speed, so both then stay. Without a focus, there is no such
-        //    picture to keep, and a lower speed may bring a focus.
+        // A paused picture of a value must not change when the user chooses another speed.
         let isStill = run.clock.playback == .paused && run.cluster.snapshot.now == previousTime
-        if !isStill || run.selection.focus == nil {
-            run.clock.pictureSpeed = run.clock.speed
-            run.selection.moveFocus(in: context, at: run.clock.speed, after: previousDemonstration)
-        }
+        if isStill, run.selection.focus != nil { return }
 
-        // 2. Without a path, the mode may replace the focus. A race, for example, picks its latest
-        //    value. A mode without a preference returns the focus from step 1.
+        run.clock.pictureSpeed = run.clock.speed
+        run.selection.moveFocus(in: context, at: run.clock.speed, after: previousDemonstration)
+    }
+
+    /// Settles the value on the map. That is the focus, unless the user has asked to see the path
+    /// of a value, the `followedValue`.
+    private mutating func updateShownValue() {
         let showsPath = run.selection.followedValue != nil
-        if !showsPath {
+        guard showsPath else {
+            // The mode may prefer another focus. A race, for example, picks its latest value.
             run.selection.focus = run.mode.behavior.focus(in: run)
             return
         }
 
-        // 3. With a path, the mode is not asked. Unless the path is pinned, it moves to the focus
-        //    from step 1. While there is no focus, it stays on its value.
+        // The path moves on with the focus, unless the user has pinned it to its value.
         if !run.selection.isPinned, let focus = run.selection.focus {
             run.selection.followedValue = focus
         }
@@ -173,7 +161,6 @@ extension DashboardState {
         if printed != run.cluster.fileStatus.printed { run.cluster.fileStatus.printed = printed }
 
         // A trail marks a message that took less than a frame, and so was never seen in flight.
-        // `times` says, in simulated time, how long a frame lasts and how long a trail stays.
         let times = run.clock.pictureSpeed.trailTimes
         let value = run.selection.value
         run.cluster.details.trails = clusters.all.map {
@@ -182,8 +169,7 @@ extension DashboardState {
 
         addDetails(ofRivals: clusters.rivals)
 
-        // The view of the broadcast tree needs a forecast of the finished tree, for a steady
-        // layout.
+        // The spread view lays out a value's broadcast tree by a forecast of the finished tree.
         if run.views.showsSpread {
             run.views.spread.updateForecasts(from: clusters, for: run.shownValue)
         } else {
@@ -191,20 +177,14 @@ extension DashboardState {
         }
     }
 
-    /// Adds an entry for each rival to the lists in `details`. `rivalArrivals` and
-    /// `rivalMemberships` are for the rivals alone, whereas `arrivalsAcrossCut` begins with the entry of
-    /// the first cluster.
+    /// Appends an entry for each rival to the lists in `details`.
     private mutating func addDetails(ofRivals rivals: [ClusterRun]) {
+        let isLesson = run.mode.traits.isNarrated
         for rival in rivals {
             let arrivals = run.selection.value.flatMap(rival.arrivals)
             run.cluster.details.rivalArrivals.append(arrivals)
-
-            // A crossing is the arrival that got the value across a healed cut.
             run.cluster.details.arrivalsAcrossCut.append(arrivals.flatMap(rival.arrivalAcrossCut))
-
-            // Only a lesson is *narrated*, which means that a text explains its picture. A lesson
-            // also shows which nodes the rival's failure detector considers alive.
-            if run.mode.traits.isNarrated {
+            if isLesson {
                 run.cluster.details.rivalMemberships.append(rival.history.run.membership)
             }
         }

@@ -49,10 +49,8 @@ extension DashboardState {
         }
         let correction = CommandCorrection(of: line, in: context)
 
-        // `correction.refusal` builds the notice. It suggests a similar line for which `trying`
-        // returns true. `accepts` tests a line by running it, but a mere guess must not read a file
-        // or start a program. Guesses reuse the typed arguments. So if one of those names a file,
-        // reject all guesses unseen: the notice then has only the error.
+        // A guess is tried by running it, and must not read a file or start a program. Guesses
+        // reuse the typed arguments, so if one names a file, the notice has only the error.
         if namesFile { return correction.refusal(after: error, trying: { _ in false }) }
         return correction.refusal(after: error, trying: accepts)
     }
@@ -70,12 +68,10 @@ extension DashboardState {
         let words = Command.words(of: line)
         try Self.checkFiles(namedBy: words)
 
-        // `gossip-mode none` changes no setting if anti-entropy is off already. But it is a choice,
-        // which stops the dashboard from switching it on. So is a line with the present pace.
+        // Confirming a present setting is a choice too, which the dashboard then leaves alone.
         if let result = keepAntiEntropyOff(ifConfirmedBy: words) { return result }
         if let result = keepPace(ifConfirmedBy: words) { return result }
 
-        // `:set` changes the settings of a protocol file, and replays the run with them.
         if let result = try changeFileSettings(by: words) { return result }
 
         // Parsing the line would start the protocol file that it names. So refuse it now if the
@@ -97,23 +93,16 @@ extension DashboardState {
         let hasRealNodes = run.cluster.realNodes != nil
         let nodes = hasRealNodes ? NodeResolver(scenario, realNodes: snapshot.names) : nil
 
-        // The action leads from the settings `over` to the settings `base` as the line edits them.
-        // A nil `base` means the same as `over`. `base` is for a line that tunes anti-entropy while
-        // it is off, which would otherwise have no effect:
-        //
-        //     line                    over      base
-        //     topology heap           present   nil
-        //     gossip-interval 200ms   present   present, with anti-entropy on
-        let antiEntropy = run.exploration.antiEntropy(tunedBy: words, in: context)
-        let scenarioToEdit = antiEntropy?.scenario
+        // A line such as `gossip-interval 200ms` would have no effect while anti-entropy is off. It
+        // is then applied to `base`, a copy of the scenario with anti-entropy on.
+        let activation = run.exploration.antiEntropy(tunedBy: words, in: context)
         let action = try TypedCommand.action(
-            in: line, over: scenario, nodes: nodes, base: scenarioToEdit)
+            in: line, over: scenario, nodes: nodes, base: activation?.scenario)
         // An empty line has no action.
         guard let action else { return .done }
 
         var result = try apply(action, typed: line)
-        // Append "anti-entropy is now on" to the notice. `add` ignores a refused action.
-        if antiEntropy != nil { result.add(AntiEntropyActivation.shortClause) }
+        if activation != nil { result.add(AntiEntropyActivation.shortClause) }
         return result
     }
 
@@ -147,10 +136,8 @@ extension DashboardState {
     private mutating func requestNewRun(of scenario: Scenario, typed line: String) throws
         -> ActionResult
     {
-        // A topology, such as a graph from a file, may bring its own number of nodes. So a new run
-        // with another topology needs the feature `.nodeCount`, the freedom to change that number.
-        // Real nodes, for example, lack it. The test is coarse: it also refuses a topology of the
-        // same size. `unseeded` keeps a new seed from counting as another topology.
+        // Another topology, such as a graph from a file, may bring its own number of nodes. So it
+        // is refused, whatever its size, where that number is fixed, as with real nodes.
         let present = run.cluster.snapshot.scenario
         let changesTopology = scenario.overlay.unseeded != present.overlay.unseeded
         if changesTopology, let reason = context.refusal(of: .nodeCount) { return .notice(reason) }
@@ -230,9 +217,7 @@ extension DashboardState {
         // no scenario changes.
         let changed = scenarios.map { (try? $0.changed(by: arguments)) ?? $0 }
         guard changed != scenarios else {
-            // Repeat the change for one file, to throw its error if there was one. If not, the
-            // values were already set, and `parseAndApply` goes on to tell the user that nothing
-            // changes.
+            // Repeat the change for one file, to throw its error if there was one.
             _ = try firstWithFile.changed(by: arguments)
             return nil
         }

@@ -8,9 +8,7 @@ import Lessons
 /// the node that was pressed, if any, and the `start` of a gesture in the cluster's picture. From
 /// these, the release can tell a click from a drag.
 ///
-/// One node is always *selected*, but it is highlighted only once it is *marked*, which shows that
-/// the user has taken an interest in it. The *spread* is the view that shows a value's broadcast
-/// tree in place of the map.
+/// The *spread* is the view that shows a value's broadcast tree in place of the map.
 extension DashboardState {
     /// The number of lines by which one step of the wheel scrolls.
     private static let linesPerWheelStep = 3
@@ -29,17 +27,16 @@ extension DashboardState {
     /// drag from one node to another adds a link, or cuts the link between them; a drag across
     /// links cuts those links.
     mutating func handleMouse(_ mouse: Mouse) -> ActionResult {
-        // Any use of the mouse marks the selected node, except over a value. Marking gives the node
-        // a row in the pane of values, so the rows would shift under the pointer in the middle of a
-        // click.
+        // The mouse highlights the selected node, except over a value: a highlighted node gets a
+        // row in the pane of values, so the rows would shift under the pointer during a click.
         let isOverValue = geometry.value(at: mouse.point) != nil
         if !isOverValue { run.selection.isNodeHighlighted = true }
 
         if input.popup == .menu {
-            pointInMenu(mouse)
+            handleMouseInMenu(mouse)
             return .done
         }
-        if input.popup == .partitionMenu { return pointInPartitionMenu(mouse) }
+        if input.popup == .partitionMenu { return handleMouseInPartitionMenu(mouse) }
 
         switch mouse.action {
         case .press: return press(mouse)
@@ -52,7 +49,7 @@ extension DashboardState {
     }
 
     /// A click selects a line, or closes the menu if it is outside. The wheel moves the selection.
-    private mutating func pointInMenu(_ mouse: Mouse) {
+    private mutating func handleMouseInMenu(_ mouse: Mouse) {
         let box = ParameterMenuBox(menu, in: ScreenLayout(self).popupArea)
         switch mouse.action {
         case .wheelUp: run.views.menuRow = menu.row(after: -1)
@@ -64,7 +61,7 @@ extension DashboardState {
     }
 
     /// A click chooses an entry, or closes the menu if it is outside.
-    private mutating func pointInPartitionMenu(_ mouse: Mouse) -> ActionResult {
+    private mutating func handleMouseInPartitionMenu(_ mouse: Mouse) -> ActionResult {
         guard mouse.action == .press else { return .done }
         let menu = PartitionMenu(bindings: keys.partitionMenu, in: ScreenLayout(self).popupArea)
         guard menu.area.contains(mouse.point) else { return apply(.close) }
@@ -132,7 +129,6 @@ extension DashboardState {
             return .notice("the spread has no links to edit: drag on the map")
         }
 
-        // Rule 4 needs only the two nodes, and not `drag.start`.
         if let source = drag.node, let node {
             // Drop a link that the user may have begun with the keyboard.
             run.selection.linkStart = nil

@@ -7,28 +7,21 @@ import Text
 
 /// Starting runs, which concerns all parts of the state at once.
 ///
-/// A new run has two halves. Here, `run.next(…)` resets the screen's state for it. Then
-/// `DashboardModel` replaces the clusters, when it performs the returned `Effect`. The two `show`
-/// methods return no effect, because the model calls them, and replaces the clusters itself.
-///
-/// Between the two halves, `run.cluster.snapshot` still shows the old cluster.
+/// A new run has two halves. Here, `run.forNewRun` resets the screen's state for it. Then
+/// `DashboardModel` performs the returned `Effect`, and replaces the clusters. Between the two,
+/// `run.cluster.snapshot` still shows the old cluster.
 ///
 /// `run.exploration` has the user's choices so far, such as the topologies tried. A new run with
-/// `isVariation` continues the user's experiment, and so keeps them. One such choice is
-/// `defersAntiEntropy`: anti-entropy, the periodic repair of losses, stays off until a fault needs
-/// it.
+/// `isVariation` continues the user's experiment, and so keeps them.
 extension DashboardState {
-    /// Gives `action` its usual meaning. The caller has first offered it to the *mode*, such as a
-    /// race or the playground, and comes here only if the mode has not handled it.
+    /// Applies an `action` that the *mode*, such as a race or the playground, has not handled.
     mutating func startRun(_ action: RunAction) -> ActionResult {
         switch action {
-        case .again: return again(seed: run.cluster.snapshot.scenario.seed)
-        case .newSeed: return again(seed: run.cluster.snapshot.scenario.seed &+ 1)
-        // Unused in the dashboard, but the switch must be complete. Only typed lines produce
-        // `.restart`, and the command line hands those to the mode's `restart(as:typed:in:)`. For
-        // one cluster, that calls `restart(as:typed:)` below, which resets the screen.
+        case .again: return runAgain(seed: run.cluster.snapshot.scenario.seed)
+        case .newSeed: return runAgain(seed: run.cluster.snapshot.scenario.seed &+ 1)
+        // A typed line bypasses this case: see `restart(as:typed:)`.
         case .restart(let scenario): return .perform(.restart(scenario))
-        // Outside a race, this prompts for the contenders. In a race, the mode ends the race.
+        // Prompt for the contenders.
         case .toggleRace: return apply(.input(.openCommandLine("race ")))
         case .race(let scenarios, let names): return start(race: scenarios, names: names)
         // The intro opens the program, so there is no earlier state to reset.
@@ -42,8 +35,7 @@ extension DashboardState {
             return .perform(open(preferences.openingCluster), notice: notice)
         case .wave: return startWave()
         case .returnToPrevious: return .perform(.popRun())
-        // A mode that can search for a minimal failing run, or explain why not, has handled this
-        // action already. In any other mode, the key does nothing.
+        // Only a mode can shrink a failing run.
         case .shrink: return .done
         }
     }
@@ -85,7 +77,7 @@ extension DashboardState {
     }
 
     /// Starts the cluster's scenario again with `seed`.
-    private mutating func again(seed: UInt64) -> ActionResult {
+    private mutating func runAgain(seed: UInt64) -> ActionResult {
         let scenario = run.cluster.snapshot.scenario.seeded(seed)
         run = run.forNewRun(scenario, isVariation: true)
         return .perform(.restart(scenario), notice: "new run, seed \(seed)")
@@ -101,21 +93,16 @@ extension DashboardState {
         let isPreset = words.contains("preset")
         if preferences.hasAutomaticSpeed, isPreset { run.clock.speed = .realTime }
 
-        // The dashboard may make two changes of its own, which the notice reports. Each is nil if
-        // it is not needed, or if the user has already chosen that setting.
-        //
-        // * `antiEntropy` is added if the scenario needs it, for example because it loses messages.
-        // * `pace` is how often the clients send values. Batching saves messages only if values
-        //   keep coming, so a new batch interval may get a steady stream.
+        // Anti-entropy, the periodic repair of losses, may be deferred until a scenario needs it.
         let antiEntropy =
             run.exploration.defersAntiEntropy ? AntiEntropyActivation(for: requested) : nil
         var scenario = antiEntropy?.scenario ?? requested
+
+        // Batching saves messages only if values keep coming, so the clients may get a steady pace.
         let pace = clusterCommands.pace(for: scenario)
         if let pace { scenario.workload.pace = pace }
 
-        // A *fan-out* is the number of nodes to which a node sends. With `node-count 3`, a node has
-        // only 2 others, so the parser has lowered a fan-out of 4 to 2. The notice reports such a
-        // reduction. A preset sets its own fan-outs, so it gets no such note.
+        // A preset sets its own fan-outs, so it gets no note about them.
         let reductions = isPreset ? "" : reducedFanouts(in: scenario)
         var result = ActionResult.perform(
             .restart(scenario),
@@ -126,8 +113,9 @@ extension DashboardState {
         return result
     }
 
-    /// Returns a note for each fan-out that `scenario` reduces because its cluster is too small for
-    /// the present value, such as "; gossip-fanout is reduced to 2". Empty if there is none.
+    /// Returns a note for each *fan-out*, the number of nodes to which a node sends, that had to
+    /// shrink with the cluster of `scenario`; empty if none had to. For example, `node-count 3`
+    /// leaves each node 2 others, and may get "; gossip-fanout is reduced to 2".
     private func reducedFanouts(in scenario: Scenario) -> String {
         let highest = scenario.highestFanout
         let fanouts = ["dissemination-fanout", "gossip-fanout"].compactMap(Setting.named)
@@ -242,33 +230,19 @@ extension DashboardState {
 
     /// Starts a race in slow motion: one cluster for each scenario, all with the same values.
     ///
-    /// The race starts the values on the screen itself, so `forRace` silences the clients there.
-    ///
-    /// The race also stores the scenarios with their clients. The statistics view later runs a load
-    /// test on those, which needs clients and a time limit. A scenario that lacks either gets
-    /// `workload` in place of its own.
+    /// The race starts those values itself, so the clusters on the screen run without clients. The
+    /// statistics view later runs a load test of the scenarios, with `workload` in place of any
+    /// load that lacks clients or a time limit.
     mutating func start(
-        race scenarios: [Scenario], names: [String], workload: Workload = Workload()
+        race contenders: [Scenario], names: [String], workload: Workload = Workload()
     ) -> ActionResult {
-        let scenarios = scenarios.map { given in
-            var scenario = given
-            let suitsLoadTest = given.workload.rate != 0 && given.workload.timeLimit != nil
-            if !suitsLoadTest {
-                scenario.workload = workload
-                scenario.workload.valueSize = given.workload.valueSize
-            }
-            return scenario
-        }
+        let scenarios = contenders.map { $0.forLoadTest(fallingBackOn: workload) }
 
-        // A race is part of the user's experiment, so the choices in `run.exploration` outlast it.
         run = run.forNewRun(scenarios[0], rivals: Array(scenarios.dropFirst()), isVariation: true)
         input.popup = .closed
         run.views.current = .map
 
-        // The speed suits the cluster in which a value is expected to take longest. Of two
-        // estimates, take the longer: `expectedTime()` counts the hops to the farthest node, and
-        // `estimatedGossipTime` counts rounds of gossip. The latter is zero unless values spread only in
-        // rounds.
+        // The speed suits the cluster in which a value is expected to take longest.
         let times = scenarios.map { max($0.expectedPropagationTime(), $0.estimatedGossipTime) }
         let race = Race(
             names: names, course: RaceCourse(scenarios), loadTestScenarios: scenarios,
@@ -283,7 +257,8 @@ extension DashboardState {
         return .perform(.start(scenes), notice: notice)
     }
 
-    /// Shows a chapter, or another attempt at its puzzle, from the start of its run.
+    /// Shows a chapter, or another attempt at its puzzle, from the start of its run. The model
+    /// calls this, and replaces the clusters itself.
     mutating func show(_ shown: ChapterState) {
         let scenarios = shown.scenes.map(\.scenario)
         let hasSpread = opensWithSpread(shown)
@@ -313,7 +288,8 @@ extension DashboardState {
         return shown.chapter.view.hasSpread || preferences.opensChaptersWithSpread
     }
 
-    /// Shows a minimal failing run, the result of shrinking, from its start and slowly.
+    /// Shows a minimal failing run, the result of shrinking, from its start and slowly. The model
+    /// calls this, and replaces the clusters itself.
     mutating func show(_ found: MinimalRun, of scenario: Scenario) -> Notice {
         run = run.forNewRun(scenario)
         let minimal = MinimalRunMode(run: found)
@@ -325,6 +301,19 @@ extension DashboardState {
 
         let key = keys.label(for: .run(.returnToPrevious))
         return Notice("the minimal failing run, at \(minimal.speed.label); \(key) returns to yours")
+    }
+}
+
+extension Scenario {
+    /// Returns the scenario with a load that has clients and a time limit: its own if that has
+    /// both, or else `fallback`. The size of the values stays.
+    fileprivate func forLoadTest(fallingBackOn fallback: Workload) -> Scenario {
+        if workload.rate != 0, workload.timeLimit != nil { return self }
+
+        var scenario = self
+        scenario.workload = fallback
+        scenario.workload.valueSize = workload.valueSize
+        return scenario
     }
 }
 

@@ -4,8 +4,7 @@ import Lessons
 /// The timer of an autoplaying lesson, which advances after enough time to read each page.
 ///
 /// A *page* is one stage of a chapter, such as its question or its answer. `DashboardModel` calls
-/// `pollPageTimer` whenever it prepares a frame, and moves on when that returns true. The next call then
-/// finds a new page, and sets the `deadline` for that page.
+/// `pollPageTimer` for each frame, and moves on when that returns true.
 struct Autoplay {
     private struct Page: Equatable {
         let chapterIndex: Int
