@@ -28,7 +28,7 @@ struct PlaygroundMode: ModeBehavior, Hashable {
             return .perform(.closeComparison(comparison.change.id))
         }
         if state.run.hasUplinkBesideMap {
-            // Taking the mark off the selected node hides its pane.
+            // Taking the highlight off the selected node hides its pane.
             state.run.selection.isNodeHighlighted = false
             return .done
         }

@@ -1,22 +1,15 @@
 import Engine
 
-/// The clock of a race: how fast values play, and when the next one is due. `Clusters` then starts
-/// that value, or pauses playback if a lap has ended.
+/// The clock of a race: how fast values play, and when the next one is due.
 ///
 /// A *heat* is the spreading of one value in all clusters. In a *lap*, each running node is the
 /// origin of one heat. A short rest follows each heat, so that its result can be read:
 ///
 ///     ──┤ heat ├─ rest ─┤ heat ├─ rest ─ … ─┤ last heat ├─ rest ─ pause ─┤ next lap
 ///
-/// The first heats of a lap play in slow motion, and later heats faster and faster. *Wall time* is
-/// the time that passes for the user; `speed.simulatedSpan(of:)` converts it to simulated time.
-///
-/// The next value starts when the rest ends. The simulated length of a rest depends on who sets the
-/// speed:
-///
-///     the user   the rest is computed for the user's speed, so that the result can be read
-///     the race   the rest is computed for slow motion (`automaticRest`); in later heats,
-///                that same rest just plays faster, so the speed-up moves no value's start
+/// Unless the user chooses a speed, the first heats of a lap play in slow motion, and later heats
+/// faster and faster. *Wall time* is the time that passes for the user, and
+/// `speed.simulatedSpan(of:)` converts it to simulated time.
 extension RaceMode {
     // MARK: The speed
 
@@ -31,9 +24,6 @@ extension RaceMode {
     /// The slow motion that suits the expected length of a heat.
     private var slowMotion: Speed { .slowMotion(of: race.expectedTime) }
 
-    /// The simulated length of a rest, unless the user has chosen a speed.
-    private var automaticRest: TimeSpan { rest(at: slowMotion) }
-
     /// Returns the speed for the latest heat; nil if the user has chosen a speed.
     func speed(in state: DashboardState) -> Speed? {
         guard state.preferences.hasAutomaticSpeed else { return nil }
@@ -44,7 +34,7 @@ extension RaceMode {
         if isFirstWin(at: state.run.cluster.now) { return slowMotion }
 
         // Choose the slowest speed at which a heat and its rest fit into that wall time.
-        let simulatedTime = race.expectedTime + automaticRest
+        let simulatedTime = race.expectedTime + rest(at: slowMotion)
         return Speed.all.first { $0.simulatedSpan(of: wallTime) >= simulatedTime } ?? Speed.all.last
     }
 
@@ -55,24 +45,6 @@ extension RaceMode {
             let outcome = heat.outcome(at: now), outcome != .tie
         else { return false }
         return race.course.outcomes(at: now).count { $0 == outcome } == 1
-    }
-
-    /// Returns the simulated time between the end of a heat and the next value.
-    ///
-    /// It is the time for reading the result, converted to simulated time and then capped. A race
-    /// with a chart has a cap so high that it keeps its full reading time at all these speeds:
-    ///
-    ///     speed   without a chart (cap 1 s)    with a chart (cap 60 s)
-    ///     1/10    0.4 s simulated, 4 s wall    0.8 s simulated, 8 s wall
-    ///     1/4     1 s simulated, 4 s wall      2 s simulated, 8 s wall
-    ///     1       1 s simulated, 1 s wall      8 s simulated, 8 s wall
-    private func rest(at speed: Speed) -> TimeSpan {
-        // The next value replaces the picture of this one. A chart of the value's progress takes
-        // longer to read than the maps alone, so it gets a longer rest.
-        let readingWallTime: TimeSpan = race.hasChart ? .seconds(8) : .seconds(4)
-
-        let maxSimulatedTime: TimeSpan = race.hasChart ? .seconds(60) : .seconds(1)
-        return min(speed.simulatedSpan(of: readingWallTime), maxSimulatedTime)
     }
 
     // MARK: The next value
@@ -89,23 +61,23 @@ extension RaceMode {
             return nil
         }
 
-        // With the automatic speed, compute the start for slow motion, however fast the heat plays.
+        // The automatic speed-up changes only the playback, and not the run: each value starts at
+        // the same simulated time as it would in slow motion.
         let speed = state.preferences.hasAutomaticSpeed ? slowMotion : state.run.clock.speed
 
         // Round the time up to a number that is short to write in the command that repeats the run.
-        return exactNextStart(in: cluster, at: speed).map { speed.commandTime(at: $0) }
+        return exactNextValueTime(in: cluster, at: speed).map { speed.commandTime(at: $0) }
     }
 
     /// Returns the time at which the next value is due; nil while the latest is still under way.
-    private func exactNextStart(in cluster: ClusterState, at speed: Speed) -> Instant? {
+    private func exactNextValueTime(in cluster: ClusterState, at speed: Speed) -> Instant? {
         guard let heat = race.course.heats.last else {
             // The first value starts after a second of wall or simulated time, whichever is less.
             let firstDelay = min(speed.simulatedSpan(of: .seconds(1)), .seconds(1))
             return Instant.zero + firstDelay
         }
 
-        let latestArrival = heat.latestArrivalTime
-        let endOfRest = latestArrival + rest(at: speed)
+        let endOfRest = heat.latestArrivalTime + rest(at: speed)
         if heat.isFinishedInAllClusters { return endOfRest }
 
         // Some nodes lack the value, so wait until it is no longer on its way in any cluster. If a
@@ -116,15 +88,19 @@ extension RaceMode {
         return endOfRest + timeout
     }
 
+    /// Returns the simulated time between the end of a heat and the next value: the wall time for
+    /// reading the result at `speed`, up to a limit.
+    private func rest(at speed: Speed) -> TimeSpan {
+        // A chart of the value's progress takes longer to read than the maps alone.
+        if race.hasChart { return min(speed.simulatedSpan(of: .seconds(8)), .seconds(60)) }
+        return min(speed.simulatedSpan(of: .seconds(4)), .seconds(1))
+    }
+
     /// The simulated time for which the race waits for a node to accept the next value.
     private static let acceptanceTimeout = TimeSpan.seconds(1)
 
     /// Returns true while the race waits for a requested value to begin. A request can be queued at
     /// its node behind a message of the protocol, and no second value may start meanwhile.
-    ///
-    /// `race.latestValueRequestTime` is the time of the latest request. A user's command in the pause after a
-    /// lap counts as a request too, because it may be a broadcast. If it is not, no value begins,
-    /// and the wait ends after `acceptanceTimeout`.
     private func awaitsValue(at now: Instant) -> Bool {
         // After a rewind, the latest request may lie in the future.
         guard let requestTime = race.latestValueRequestTime, requestTime <= now else {
@@ -149,8 +125,7 @@ extension RaceMode {
 
         var next = self
         next.race.lapPauseTime = nil
-        // The command may be a broadcast, and the race must not start a second value beside it. So
-        // begin the wait of `awaitsValue`. If no value comes, it ends after `acceptanceTimeout`.
+        // The command may be a broadcast, so count it as the request for the next value.
         next.race.latestValueRequestTime = state.run.cluster.now
         state.run.mode = .race(next)
         state.run.clock.playback = .playing

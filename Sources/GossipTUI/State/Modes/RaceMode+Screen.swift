@@ -50,7 +50,7 @@ extension RaceMode {
     /// Returns the actions that the footer may offer, most important first. The list ends with all
     /// actions of the main screen, so some occur twice.
     private func actionsByImportance(in state: DashboardState) -> [Action] {
-        var actions = FooterKeys.leadingActions  // Every footer begins with these, such as quit and help.
+        var actions = FooterKeys.leadingActions  // Quit, help, and so on.
         actions += [.time(.togglePause), .run(.toggleRace), .view(.toggleSpread)]
         if showsChart(in: state) { actions.append(Self.switchAxis) }
         actions += [.view(.toggleStatistics), .cluster(.togglePartition)]
@@ -109,16 +109,13 @@ extension RaceMode {
         return title + shared
     }
 
-    /// Returns the text that replaces the phrase about dissemination if values spread only by
-    /// anti-entropy, the periodic exchange with random peers: the length of its rounds. Nil if
-    /// values also spread otherwise, or if the clusters have no common length.
+    /// Returns the length of the rounds, as in "100 ms rounds", if values spread only by
+    /// anti-entropy, the periodic exchange with random peers. Nil if values also spread otherwise,
+    /// or if the clusters have no common length.
     private func roundsPhrase(in cluster: ClusterState) -> String? {
-        let spreadsByAntiEntropyAlone = cluster.snapshot.scenario.broadcastProtocol.rule
-            .sendsNothing
-        guard spreadsByAntiEntropyAlone, let roundLength = cluster.snapshots.commonRoundLength
-        else {
-            return nil
-        }
+        let forwardingRule = cluster.snapshot.scenario.broadcastProtocol.rule
+        guard forwardingRule.sendsNothing, let roundLength = cluster.snapshots.commonRoundLength
+        else { return nil }
         return "\(roundLength.spaced) rounds"
     }
 }

@@ -6,14 +6,9 @@ import Lessons
 /// A race: the same values start in several clusters, one value at a time. The first cluster is the
 /// user's own, and the others are its *rivals*.
 ///
-/// The spreading of one value is a *heat*, and `race.course` keeps the heats so far. A race has
-/// three views: the maps, the *spread* (each value's broadcast tree), and the statistics. The
-/// statistics come from a *load test*: separate runs, in which clients send values.
-///
-/// So each cluster has two scenarios, which differ in their `workload`, the clients' behaviour:
-///
-///     on the screen      the scenario of its snapshot   silent clients (see `forRace`)
-///     in the load test   its entry in `race.scenarios`  clients that send values
+/// The spreading of one value is a *heat*. The race starts each value itself, so the clients of the
+/// clusters on the screen are silent. The statistics come from a *load test*: a separate run of
+/// each cluster, in which clients do send values.
 ///
 /// This file has the race's actions. `RaceMode+Pace.swift` decides when each value starts, and
 /// `RaceMode+Screen.swift` has the footer and the header.
@@ -46,8 +41,8 @@ struct RaceMode: ModeBehavior, Hashable {
             return .notice("a race cannot be shrunk; \(key) ends it")
         case .display(.nextLatencyScale) where showsChart(in: state):
             return switchChartMeasure(in: &state)
-        // Two keys start the next value early: the key for a broadcast, unless the user has marked
-        // a node as its origin, and the step key. Nil means that no node or unit is named.
+        // The keys for a broadcast and for a step start the next value early. If the user has
+        // highlighted a node, a broadcast starts there as usual.
         case .cluster(.broadcast(at: nil)) where !state.run.selection.isNodeHighlighted:
             return startNextValue(in: &state)
         case .time(.step(nil)) where isBetweenHeats: return startNextValue(in: &state)
@@ -109,12 +104,8 @@ struct RaceMode: ModeBehavior, Hashable {
         start(state.run.cluster.snapshots.map { $0.scenario.seeded(seed) }, race.names, in: &state)
     }
 
-    /// Starts another race of `scenarios`, with a new load test.
-    ///
-    /// `again` and `restart` pass the scenarios on the screen, whose clients are silent. A load
-    /// test needs clients that send values. So `state.start` gives all those clusters the same
-    /// workload: that of the first cluster in the present load test. A scenario keeps its own
-    /// workload only if that has a rate above 0 and a time limit.
+    /// Starts another race of `scenarios`. A scenario whose clients are silent, or never stop, does
+    /// not suit a load test. It gets the first cluster's workload from the present load test.
     private func start(_ scenarios: [Scenario], _ names: [String], in state: inout DashboardState)
         -> ActionResult
     {
@@ -131,19 +122,15 @@ struct RaceMode: ModeBehavior, Hashable {
 }
 
 extension Scenario {
-    /// The scenario for a cluster on the screen of a race.
-    ///
-    /// The race starts all values itself, so a `rate` of 0 silences the clients.
-    ///
-    /// When the race ends, its first cluster is not restarted, but continues with this scenario.
-    /// `Clusters.endRace` then switches the clients on by raising the rate. The other settings here
-    /// prepare for that time: the clients will send a value, wait until it has spread, and pause
-    /// before the next. `workload.pauseAfterSpread` is the length of that pause.
+    /// The scenario for a cluster on the screen of a race. Its clients are silent until the race
+    /// ends, and then send one value at a time.
     var forRace: Scenario {
         let practicallyEndless = TimeSpan.seconds(86_400)
 
         var scenario = self
-        scenario.workload.rate = 0
+        scenario.workload.rate = 0  // `Clusters.endRace` raises it.
+
+        // After the race, the clients send a value, wait until it has spread, and pause.
         scenario.workload.pauseAfterSpread = Scenario.playground.workload.pauseAfterSpread
         scenario.workload.valueInterval = nil  // An interval would override `pauseAfterSpread`.
         scenario.workload.timeLimit = practicallyEndless

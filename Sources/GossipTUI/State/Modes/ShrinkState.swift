@@ -28,13 +28,11 @@ enum ShrinkState: Hashable {
 /// Playing the result of shrinking, a minimal run, on the screen. Its `lines` describe its events,
 /// and playback stops at each line.
 ///
-/// A line's `instant` is the time of its event, in microseconds. The line prints that time in whole
-/// milliseconds, so times less than a millisecond apart count here as the same moment. For a line
-/// at 12 ms, that moment lasts from 11.001 ms to 12.999 ms. The screen shows the line as reached
-/// from the start of the moment. Playback stops at its end, when the event has happened. A line at
-/// 13 ms is then shown as reached too, just before its event.
+/// The lines print their times in whole milliseconds, so times less than a millisecond apart count
+/// as the same moment. A line whose event is at exactly 12 ms is shown as reached from 11.001 ms,
+/// and playback stops for it at 12.999 ms.
 extension MinimalRun {
-    /// The longest time that is less than a millisecond, since the clock counts microseconds.
+    /// The greatest distance between two times that count as the same moment.
     private static let tolerance = TimeSpan.microseconds(999)
 
     /// Returns the number of lines that the screen shows as reached at `now`.

@@ -2,10 +2,11 @@ import Drawing
 import Engine
 import Text
 
-/// The caption for a `MembershipMatrix`, which has the status that each node's failure detector
-/// gives to each other node. Its `unionOfRows` are the nodes that any node suspects or has declared
-/// dead. Its `splitBrainSides` are empty except in a *split brain*, where they are the groups of nodes that
-/// have declared each other dead.
+/// The caption for a `MembershipMatrix`, which has a row for each node: the status that its failure
+/// detector gives to each other node.
+///
+/// The `unionOfRows` has the nodes that any node suspects or has declared dead. In a *split brain*,
+/// groups of nodes have declared each other dead.
 extension MembershipMatrix {
     /// Returns the most important fact of the matrix, as a sentence with its style.
     ///
@@ -15,12 +16,12 @@ extension MembershipMatrix {
         let states = snapshot.nodeStates
         guard snapshot.liveCount > 0 else { return ("All nodes are down.", .crashed) }
 
-        let isSplitBrain = !splitBrainSides.isEmpty
-        if isSplitBrain {
+        let sides = splitBrainSides
+        if !sides.isEmpty {
             let who =
-                splitBrainSides.count > 2
-                ? "\(splitBrainSides.count.grouped) groups"
-                : "\(splitBrainSides[0].count.grouped) and \(splitBrainSides[1].count.grouped) nodes"
+                sides.count > 2
+                ? "\(sides.count.grouped) groups"
+                : "\(sides[0].count.grouped) and \(sides[1].count.grouped) nodes"
             return ("Split brain: \(who) consider each other dead.", .fail)
         }
 

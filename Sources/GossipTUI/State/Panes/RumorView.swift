@@ -53,18 +53,16 @@ struct RumorView {
     /// Returns the sentence below the map. With `hasTime`, it states the `detectionTime` once that
     /// is known.
     func caption(hasTime: Bool) -> StyledText {
-        let count = informed.count
-        let share = StyledText.metric("\(count.grouped) of \(otherLiveCount.grouped)")
+        let share = StyledText.metric("\(informed.count.grouped) of \(otherLiveCount.grouped)")
         let isPaused = snapshot.nodeStates[rumor.node.index] == .paused
-        // The sentence to add if the rumour is wrong, because the node is not down.
-        let trueState = isPaused ? "It is only paused." : "It is alive."
+        let correction = isPaused ? "It is only paused." : "It is alive."
 
         switch status {
         case nil:
             // Before the first suspicion, there is a rumour only if the node has crashed or paused.
             return .metric(name) + .label(" is \(isDown ? "down" : "paused"). Nobody has noticed.")
         case .suspect:
-            let truth = isDown ? "" : " \(trueState)"
+            let truth = isDown ? "" : " \(correction)"
             return share + .label(" nodes suspect ") + .metric(name) + .label(".\(truth)")
         case .dead where isDown:
             guard hasTime, let time = detectionTime?.inSeconds.fixed(1) else {
@@ -81,7 +79,7 @@ struct RumorView {
                     + .label(": ") + .metric(name) + .label(" by ") + share + .label(".")
             }
             return share + .label(" nodes have declared ") + .metric(name) + .label(" dead. ")
-                + StyledText(trueState, .fail)
+                + StyledText(correction, .fail)
         case .alive:
             return .metric(name) + .label(" refuted it: ") + share
                 + .label(" nodes see it as alive again.")

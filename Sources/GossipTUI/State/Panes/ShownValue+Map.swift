@@ -7,73 +7,67 @@ import Engine
 /// The times give the colours (`arrivalMaps`), and the senders give the lines (`drawnTree`).
 ///
 /// A race or a lesson may show several clusters: a first one and its *rivals*. The arrays have an
-/// entry for each, and its index is the cluster's *side*.
+/// entry for each cluster, in that order.
 extension ShownValue {
     /// The arrivals of the shown value in each cluster; nil where they are unknown.
     var arrivalsByCluster: [ValueArrivals?] {
         let fetched = [cluster.details.shownValueArrivals] + cluster.details.rivalArrivals
-        return (0...cluster.rivals.count).map { side in
+        return (0...cluster.rivals.count).map { index in
             // The details may lack this cluster, or be about another value.
-            guard side < fetched.count, let found = fetched[side], found.value == value else {
+            guard index < fetched.count, let found = fetched[index], found.value == value else {
                 return nil
             }
             return found
         }
     }
 
+    private var hasRivals: Bool { !cluster.rivals.isEmpty }
+
     /// The arrival maps of the shown value in each cluster, which colour each node by the time at
     /// which it got the value; nil where its arrivals are unknown.
-    ///
-    /// The colours divide a span of time among them. A map begins with the span in which a value
-    /// usually spreads, and doubles it until it covers the arrivals that no fault has delayed.
-    ///
-    /// A time must have the same colour in all maps. So all maps begin with the same span, and each
-    /// fits its colours to the arrivals of all clusters, which it gets as `rivals`. A single
-    /// cluster needs no such list, because a map always considers its own arrivals.
     var arrivalMaps: [ArrivalMap?] {
-        let arrivalsBySide = arrivalsByCluster
-        let hasRivals = arrivalsBySide.count > 1
-        let usualSpan = usualColorSpan(for: arrivalsBySide)
-        let allArrivals = hasRivals ? arrivalsBySide.compactMap(\.self) : []
+        let arrivalsByCluster = arrivalsByCluster
+        let initialSpan = initialColorSpan(for: arrivalsByCluster)
 
-        return cluster.snapshots.enumerated().map { side, snapshot in
-            guard let ownArrivals = arrivalsBySide[side] else { return nil }
+        // With rivals, each map fits its colours to the arrivals of all clusters, so that a time
+        // has the same colour in all maps.
+        let allArrivals = hasRivals ? arrivalsByCluster.compactMap(\.self) : []
 
-            // The map marks an arrival by anti-entropy as a repair if the protocol normally spreads
-            // values by forwarding them. (A protocol with a `goal` computes a result instead.)
-            let spreading = snapshot.scenario.broadcastProtocol
-            let forwardsValues = !spreading.rule.sendsNothing && spreading.rule.traits.goal == nil
+        return zip(cluster.snapshots, arrivalsByCluster).map { snapshot, arrivals in
+            guard let arrivals else { return nil }
+
+            // An arrival by anti-entropy is marked as a repair only if the protocol normally
+            // forwards values. A protocol with a `goal` computes a result instead.
+            let broadcastProtocol = snapshot.scenario.broadcastProtocol
+            let rule = broadcastProtocol.rule
+            let forwardsValues = !rule.sendsNothing && rule.traits.goal == nil
             return ArrivalMap(
-                ownArrivals, nodeCount: snapshot.neighbors.count, usual: usualSpan,
-                rivals: allArrivals, hasRepairs: forwardsValues, repairName: spreading.repair?.name)
+                arrivals, nodeCount: snapshot.neighbors.count, usual: initialSpan,
+                rivals: allArrivals, hasRepairs: forwardsValues,
+                repairName: broadcastProtocol.repair?.name)
         }
     }
 
-    /// Estimates the time in which a value usually reaches all nodes of the slowest cluster.
+    /// Returns the span of time that the colours divide among them at first: an estimate of the
+    /// time in which a value reaches all nodes of the slowest cluster.
     ///
-    /// A short estimate gives finer colours. But if it proves too short, the span doubles while the
-    /// value spreads, and nodes that already have the value change their colours.
-    private func usualColorSpan(for arrivalsBySide: [ValueArrivals?]) -> TimeSpan {
-        let hasRivals = arrivalsBySide.count > 1
-        let expectedTimes = zip(cluster.snapshots, arrivalsBySide).map { snapshot, arrivals in
-            let time = snapshot.expectedTimeToLastNode(from: arrivals?.origin)
-            guard hasRivals else { return time }
+    /// A short span gives finer colours. But if the value takes longer, the map doubles the span,
+    /// and nodes that already have the value change their colours.
+    private func initialColorSpan(for arrivalsByCluster: [ValueArrivals?]) -> TimeSpan {
+        let estimates = zip(cluster.snapshots, arrivalsByCluster).map { snapshot, arrivals in
+            let timeByHops = snapshot.expectedTimeToLastNode(from: arrivals?.origin)
+            guard hasRivals else { return timeByHops }
 
-            // `time` is estimated from hops. A protocol that spreads values only in periodic rounds
-            // can take longer: about `estimatedGossipTime`, which is zero for other protocols. A single map
-            // is left to double its span in that case. With rivals, that doubling would recolour
-            // the other clusters' maps too, so begin with the longer estimate.
-            return max(time, snapshot.scenario.estimatedGossipTime)
+            // A cluster that gossips in slow rounds should not recolour the maps of the others.
+            return max(timeByHops, snapshot.scenario.estimatedGossipTime)
         }
 
-        // `doubling` doubles the longest estimate until it covers the median time that the values so
-        // far have needed to reach their last node.
+        // Double the longest estimate until it covers the time that values have taken so far.
         let medianMeasuredTime = cluster.details.medianFaultFreeLatency
-        return ArrivalMap.doubling(expectedTimes.reduce(.zero, max), covering: medianMeasuredTime)
+        return ArrivalMap.doubling(estimates.reduce(.zero, max), covering: medianMeasuredTime)
     }
 
-    /// The paths from the shown value's origin to the nodes that it has reached. Together they form
-    /// a tree, which a `FollowedValue` holds for drawing on the map.
+    /// The tree of paths from the shown value's origin to the nodes that it has reached.
     ///
     /// The tree is drawn if the user has selected the value. It also appears by itself once the
     /// value has reached every node, unless it would cover something. Nil otherwise, and also if
@@ -99,10 +93,8 @@ extension ShownValue {
     /// - the sizes of batches in flight, which are written on the links: `──[5]──▸`;
     /// - the mark where the value crossed a healed cut.
     private var wouldTreeCoverSomething: Bool {
-        let showsPeersOfSelectedNode = snapshot.showsLinksOfOneNodeOnly
-        let showsBatches = snapshot.sendsBatches
-        let showsMessageAcrossHealedCut = cluster.details.arrivalsAcrossCut.contains { $0 != nil }
-        return showsPeersOfSelectedNode || showsBatches || showsMessageAcrossHealedCut
+        let hasCrossedHealedCut = cluster.details.arrivalsAcrossCut.contains { $0 != nil }
+        return snapshot.showsLinksOfOneNodeOnly || snapshot.sendsBatches || hasCrossedHealedCut
     }
 }
 

@@ -6,9 +6,8 @@ import Text
 /// sentence about the latest suspicion.
 ///
 /// Each node has its own list, which gives every other node a status: alive, suspect or dead.
-/// `matrix` has all those lists. The map usually shows the worst status that any node gives to a
-/// node, which the matrix calls its `unionOfRows`. If the nodes disagree widely, the map shows the list
-/// of a single `observer` instead.
+/// `matrix` has those lists as its rows. The map usually shows their union: the worst status that
+/// any node gives to a node. If the nodes disagree widely, it shows the list of one `observer`.
 struct SuspicionView {
     let matrix: MembershipMatrix
     @Indirect var snapshot: ClusterSnapshot
@@ -122,7 +121,7 @@ extension SuspicionView {
         let isLessonOnDetector = mode.traits.isNarrated && snapshot.valueCount == 0
         guard hasNews || isLessonOnDetector else { return nil }
 
-        if Self.isValueInFront(of: rumor, in: cluster) { return nil }
+        if Self.demonstrationTakesPrecedence(over: rumor, in: cluster) { return nil }
 
         self.init(
             matrix: matrix, snapshot: snapshot, rumor: rumor.map { RumorView($0, in: snapshot) },
@@ -130,12 +129,14 @@ extension SuspicionView {
     }
 
     /// Returns true if the map should show the cluster's `demonstration` instead: a value that was
-    /// broadcast to show the effect of the user's latest command. It has priority for a while,
-    /// unless the suspicion is newer.
-    private static func isValueInFront(of rumor: FailureRumor?, in cluster: ClusterState) -> Bool {
+    /// broadcast to show the effect of the user's latest command. That value takes precedence for a
+    /// while, unless the suspicion is newer.
+    private static func demonstrationTakesPrecedence(
+        over rumor: FailureRumor?, in cluster: ClusterState
+    ) -> Bool {
         guard let valueStart = cluster.demonstration?.start else { return false }
 
-        // The suspicion dates from the first `firstSuspectedAt` or, before that, from the node's failure.
+        // Until a node is suspected, the time of its failure counts.
         let suspicionStart = rumor?.firstSuspectedAt ?? rumor?.start ?? .zero
         let isRecent = cluster.snapshot.now < valueStart + demonstrationTime
         return isRecent && valueStart > suspicionStart

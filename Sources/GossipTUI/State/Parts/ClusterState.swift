@@ -4,8 +4,8 @@ import Formats
 /// The cluster at the moment shown, as the model last reported it, and facts derived from that.
 ///
 /// This is a part of `RunState`, and has only snapshots: `DashboardModel` owns the running
-/// clusters. Usually there is one simulated cluster. A race or a lesson may add `rivals`, and with
-/// `realNodes`, the snapshot shows the user's own programs.
+/// clusters. Usually there is one simulated cluster. A race or a lesson may add `rivals`. *Real
+/// nodes*, the user's own programs, may take the place of the simulation.
 struct ClusterState: Hashable {
     /// The memory limit for a run's measurements, in bytes.
     private static let maxBytes = 600_000_000
@@ -96,9 +96,8 @@ struct ClusterState: Hashable {
     /// True if the screen has one cluster, whose nodes are simulated.
     var isSingleSimulation: Bool { isSimulated && rivals.isEmpty }
 
-    /// True if clients read values back. The reads yield *stable latencies*, the times until a
-    /// value appears in all later reads. Simulated clients count only if they are *concurrent*:
-    /// they send requests at a rate, without waiting for earlier values to spread.
+    /// True if clients read values back. Those of real nodes always do, and simulated clients do if
+    /// they send their requests at random times.
     var hasReads: Bool { !isSimulated || snapshot.scenario.workload.sendsAtRandomTimes }
 
     /// True if simulated nodes keep member lists and detect failures.

@@ -1,28 +1,20 @@
 import Engine
 import Formats
 
-/// The user's choices that last through one *experiment*, a series of related runs.
+/// The user's choices that last through one *experiment*: a run and its variations, such as a new
+/// seed or a race. This is a part of `RunState`.
 ///
-/// A new run is either a *variation*, which continues the experiment, or begins a new experiment. A
-/// variation, such as a new seed or a race, keeps these choices. A new experiment calls `forNewExperiment()`.
-///
-/// This is a part of `RunState`. The dashboard changes two settings by itself, until the user makes
-/// a choice about them:
+/// The dashboard changes two settings by itself, until the user makes a choice about them:
 ///
 /// * *Anti-entropy*, a periodic exchange with random peers that repairs losses, may be *deferred*:
 ///   it is off at first, and the first fault that loses values switches it on. If it were on from
 ///   the start, its short cuts between random nodes would hide how the topologies differ.
-/// * The *pace* is the timing with which clients send values. At first, they send one value or a
-///   short burst, and pause. But batches of values save messages only if values keep coming. So a
-///   new batch interval may switch the clients to a steady 50 values a second (`SteadyLoad`).
-///
-/// The `words` of a typed command, such as `["gossip-mode", "push"]`, show whether the user has
-/// made such a choice.
+/// * The *pace* is the timing with which clients send values. Batches save messages only if values
+///   keep coming, so a new batch interval may switch the clients to a steady pace (`SteadyLoad`).
 struct Exploration: Hashable {
     /// The topologies that the user has tried.
     @Indirect var topologies = TopologyTable()
-    /// True if anti-entropy is deferred. The code that opens a cluster to explore sets this, as on
-    /// `:reset`. It becomes false once the user has made a choice about anti-entropy.
+    /// True if anti-entropy is deferred; false once the user has made a choice about it.
     var defersAntiEntropy = false
     /// True if nodes should send a batch even when it is empty. The scenario has no such option
     /// while batches are off, so it is kept here for when they are switched on again.
@@ -48,19 +40,18 @@ struct Exploration: Hashable {
             && scenario.acceptsDeferredAntiEntropy
     }
 
-    /// Returns the scenario for a command that tunes anti-entropy. `gossip-interval 200ms`, for
-    /// example, would have no effect while anti-entropy is off. The result holds the present
-    /// scenario with anti-entropy on. It is nil for other commands, and if nothing is deferred.
+    /// Returns the activation of deferred anti-entropy if the `words` of a command tune it, as
+    /// `gossip-interval 200ms` does; nil otherwise. Tuning has no effect while anti-entropy is off.
     ///
     /// Call this before `noteCommand`, which ends the deferral.
     func antiEntropy(tunedBy words: [String], in context: ActionContext) -> AntiEntropyActivation? {
         guard Setting.isChoiceOfAntiEntropy(words) else { return nil }
 
-        // Switch anti-entropy on only for a command that sets its details, such as its interval.
-        // Three words mark another kind of command: `gossip-mode` and `preset` decide themselves
-        // whether anti-entropy is on, and `race` sets up a rival cluster.
-        let setsOnlyDetails = !words.contains(where: ["gossip-mode", "preset", "race"].contains)
-        guard setsOnlyDetails, awaitsAntiEntropy(in: context) else { return nil }
+        let switchesItOnOrOff = words.contains("gossip-mode") || words.contains("preset")
+        let setsUpRival = words.contains("race")
+        if switchesItOnOrOff || setsUpRival { return nil }
+
+        guard awaitsAntiEntropy(in: context) else { return nil }
         return AntiEntropyActivation(for: context.cluster.snapshot.scenario, isNeeded: true)
     }
 
@@ -75,10 +66,9 @@ struct Exploration: Hashable {
     }
 }
 
-/// The anti-entropy that was deferred and is now due: the scenario with it switched on, and the
-/// words that announce this to the user.
+/// The switching on of deferred anti-entropy: the new scenario, and the words that announce it.
 struct AntiEntropyActivation {
-    /// The short announcement, for a notice that has no room or no need for the longer `clause`.
+    /// The announcement without its reason.
     static let shortClause = "anti-entropy is now on"
 
     /// The scenario with anti-entropy.
