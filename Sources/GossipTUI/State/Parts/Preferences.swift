@@ -85,8 +85,7 @@ struct Preferences: Hashable {
     /// Returns the measure that the histogram shows: that of a lesson's question, or else the
     /// user's choice, or else the default for the run.
     func measure(of cluster: ClusterState, in mode: Mode) -> LatencyMeasure {
-        // The summary of a partition is about the deliveries to single nodes, so those are then the
-        // default, whichever measure the scenario would otherwise get.
+        // The summary of a partition is about deliveries to single nodes, so they are its default.
         let isAboutPartition = cluster.comparison?.change.isCutOrHealing ?? false
         let measureOfQuestion = mode.traits.latencyMeasure
         let wanted =

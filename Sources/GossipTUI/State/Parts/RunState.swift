@@ -2,8 +2,8 @@ import Engine
 
 /// Everything on the screen that belongs to one run. A new run replaces it, and undo restores it.
 ///
-/// Each stored property but `mode` is a *part*, with a `next` method that builds the part afresh
-/// for a new run. A field of a part is therefore reset, unless that method carries it over.
+/// Each stored property but `mode` is a *part*, which builds itself afresh for a new run. A field
+/// of a part is therefore reset, unless the part explicitly carries it over.
 struct RunState: Hashable {
     var mode = Mode.playground(PlaygroundMode())
     var cluster: ClusterState
@@ -108,7 +108,6 @@ struct RunState: Hashable {
 
     /// The selected message; nil if there is none, or if it has not been sent by the moment shown.
     var selectedMessage: MessageRecord? {
-        // `views` has the user's choice, and `details` the record that the model has looked up.
         let hasSelection = views.messages.selection != nil
         return hasSelection ? cluster.details.messageWindow.selected : nil
     }

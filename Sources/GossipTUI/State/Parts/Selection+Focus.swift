@@ -34,57 +34,45 @@ extension Selection {
 
         // 3. Turn to the value of the demonstration.
         if let demonstration = cluster.demonstration,
-            let progress = cluster.snapshot.spread(of: demonstration.value)
+            let spread = cluster.snapshot.spread(of: demonstration.value)
         {
             // After a partition has healed, the map stays on this value while the nodes catch up.
             if demonstration.isBeingRepaired {
-                focus = progress.value
+                focus = spread.value
                 return
             }
 
-            // Replace another value only if the demonstration has changed since the last update.
-            // Otherwise the focus would jump back here each time that step 4 has moved it on.
+            // Only a new demonstration replaces another value, or it would keep undoing step 4.
             let mayReplaceFocus = focus == nil || demonstration != previous
-            // An old demonstration passes that test too, for example when the user slows down
-            // after step 1 has cleared the focus. The map must not go back to its value.
             let isRecent = Self.isRecent(
-                demonstration, acceptedAt: progress.acceptedAt, now: cluster.snapshot.now)
-            if mayReplaceFocus && isRecent { focus = progress.value }
+                demonstration, acceptedAt: spread.acceptedAt, now: cluster.snapshot.now)
+            if mayReplaceFocus && isRecent { focus = spread.value }
         }
 
         // 4. Whichever value is now in focus gives way to a newer one once it is complete or stuck.
         moveOnIfDue(in: cluster, at: speed)
     }
 
-    /// Returns true if `demonstration` has only just begun.
-    ///
-    /// It begins with the later of two events: its command, and the acceptance of its value by a
-    /// node. A new topology is shown with a value that is broadcast after the command. A healing is
-    /// shown with a value from before the command, which some nodes have missed.
+    /// Returns true if `demonstration` has only just begun. It begins with its command or with the
+    /// acceptance of its value by a node, whichever is later.
     private static func isRecent(_ demonstration: Demonstration, acceptedAt: Instant, now: Instant)
         -> Bool
     {
-        let commandTime = demonstration.start
-        let age = now - max(commandTime, acceptedAt)
-        let maxAge = Demonstration.timeout
-        return age < maxAge
+        let age = now - max(demonstration.start, acceptedAt)
+        return age < Demonstration.timeout
     }
 
     /// Moves the focus on to a newer value once the present one has been shown for long enough.
-    /// `FocusRule` has the rule for that, and gets the facts about the present value from here.
     private mutating func moveOnIfDue(in cluster: ClusterState, at speed: Speed) {
         // The cluster's demonstration and arrivals count only if they are about the value in focus.
         let demonstration = cluster.demonstration?.value == focus ? cluster.demonstration : nil
-        let history =
-            cluster.details.shownValueArrivals?.value == focus
-            ? cluster.details.shownValueArrivals : nil
+        let shown = cluster.details.shownValueArrivals
+        let lastArrival = shown?.value == focus ? shown?.arrivals.last?.at : nil
 
         let readingTime = demonstration?.readingTime ?? Self.usualReadingTime
-        let stayWhenComplete = speed.simulatedSpan(of: readingTime)
         let rule = FocusRule(
-            snapshot: cluster.snapshot, lastArrival: history?.arrivals.last?.at,
-            rest: stayWhenComplete, demonstrationStart: demonstration?.start)
-        let sameOrNewerValue = rule.valueToShow(focus)
-        focus = sameOrNewerValue
+            snapshot: cluster.snapshot, lastArrival: lastArrival,
+            rest: speed.simulatedSpan(of: readingTime), demonstrationStart: demonstration?.start)
+        focus = rule.valueToShow(focus)
     }
 }

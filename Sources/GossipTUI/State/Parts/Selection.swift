@@ -11,9 +11,6 @@ import Engine
 ///     asked for nothing          nil
 ///     switched following on      moves on with the focus    false
 ///     picked a certain value     stays that value           true
-///
-/// On each update, `DashboardState` calls `moveFocus` (in `Selection+FocusRule.swift`), and then copies
-/// the focus to an unpinned `followedValue`.
 struct Selection: Hashable {
     /// A drag with the mouse. All members are nil while the button is up.
     struct Drag: Hashable {
@@ -43,7 +40,7 @@ struct Selection: Hashable {
     @Indirect var drag = Drag()
 
     /// Returns the selection for a new run of `nodeCount` nodes. It keeps only the node and its
-    /// mark.
+    /// highlight.
     func forNewRun(nodeCount: Int) -> Selection {
         Selection(
             node: NodeID(min(node.index, nodeCount - 1)), isNodeHighlighted: isNodeHighlighted)
@@ -94,7 +91,7 @@ struct Selection: Hashable {
         isNodeHighlighted = true
     }
 
-    /// Marks `node`, and makes the spread view, which draws a value's broadcast tree, follow it.
+    /// Highlights `node`, and makes the spread view, a value's broadcast tree, follow it.
     private mutating func select(_ node: NodeID, _ views: inout ViewState) {
         highlight(node)
         views.spread.followsSelection = true

@@ -7,8 +7,7 @@ import Engine
 /// A value may spread for half a second, with six seconds until the next value. At any single
 /// speed, either the spreading would be too fast to follow, or the wait would be too long.
 ///
-/// `PlaygroundMode` asks it for the speed. Recordings made with `--print` play such values at a
-/// single speed.
+/// Recordings made with `--print` play such values at a single speed.
 struct AutomaticSpeed {
     /// The simulated time before a value at which slow motion begins.
     private static let leadTime = TimeSpan.milliseconds(20)

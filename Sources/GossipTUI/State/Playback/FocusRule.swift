@@ -4,9 +4,9 @@ import Engine
 /// The rule that chooses which broadcast value the map shows. That value is *in focus*.
 ///
 /// A value stays in focus while it spreads. Once it is *complete* (all live nodes have it) or
-/// *stuck* (there is nothing more to watch), the focus moves on to a newer value. `Selection`
-/// creates a `FocusRule` with the facts about the value that is now in focus, and asks it for the next
-/// value. All times are simulated times.
+/// *stuck* (there is nothing more to watch), the focus moves on to a newer value.
+///
+/// The properties describe the value that is now in focus. All times are simulated times.
 struct FocusRule {
     /// The time without an arrival before a value can count as stuck.
     private static let stuckTimeout = TimeSpan.milliseconds(1_500)

@@ -3,11 +3,11 @@ import Engine
 
 /// The two exceptions to the playback speed. They change only the wall time, and never the run.
 ///
-/// - Playback *auto-pauses for reading* when a `Demonstration` has finished spreading. That is the
-///   value that shows the effect of the user's latest command. Without the pause, the next value
-///   would replace its picture before the user has read it.
-/// - Playback *fast-forwards* after a cut has healed, while the values that some nodes have missed
-///   only wait for the next repair, so that there is nothing to see.
+/// - Playback *pauses for reading* when a `Demonstration` has finished spreading. That is the value
+///   that shows the effect of the user's latest command. Without the pause, the next value would
+///   replace its picture before the user has read it.
+/// - Playback *fast-forwards* after a cut in the network has healed, while the values that some
+///   nodes have missed only wait for the next repair, so that there is nothing to see.
 ///
 /// `DashboardModel` calls `plan(for:)` after the state has changed, and sets `readingEnd` when
 /// playback reaches the `readingStop`.
@@ -22,8 +22,7 @@ struct Pacing {
     /// Twice real time.
     static let fastForwardSpeed = Speed(thousandths: 2_000)
 
-    /// The moment at which playback pauses, so that the finished picture of a result can be read
-    /// before the next value begins; nil if there is none ahead.
+    /// The next pause for reading; nil if there is none ahead.
     private(set) var readingStop: PlaybackStop?
     /// The wall time at which the latest pause for reading ends; nil if there has been no pause,
     /// or if it was cancelled.
@@ -37,7 +36,7 @@ struct Pacing {
         readingStop = Self.readingStop(in: state.run)
     }
 
-    /// Returns true if playback is auto-paused at the wall time `now`.
+    /// Returns true if playback pauses for reading at the wall time `now`.
     func isAutoPaused(at now: ContinuousClock.Instant) -> Bool {
         guard let readingEnd else { return false }
         return now < readingEnd
@@ -52,54 +51,47 @@ struct Pacing {
 
     // MARK: Fast-forwarding to a repair
 
-    /// Returns true if playback should fast-forward: all values that the repair has yet to deliver
-    /// are *stranded*. A stranded value does not move by itself. It waits for the repair, is
-    /// blocked, or has stopped.
-    ///
-    /// Blocked and stopped values do not prolong the fast-forward. Once they alone are left, the
-    /// demonstration's `isBeingRepaired` is false, and `plan` clears `newestUnrepairedValue`.
+    /// Returns true if playback should fast-forward: a repair is under way, and none of the values
+    /// that it has yet to deliver spreads by itself.
     func awaitsRepair(in snapshot: ClusterSnapshot) -> Bool {
         guard let newestUnrepairedValue else { return false }
-        let pending = snapshot.valueStates.incomplete.prefix { $0.value <= newestUnrepairedValue }
-        return !pending.isEmpty && pending.allSatisfy(\.state.isStranded)
+        let unrepaired = snapshot.valueStates.incomplete.prefix {
+            $0.value <= newestUnrepairedValue
+        }
+        return !unrepaired.isEmpty && unrepaired.allSatisfy(\.state.isStranded)
     }
 
     private static func newestUnrepairedValue(in state: DashboardState) -> ValueID? {
-        // Fast-forward only out of a slow motion that the dashboard has chosen. A speed that the
-        // user has chosen is left alone.
-        let isSlowerThanRealTime = !state.run.clock.speed.isAtLeastRealTime
-        let isAutomaticSlowMotion = state.preferences.hasAutomaticSpeed && isSlowerThanRealTime
-        let followsRepair = state.run.cluster.demonstration?.isBeingRepaired ?? false
-        guard isAutomaticSlowMotion, followsRepair else { return nil }
+        // Fast-forward only out of a slow motion that the dashboard has chosen, not the user.
+        guard state.preferences.hasAutomaticSpeed, !state.run.clock.speed.isAtLeastRealTime
+        else { return nil }
 
-        // The `comparison` describes the user's latest change. Here that change is the healing,
-        // which carries the progress of the repair. `unrepairedValues` has the states of the values from
-        // before the healing, and `incomplete` lists those that some node lacks, oldest first.
-        let unrepaired = state.run.cluster.comparison?.change.healing?.unrepairedValues.incomplete
-        return unrepaired?.last?.value
+        // The fast-forward ends when all nodes agree, or no repair is left to wait for.
+        let cluster = state.run.cluster
+        guard cluster.demonstration?.isBeingRepaired == true, let healing = cluster.latestHealing
+        else { return nil }
+        return healing.unrepairedValues.incomplete.last?.value
     }
 
     // MARK: Pausing for reading
 
     /// Returns the pause for the finished picture of the demonstration; nil if none is ahead.
     private static func readingStop(in run: RunState) -> PlaybackStop? {
-        // Pause only in the playground, and not in a mode such as a race or a lesson. Do not pause
-        // either while the screen replays the past or a saved session.
+        // Pause only in the playground, and not while it replays the past or a saved session.
         let isReplayingSession = run.clock.sessionEnd != nil
         guard case .playground = run.mode, !run.cluster.isRewound, !isReplayingSession
         else { return nil }
 
-        // A demonstration without a reading time asks for no pause.
         guard let demonstration = run.cluster.demonstration,
             let readingTime = demonstration.readingTime
         else { return nil }
 
-        // The pause comes a little after the picture is finished, while the clients still rest.
-        guard let settlingTime = run.cluster.snapshot.delayBeforeReadingPause,
-            let finishTime = finishTime(of: demonstration, in: run)
+        // The pause comes a little after the picture is finished.
+        guard let delay = run.cluster.snapshot.delayBeforeReadingPause,
+            let finishTime = finishTime(of: demonstration, in: run.cluster)
         else { return nil }
 
-        let instant = finishTime + settlingTime
+        let instant = finishTime + delay
         guard run.cluster.snapshot.now < instant else { return nil }
 
         let wallTime = Duration.microseconds(readingTime.microseconds)
@@ -107,27 +99,26 @@ struct Pacing {
     }
 
     /// Returns the time at which the picture of a demonstration was finished; nil before.
-    ///
-    /// - After a healing, that is `convergenceTime`, the time at which all nodes had the same values.
-    /// - Otherwise it is the value's last arrival, once the value has reached every node or a cut
-    ///   has stopped it.
-    private static func finishTime(of demonstration: Demonstration, in run: RunState) -> Instant? {
-        let isAfterHealing = run.cluster.comparison?.change.healing != nil
-        if isAfterHealing { return demonstration.convergenceTime }
+    private static func finishTime(of demonstration: Demonstration, in cluster: ClusterState)
+        -> Instant?
+    {
+        // After a healing, it is finished when all nodes have the same values.
+        if cluster.latestHealing != nil { return demonstration.convergenceTime }
 
-        // `history` records when one value arrived at each node. The cluster's details hold that
-        // record for a single value, which need not be the demonstration's.
-        guard let history = run.cluster.details.shownValueArrivals,
-            history.value == demonstration.value
+        // Otherwise it is finished with the value's last arrival, once the value has reached every
+        // node or a cut has stopped it.
+        guard let shown = cluster.details.shownValueArrivals, shown.value == demonstration.value
         else { return nil }
-
-        // A cut divides the nodes into sides. A value has *filled its side* once it has spread as
-        // far as the cut allows.
-        let valueState = run.cluster.snapshot.valueStates.state(of: history.value)
+        let valueState = cluster.snapshot.valueStates.state(of: shown.value)
         let isStoppedByCut = demonstration.hasSpreadUpToCut && !valueState.isMoving
         guard valueState == .complete || isStoppedByCut else { return nil }
-        return history.arrivals.last?.at
+        return shown.arrivals.last?.at
     }
+}
+
+extension ClusterState {
+    /// The progress of the repair; nil unless the latest change to the cluster healed a cut.
+    fileprivate var latestHealing: LatestChange.Healing? { comparison?.change.healing }
 }
 
 extension ClusterSnapshot {

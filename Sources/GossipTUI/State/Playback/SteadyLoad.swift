@@ -47,11 +47,11 @@ enum SteadyLoad {
 
     /// Returns true if `scenario` has batches to show, and can bear the load.
     private static func suits(_ scenario: Scenario) -> Bool {
-        let spreading = scenario.broadcastProtocol
+        let broadcastProtocol = scenario.broadcastProtocol
         let hasOptionalBatches =
-            spreading.batching != .eager && !spreading.traits.sending.alwaysBatches
+            broadcastProtocol.batching != .eager && !broadcastProtocol.traits.sending.alwaysBatches
         // Some protocols work towards a goal instead of spreading values, or detect failures too.
-        let onlySpreadsValues = spreading.traits.goal == nil && !scenario.usesMemberlist
+        let onlySpreadsValues = broadcastProtocol.traits.goal == nil && !scenario.usesMemberlist
 
         // A protocol file is written in Python, which is much slower than the built-in protocols.
         // Behind a bandwidth limit, the queues could grow for ever under this load.

@@ -25,7 +25,7 @@ extension ClusterSnapshot {
 
 extension Scenario {
     /// The length of a round; nil unless values spread only in rounds that all nodes begin
-    /// together. They do if the protocol's own rule has rounds, or if their anti-entropy runs on a
+    /// together. They do if the protocol's own rule has rounds, or if its anti-entropy runs on a
     /// common clock.
     fileprivate var synchronousRoundLength: TimeSpan? {
         let ruleHasRounds = broadcastProtocol.rule.roundInterval != nil

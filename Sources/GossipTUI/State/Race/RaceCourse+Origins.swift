@@ -32,10 +32,9 @@ extension RaceCourse {
 
     /// Returns the first running node with the fewest turns.
     ///
-    /// The order begins with the `worstCase`: the origin from which a value has the longest way in
-    /// the slowest topology. If that is not known, it begins with n1.
-    /// It then advances by a fixed stride, and wraps around. With 25 nodes the stride is 11, which
-    /// gives n1, n12, n23, n9 and so on.
+    /// The order begins with the origin of the `worstCase`, or with n1 if there is none. It then
+    /// advances by a fixed stride, and wraps around. With 25 nodes the stride is 11, which gives
+    /// n1, n12, n23, n9 and so on.
     func nextOrigin(in cluster: ClusterSnapshot) -> NodeID {
         let nodeCount = cluster.neighbors.count
         let stride = Self.stride(nodeCount: nodeCount)
@@ -56,8 +55,8 @@ extension RaceCourse {
     /// Returns the distance between the numbers of successive origins.
     ///
     /// The stride is roughly two fifths of the node count, so the order jumps back and forth
-    /// across the cluster. The exact share is a matter of taste. The stride is then raised until it
-    /// is coprime to the node count, so that the order visits every node before it repeats any.
+    /// across the cluster. It is then raised until it is coprime to the node count, so that the
+    /// order visits every node before it repeats any.
     private static func stride(nodeCount: Int) -> Int {
         let shareInThousandths = 414
         var stride = nodeCount * shareInThousandths / 1_000 + 1

@@ -67,7 +67,7 @@ extension RaceCourse.Run {
             let hasNewArrival = run.timeToLatestArrival > previous.timeToLatestArrival
             if previous.hasStopped, !hasNewArrival { return previous }
 
-            // The nominal time leaves out the jitter: six hops of 100 ms count as 600, not 603.
+            // Leave out the jitter: six hops of 100 ms count as 600, not 603.
             run.time = cluster.scenario.timeWithoutJitter(
                 run.timeToLatestArrival, hops: lastArrival.hop)
         } else {
@@ -87,7 +87,7 @@ extension RaceCourse.Run {
         let state = cluster.valueStates.state(of: value)
         if state != .unknown { return !state.isUnderWay }
 
-        // The engine cannot foresee the value's fate, as with a protocol file that has timers.
+        // The engine cannot tell, as with a user's own protocol that has timers.
         return cluster.now >= lastArrival + RaceCourse.stoppedValueTimeout
     }
 }

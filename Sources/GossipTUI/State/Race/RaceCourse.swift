@@ -8,14 +8,13 @@ import Formats
 /// Each value is a *heat*, which has one *run* in each cluster. A *side* is the index of a cluster.
 ///
 ///                           side 0    side 1
-///     heat 0, from n0       Run       Run
-///     heat 1, from n11      Run       Run
+///     heat 0, from n1       Run       Run
+///     heat 1, from n12      Run       Run
 ///
 /// A heat is *scored*, and counts in the results, once the value has finished or stopped in every
 /// cluster, unless a fault has interrupted it. `Heat` has the exact rules.
 ///
-/// `updateHeats` derives the heats only from the simulations, so that they stay correct after seeking.
-/// `RaceMode` starts the values, and `RaceCommentary` describes the results.
+/// The heats are derived only from the simulations, so that they stay correct after seeking.
 struct RaceCourse: Hashable {
     /// The result of a heat.
     enum Outcome: Hashable {
@@ -40,8 +39,8 @@ struct RaceCourse: Hashable {
     /// that lead to every node.
     private(set) var worstCase: WorstCase?
 
-    /// The times at which laps have ended, which `Clusters.beginHeatIfDue` records. The results of a
-    /// finished lap are final: a later fault does not interrupt its heats.
+    /// The times at which laps have ended. The results of a finished lap are final: a later fault
+    /// does not interrupt its heats.
     var lapEnds: [Instant] = []
 
     /// Creates the course of a race between `scenarios`.
@@ -64,8 +63,9 @@ struct RaceCourse: Hashable {
     /// origin. Other protocols choose their own peers, or use a *mesh*, a subset of the links. For
     /// a protocol from the user's file, it is not known.
     private static func usesAllLinks(_ scenario: Scenario) -> Bool {
-        let spreading = scenario.broadcastProtocol
-        return spreading.routing == .scenarioTopology && !spreading.traits.sending.hasMesh
+        let broadcastProtocol = scenario.broadcastProtocol
+        return broadcastProtocol.routing == .scenarioTopology
+            && !broadcastProtocol.traits.sending.hasMesh
             && scenario.protocolFile == nil
     }
 
