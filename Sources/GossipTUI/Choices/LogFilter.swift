@@ -21,16 +21,16 @@ struct LogFilter: Hashable {
     private var showsEverything: Bool { kinds == Journal.Kind.allCases }
     private var showsOnlyPrinted: Bool { kinds.isEmpty }
 
-    /// True if the log has the printed lines.
+    /// True if the log shows the printed lines.
     var showsPrinted: Bool { showsOnlyPrinted || showsEverything }
 
     /// The filters that a key cycles through: everything, then one kind at a time.
     static let cycleOrder: [LogFilter] =
         [LogFilter()] + Journal.Kind.allCases.map { LogFilter(kinds: [$0]) }
 
-    /// The next filter that a key shows, for the same node.
+    /// The next filter in `cycleOrder`, for the same node.
     var next: LogFilter {
-        // The filter `printed` is not on the ladder. The key treats it like `all`.
+        // The filter `printed` is not in the cycle, and counts as `all`.
         let current = showsOnlyPrinted ? Journal.Kind.allCases : kinds
         return LogFilter(kinds: Self.cycleOrder.map(\.kinds).element(1, after: current), node: node)
     }

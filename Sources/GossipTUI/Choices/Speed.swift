@@ -44,7 +44,7 @@ struct Speed: Hashable {
     /// Returns the time at which a command given at `now` takes effect.
     ///
     /// The shell command that repeats a run lists these times, and round times keep it short. So
-    /// `now` is rounded up to 100 ms or to 10 ms if the user cannot notice that, and else to 1 ms.
+    /// `now` is rounded up, to a coarser unit at higher speeds, where the delay goes unnoticed.
     func commandTime(at now: Instant) -> Instant {
         let unnoticedDelay = simulatedSpan(of: .milliseconds(50))
         let unit: TimeSpan =

@@ -9,7 +9,7 @@ enum StepUnit: Hashable {
     case wave
     /// To the next event of this kind.
     case single(WatchedRun.Milestone)
-    /// To the next value that this node queues in its uplink, its queue of outgoing messages.
+    /// To the next value that this node puts into its queue of outgoing messages.
     case upload(NodeID)
     /// By a fixed span of simulated time.
     case time(TimeSpan)
@@ -45,7 +45,7 @@ enum StepUnit: Hashable {
     var name: String {
         switch self {
         case .wave: "wave"
-        case .single(let event): "\(event)"
+        case .single(let milestone): "\(milestone)"
         case .upload: "upload"
         case .time(let span): "\(span)"
         }
@@ -67,7 +67,8 @@ enum StepUnit: Hashable {
     }
 }
 
-/// The end of a step, or of a seek beyond the latest moment; reaching it may take several frames.
+/// The end of a step, or of a seek to a time that has not been simulated yet. Reaching it may take
+/// several frames.
 struct Waypoint: Hashable {
     /// The kind of event that ends the step before its `limit`; nil if only the limit ends it.
     var milestone: StepUnit?

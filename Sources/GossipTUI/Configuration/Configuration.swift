@@ -14,8 +14,6 @@ import Formats
 ///     pause = "p"
 ///     partition = ["P", "Ctrl-P"]
 ///
-/// `ConfigurationLine` reads the syntax, and this type gives the lines their meaning.
-///
 /// The file is TOML, because people edit it by hand and want comments. Any error in it stops the
 /// program before it touches the terminal, because an ignored setting looks like a bug.
 struct Configuration: Hashable {
@@ -30,18 +28,21 @@ struct Configuration: Hashable {
     var scenario: DefaultScenario?
     /// The key bindings, with the changes from the table `[keys]`.
     var keys = KeyMap.standard
-    /// True to show a run's outcome in large letters; only a command-line option sets it.
+
+    // MARK: Set only on the command line
+
+    /// True to show a run's outcome in large letters.
     var isForProjector = false
-    /// The view to open with; only a command-line option sets it.
+    /// The view to open with.
     var view: ViewKind?
-    /// The challenge in which runs are judged; only a command-line option sets it.
+    /// The challenge in which runs are judged.
     var challenge: BroadcastChallenge?
 }
 
 /// An error in a configuration file, with its location and advice.
 struct ConfigurationError: Error, Hashable, CustomStringConvertible {
     let file: String
-    /// The number of the line, counted from 1; nil if the mistake is not in a line.
+    /// The number of the line, counted from 1; nil if the error is not in a line.
     var line: Int?
     let message: String
 
@@ -78,10 +79,14 @@ extension Configuration {
     /// Creates a configuration from the lines of a file.
     init(_ lines: [ConfigurationLine]) throws {
         self.init()
-        for line in lines { try read(line) }
+        for line in lines { try apply(line) }
 
-        // A key must not have two actions. This is checked last, because a later line may move one
-        // of the actions to another key.
+        // This comes last, because a later line may move an action to another key.
+        try checkForKeyConflict(in: lines)
+    }
+
+    /// Throws if a key has two actions. The error points to the last line that binds one of them.
+    private func checkForKeyConflict(in lines: [ConfigurationLine]) throws {
         guard let (key, actions) = keys.conflict else { return }
 
         // The default keys do not conflict, so the file has a line for at least one of the actions.
@@ -91,8 +96,7 @@ extension Configuration {
                 + "give one of them another key")
     }
 
-    /// Applies one line.
-    private mutating func read(_ line: ConfigurationLine) throws {
+    private mutating func apply(_ line: ConfigurationLine) throws {
         switch line.name {
         case "theme": theme = try line.value(Self.choice)
         case "glyphs": glyphs = try line.value(Self.choice)

@@ -25,23 +25,23 @@ struct ConfigurationLine: Hashable {
     static func lines(of text: String, file: String) throws -> [ConfigurationLine] {
         var lines: [ConfigurationLine] = []
         var isInKeysTable = false
-        var reader = ConfigurationTokenizer(text, file: file)
+        var tokenizer = ConfigurationTokenizer(text, file: file)
 
-        while reader.beginLine() {
-            let number = reader.lineNumber
-            switch try reader.next() {
+        while tokenizer.beginLine() {
+            let number = tokenizer.lineNumber
+            switch try tokenizer.next() {
             case nil:
                 // A blank line or a comment.
                 continue
 
             case .punctuation("["):
-                try readKeysHeader(from: &reader)
-                if isInKeysTable { throw reader.error("[keys] is there already") }
+                try readKeysHeader(from: &tokenizer)
+                if isInKeysTable { throw tokenizer.error("[keys] is there already") }
                 isInKeysTable = true
 
             case .word(let name):
-                try reader.expect("=")
-                let (values, isList) = try reader.readValues()
+                try tokenizer.expect("=")
+                let (values, isList) = try tokenizer.readValues()
                 let line = ConfigurationLine(
                     file: file, number: number, name: isInKeysTable ? "keys." + name : name,
                     values: values, isList: isList)
@@ -51,24 +51,24 @@ struct ConfigurationLine: Hashable {
                 }
                 lines.append(line)
 
-            case .punctuation(let sign):
-                throw reader.error("a line begins with a name, not '\(sign)'")
+            case .punctuation(let mark):
+                throw tokenizer.error("a line begins with a name, not '\(mark)'")
             }
 
-            if let extra = try reader.next() {
+            if let extra = try tokenizer.next() {
                 let rule = "a line has one value, or a list such as [\"p\", \"P\"]"
-                throw reader.error("'\(extra)' is unexpected: \(rule)")
+                throw tokenizer.error("'\(extra)' is unexpected: \(rule)")
             }
         }
         return lines
     }
 
     /// Reads the rest of a table's header after the `[`. The only table is `[keys]`.
-    private static func readKeysHeader(from reader: inout ConfigurationTokenizer) throws {
-        let name = try reader.readWord(expecting: "the name of a table, such as [keys]")
-        try reader.expect("]")
+    private static func readKeysHeader(from tokenizer: inout ConfigurationTokenizer) throws {
+        let name = try tokenizer.readWord(expecting: "the name of a table, such as [keys]")
+        try tokenizer.expect("]")
         guard name == "keys" else {
-            throw reader.error("[\(name)] is not a table of the configuration: use [keys]")
+            throw tokenizer.error("[\(name)] is not a table of the configuration: use [keys]")
         }
     }
 

@@ -2,11 +2,11 @@
 ///
 ///     partition = ["P", Ctrl-P]  # a comment
 ///
-/// has the words `partition`, `P` and `Ctrl-P`, and the signs `=`, `[`, `,` and `]`. Call
+/// has the words `partition`, `P` and `Ctrl-P`, and the punctuation `=`, `[`, `,` and `]`. Call
 /// `beginLine` before the tokens of each line.
 ///
-/// It works on Unicode scalars, because a `Character` would hide a quote or a sign that is followed
-/// by a combining mark.
+/// It works on Unicode scalars, because a `Character` would hide a quote or punctuation that is
+/// followed by a combining character.
 struct ConfigurationTokenizer {
     enum Token: Hashable, CustomStringConvertible {
         /// A bare word or number, or a string without its quotes.
@@ -17,7 +17,7 @@ struct ConfigurationTokenizer {
         var description: String {
             switch self {
             case .word(let word): word.truncatedForError
-            case .punctuation(let sign): "\(sign)"
+            case .punctuation(let mark): "\(mark)"
             }
         }
     }
@@ -68,7 +68,7 @@ struct ConfigurationTokenizer {
         }
     }
 
-    /// Reads a word without quotes, which ends at whitespace, a sign, a comment or a quote.
+    /// Reads a word without quotes, which ends at whitespace, punctuation, a comment or a quote.
     private mutating func readBareWord() -> String {
         let word = rest.prefix {
             !$0.properties.isWhitespace && !"=[],#\"'".unicodeScalars.contains($0)
@@ -104,9 +104,9 @@ struct ConfigurationTokenizer {
         return word
     }
 
-    /// Skips `sign`. Throws if something else comes next.
-    mutating func expect(_ sign: Unicode.Scalar) throws {
-        guard try next() == .punctuation(sign) else { throw error("expected '\(sign)'") }
+    /// Skips `mark`. Throws if something else comes next.
+    mutating func expect(_ mark: Unicode.Scalar) throws {
+        guard try next() == .punctuation(mark) else { throw error("expected '\(mark)'") }
     }
 
     /// Reads what follows the `=`: a value such as `30`, or a list such as `["p", "P"]`.

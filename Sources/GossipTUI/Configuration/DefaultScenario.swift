@@ -7,9 +7,8 @@ import Formats
 ///
 ///     scenario = "--preset maelstrom-grid --topology heap"
 ///
-/// The options of the command line are applied on top of it, by `scenario(with:)`. So there are up
-/// to three layers: `standard`, the options in the file, and the options on the command line. Each
-/// layer of options is applied to the one below it, its base, by `interactiveScenario(base:)`.
+/// The options in the file change `standard`, and the options on the command line change the
+/// result.
 struct DefaultScenario: Hashable {
     let scenario: Scenario
     /// The playback speed, unless the user chooses another.
@@ -45,33 +44,12 @@ extension DefaultScenario {
             throw ValidationError(ScenarioOptions.message(for: error))
         }
 
-        scenario = try options.asReadFromFile.interactiveScenario(base: Self.standard.scenario)
+        // Settings that the user has not typed may not start a protocol file, a Python program.
+        let settings = options.given.typed(false)
+        scenario = try settings.interactiveScenario(base: Self.standard.scenario)
         // A preset plays in real time, and the opening scenario in slow motion.
         speed = options.presetWasGiven ? .realTime : .opening
         fileChoosesAntiEntropy = options.choosesAntiEntropy
-    }
-
-    /// Returns true if the dashboard should start `scenario` without *anti-entropy*, the periodic
-    /// gossip that repairs lost values, and switch it on at the first fault. It does so if neither
-    /// the user nor the protocol has made a choice about it, and it is not needed from the start.
-    ///
-    /// `scenario` is the result of `scenario(with:)` for the command line's `options`.
-    func defersAntiEntropy(in scenario: Scenario, with options: ScenarioOptions) -> Bool {
-        if fileChoosesAntiEntropy || options.choosesAntiEntropy { return false }
-
-        let traits = scenario.broadcastProtocol.traits
-        let hasOwnAntiEntropyDefault = traits.tuning.hasOwnDefaults
-        let recoversWithoutAntiEntropy = traits.recovery.hasBuiltInFullRepair
-        if hasOwnAntiEntropyDefault || recoversWithoutAntiEntropy { return false }
-        if scenario.needsAntiEntropy { return false }
-
-        // `--fanout` sets the number of peers for whichever mechanism in use has such a number. If
-        // the protocol's rule has one, the option says nothing about anti-entropy. Otherwise, as
-        // with flooding, take it to be meant for anti-entropy, which the user then wants to be on.
-        let isChosenByFanout =
-            options.given.contains(Setting.fanout.name)
-            && scenario.broadcastProtocol.rule.fanout == nil
-        return !isChosenByFanout
     }
 
     /// Returns the default scenario, changed by the command line's `options`. A preset among the
@@ -92,13 +70,30 @@ extension DefaultScenario {
                     + "'--preset' leave it out.")
         }
     }
+
+    /// Returns true if the dashboard should start `scenario` without *anti-entropy*, the periodic
+    /// gossip that repairs lost values, and switch it on at the first fault.
+    ///
+    /// `scenario` is the result of `scenario(with:)` for the command line's `options`.
+    func defersAntiEntropy(in scenario: Scenario, with options: ScenarioOptions) -> Bool {
+        // A choice of the user stands.
+        if fileChoosesAntiEntropy || options.choosesAntiEntropy { return false }
+
+        // So does that of a protocol with its own defaults, or with its own way to repair losses.
+        let traits = scenario.broadcastProtocol.traits
+        if traits.tuning.hasOwnDefaults || traits.recovery.hasBuiltInFullRepair { return false }
+
+        if scenario.needsAntiEntropy { return false }
+
+        // If the protocol's rule has no fanout, as in flooding, `--fanout` asks for anti-entropy.
+        let isFanoutForAntiEntropy =
+            options.given.contains(Setting.fanout.name)
+            && scenario.broadcastProtocol.rule.fanout == nil
+        return !isFanoutForAntiEntropy
+    }
 }
 
 extension ScenarioOptions {
-    /// The settings, marked as not typed in by the user. Such settings may not start a protocol
-    /// file, which is a Python program.
-    fileprivate var asReadFromFile: GivenSettings { given.typed(false) }
-
     /// True if one of the options makes a choice about anti-entropy.
     fileprivate var choosesAntiEntropy: Bool {
         Setting.antiEntropyNames.contains(where: given.contains)

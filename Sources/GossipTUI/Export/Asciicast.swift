@@ -78,8 +78,8 @@ struct Asciicast {
         return events + [Event(time: time, kind: "o", data: output)]
     }
 
-    /// Does the same as `events(showing:in:at:)`, but returns the lines for the file, without line
-    /// breaks. For the first screen, the header comes before the events.
+    /// Returns the result of `events(showing:in:at:)` as lines, without line breaks. For the first
+    /// screen, the header comes before them.
     mutating func lines(showing canvas: Canvas, in theme: Theme, at time: Double) -> [String] {
         let isFirstScreen = shown == nil
         let header = isFirstScreen ? [Self.header(columns: canvas.columns, rows: canvas.rows)] : []

@@ -3,9 +3,8 @@ import Files
 import Formats
 import Text
 
-/// The numbers that a protocol file (a protocol written in Python) has recorded, as a CSV file with
-/// a row for each sample of each metric. The samples of one metric are its *curve*.
-/// `Exports` writes this file beside the CSV file with the statistics.
+/// The metrics that a protocol written in Python has recorded, as a CSV file with a row for each
+/// sample. The samples of one metric are its *curve*.
 ///
 ///     seconds,metric,value
 ///     0,sent.count,0

@@ -8,7 +8,7 @@ import Text
 /// Mermaid limits the length of a text, so its file may have fewer messages than the picture.
 ///
 /// An export overwrites an existing file only if that is empty, is one of `ownFiles`, or looks like
-/// an earlier export: it matches the `FileKind` called `svgFileKind` or `mermaid`.
+/// an earlier export.
 struct DiagramExport {
     let diagram: SequenceDiagram
     /// True to keep the newest messages if not all fit in a Mermaid file; false for the oldest.
@@ -20,6 +20,67 @@ struct DiagramExport {
     static let maxMessages = 400
     /// The extension of a Mermaid file.
     static let mermaidSuffix = ".mmd"
+    private static let suffixes = [".svg", mermaidSuffix]
+    /// The highest number in a name that the export chooses by itself.
+    private static let maxFileNumber = 999
+
+    /// Writes the file at `path`, as a picture or for Mermaid according to its extension. If `path`
+    /// is nil, it writes both, under the first free names.
+    func write(to path: String?) -> Exports.Receipt {
+        guard let path else { return writeUnderFreeNames() }
+        guard Self.suffixes.contains(where: path.hasSuffix) else {
+            return Exports.Receipt(notice: "'\(path)' must end in .svg, or in .mmd for Mermaid")
+        }
+        return writeFiles(at: [path])
+    }
+
+    /// Writes the first pair of files, such as `messages-1.svg` and `messages-1.mmd`, of which
+    /// neither exists.
+    private func writeUnderFreeNames() -> Exports.Receipt {
+        for number in 1...Self.maxFileNumber {
+            let paths = Self.suffixes.map { "messages-\(number)\($0)" }
+            if !paths.contains(where: { LineFile.exists(at: $0) }) { return writeFiles(at: paths) }
+        }
+        return Exports.Receipt(
+            notice: "messages-1 to messages-\(Self.maxFileNumber) exist already: give a name")
+    }
+
+    private func writeFiles(at paths: [String]) -> Exports.Receipt {
+        let mermaidDiagram = diagram.fittingMermaid(keepsNewest: keepsNewest)
+        for path in paths {
+            let isSVG = path.hasSuffix(".svg")
+            do throws(SystemFailure) {
+                var file = try AtomicFile(
+                    path: path, inPlaceOf: [isSVG ? Self.svgFileKind : Self.mermaidFileKind],
+                    or: ownFiles)
+                try file.write((isSVG ? diagram.svg : mermaidDiagram.mermaid) + "\n")
+                try file.finish()
+            } catch {
+                return Exports.Receipt(notice: "'\(path)' cannot be written: \(error)")
+            }
+        }
+
+        let notice = notice(ofWriting: paths, mermaidCount: mermaidDiagram.records.count)
+        return Exports.Receipt(notice: notice, files: paths)
+    }
+
+    /// Returns the notice that `paths` were written. `mermaidCount` messages fit in a Mermaid file.
+    private func notice(ofWriting paths: [String], mermaidCount: Int) -> String {
+        let omittedCount = diagram.records.count - mermaidCount
+        let isShortened = omittedCount > 0 && paths.contains { $0.hasSuffix(Self.mermaidSuffix) }
+
+        // If both files were written, the count is that of the picture, which has all messages.
+        let wroteOnlyShortenedFile = isShortened && paths.count == 1
+        let count = wroteOnlyShortenedFile ? mermaidCount : diagram.records.count
+        let written = "wrote \(paths.joined(separator: " and ")) with \(count.grouped("message"))"
+        guard isShortened else { return written }
+
+        let limit = SequenceDiagram.maxMermaidLength.grouped
+        let omitted = "the \(keepsNewest ? "oldest" : "newest") \(omittedCount)"
+        return "\(written); Mermaid's limit of \(limit) characters leaves out \(omitted)"
+    }
+
+    // MARK: Recognizing earlier exports
 
     /// The pattern of exported pictures.
     static let svgFileKind = FileKind(start: SequenceDiagram.svgStart)
@@ -40,69 +101,5 @@ struct DiagramExport {
             line.prefixMatch(of: participant) != nil || line.prefixMatch(of: timedNote) != nil
                 || line.prefixMatch(of: timedMessage) != nil
         }
-    }
-
-    private static let suffixes = [".svg", mermaidSuffix]
-    /// The highest number in a name that the export chooses by itself.
-    private static let maxFileNumber = 999
-
-    /// Writes the file at `path`, as a picture or for Mermaid according to its extension. If `path`
-    /// is nil, it writes both, under the first free names.
-    func write(to path: String?) -> Exports.Receipt {
-        let paths: [String]
-        if let path {
-            guard Self.suffixes.contains(where: path.hasSuffix) else {
-                return Exports.Receipt(notice: "'\(path)' must end in .svg, or in .mmd for Mermaid")
-            }
-            paths = [path]
-        } else if let free = Self.firstFreePaths() {
-            paths = free
-        } else {
-            return Exports.Receipt(
-                notice: "messages-1 to messages-\(Self.maxFileNumber) exist already: give a name")
-        }
-
-        let mermaidDiagram = diagram.fittingMermaid(keepsNewest: keepsNewest)
-        for path in paths {
-            let isSVG = path.hasSuffix(".svg")
-            do throws(SystemFailure) {
-                var file = try AtomicFile(
-                    path: path, inPlaceOf: [isSVG ? Self.svgFileKind : Self.mermaidFileKind],
-                    or: ownFiles)
-                try file.write((isSVG ? diagram.svg : mermaidDiagram.mermaid) + "\n")
-                try file.finish()
-            } catch {
-                return Exports.Receipt(notice: "'\(path)' cannot be written: \(error)")
-            }
-        }
-
-        let notice = notice(ofWriting: paths, mermaidCount: mermaidDiagram.records.count)
-        return Exports.Receipt(notice: notice, files: paths)
-    }
-
-    /// Returns the first pair of names, such as `messages-1.svg` and `messages-1.mmd`, of which
-    /// neither exists.
-    private static func firstFreePaths() -> [String]? {
-        for number in 1...maxFileNumber {
-            let paths = suffixes.map { "messages-\(number)\($0)" }
-            if !paths.contains(where: { LineFile.exists(at: $0) }) { return paths }
-        }
-        return nil
-    }
-
-    /// Returns the notice that `paths` were written. `mermaidCount` messages fit in a Mermaid file.
-    private func notice(ofWriting paths: [String], mermaidCount: Int) -> String {
-        let omittedCount = diagram.records.count - mermaidCount
-        let isShortened = omittedCount > 0 && paths.contains { $0.hasSuffix(Self.mermaidSuffix) }
-
-        // If both files were written, the count is that of the picture, which has all messages.
-        let wroteOnlyShortenedFile = isShortened && paths.count == 1
-        let count = wroteOnlyShortenedFile ? mermaidCount : diagram.records.count
-        let written = "wrote \(paths.joined(separator: " and ")) with \(count.grouped("message"))"
-        guard isShortened else { return written }
-
-        let limit = SequenceDiagram.maxMermaidLength.grouped
-        let omitted = "the \(keepsNewest ? "oldest" : "newest") \(omittedCount)"
-        return "\(written); Mermaid's limit of \(limit) characters leaves out \(omitted)"
     }
 }

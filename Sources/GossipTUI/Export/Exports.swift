@@ -19,12 +19,12 @@ struct Exports {
     let report: RunReport
     /// The statistics, for the CSV file.
     let table: MetricsTable
-    /// The numbers that a protocol written in Python has recorded, which go into a second CSV file;
-    /// nil if there are none.
+    /// The metrics that a protocol written in Python has recorded, for a second CSV file; nil if
+    /// there are none.
     var curves: CurveTable?
     /// The name of the first cluster of a race, the only one in `session`; nil if there is no race.
     var contender: String?
-    /// The folder of a run of real nodes, which has no session; nil for a simulated cluster.
+    /// The folder of a run of real nodes; nil for a simulated cluster.
     var store: String?
     let theme: Theme
     /// The recording of the last minute, in asciicast format; nil if there is none.
@@ -32,7 +32,6 @@ struct Exports {
     /// The files that earlier exports wrote, which may be replaced unless they have changed since.
     var ownFiles: Set<FileVersion> = []
 
-    /// True unless the run is one of real nodes.
     private var hasSession: Bool { store == nil }
 
     /// The notice for the user, and the written files.
@@ -42,57 +41,6 @@ struct Exports {
 
         /// The present versions of the files, for the `ownFiles` of later exports.
         var versions: [FileVersion] { files.compactMap(FileVersion.init(path:)) }
-    }
-
-    /// The kinds of files, by their extension.
-    enum Kind: String, CaseIterable {
-        /// The session with its statistics.
-        case json
-        /// The statistics, with a line for each stretch of the run between two changes.
-        case csv
-        /// The screen as text.
-        case txt
-        /// The screen as a picture.
-        case svg
-        /// The last minute of the screen.
-        case cast
-
-        /// The patterns of the existing files that an export of this kind may replace. They keep it
-        /// from overwriting a file that our programs did not write. A `FileKind` has the start of
-        /// the file, with `%` for any number or version, and may have a test of the file's text.
-        var replaceableFileKinds: [FileKind] {
-            switch self {
-            case .json: Self.sessions
-            case .csv: MetricsTable.fileKinds + CurveTable.fileKinds
-            case .txt: [Self.screen]
-            case .svg: [ScreenSVG.fileKind]
-            case .cast: [Asciicast.fileKind]
-            }
-        }
-
-        /// The two patterns of a session file: with the line `"engine"`, and without it.
-        private static let sessions = ["  \"engine\": %,\n", ""].map { engineLine in
-            FileKind(start: "{\n  \"version\": \"%\",\n\(engineLine)  \"scenario\": {\n") { text in
-                // The JSON report of a run begins in the same way, but has no commands.
-                text.contains("\n  \"commands\": [")
-            }
-        }
-
-        /// The pattern of a screen, whose first line ends with the clock, such as `0:12.50`, or in
-        /// a race with the number of a value, such as `value 3`.
-        private static let screen = FileKind(start: " GossipTUI  ") {
-            $0.prefixMatch(of: /.*  ([0-9:]+\.[0-9]{2}|value [0-9]+) *\n/) != nil
-        }
-
-        /// Writes `text` and a line break to `path`. An existing file is replaced only if it is
-        /// empty, of this kind, or one of `ownFiles`.
-        func write(
-            _ text: String, to path: String, ownFiles: Set<FileVersion> = []
-        ) throws(SystemFailure) {
-            var file = try AtomicFile(path: path, inPlaceOf: replaceableFileKinds, or: ownFiles)
-            try file.write(text + "\n")
-            try file.finish()
-        }
     }
 
     /// Writes one file; its name decides the kind.
@@ -117,21 +65,9 @@ struct Exports {
         }
         guard kind == .csv else { return Receipt(notice: "wrote \(path)", files: [path]) }
 
-        let extra = writeCurves(beside: path)
-        return Receipt(notice: "wrote \(path)\(extra.clause)", files: [path] + extra.files)
-    }
-
-    /// Writes the `curves`, if there are any. Returns the written files, and a `clause` that
-    /// continues a notice's list of files, as in ` and run-curves.csv`.
-    private func writeCurves(beside statisticsPath: String) -> (clause: String, files: [String]) {
-        guard let curves else { return ("", []) }
-        let path = CurveTable.path(beside: statisticsPath)
-        do {
-            try Kind.csv.write(curves.text, to: path, ownFiles: ownFiles)
-        } catch {
-            return (", but not \(path): \(error)", [])
-        }
-        return (" and \(path)", [path])
+        let writtenCurves = writeCurves(beside: path)
+        return Receipt(
+            notice: "wrote \(path)\(writtenCurves.clause)", files: [path] + writtenCurves.files)
     }
 
     /// Writes all kinds under the first free name: `gossip-1`, `gossip-2` and so on.
@@ -150,13 +86,13 @@ struct Exports {
         } catch {
             return Receipt(notice: "\(name) cannot be written here: \(error)")
         }
-        let extra = writeCurves(beside: "\(name).csv")
+        let writtenCurves = writeCurves(beside: "\(name).csv")
 
         let endings = kinds.map { ".\($0.rawValue)" }.joined(separator: " ")
-        let remark = remark(onSessionAt: "\(name).json")
+        let remark = closingRemark(sessionPath: "\(name).json")
         return Receipt(
-            notice: "wrote \(name) \(endings)\(extra.clause); \(remark)",
-            files: files + extra.files)
+            notice: "wrote \(name) \(endings)\(writtenCurves.clause); \(remark)",
+            files: files + writtenCurves.files)
     }
 
     /// Returns true if none of the files exists that `writeAll` could write under `name`.
@@ -167,7 +103,7 @@ struct Exports {
 
     /// Returns the end of the notice of `writeAll`: the options that show the run again or, in a
     /// race, a warning that the session file has only the first cluster.
-    private func remark(onSessionAt path: String) -> String {
+    private func closingRemark(sessionPath path: String) -> String {
         if let contender { return "the session has \(contender) only" }
         if let store { return "--replay \(store.shellWord) shows the run again" }
 
@@ -175,6 +111,19 @@ struct Exports {
             " --protocol \($0.path.shellWord)"
         }
         return "--scenario \(path)\(protocolOption ?? "") opens it again"
+    }
+
+    /// Writes the `curves`, if there are any. Returns the written files, and a `clause` that
+    /// continues a notice's list of files, as in ` and run-curves.csv`.
+    private func writeCurves(beside statisticsPath: String) -> (clause: String, files: [String]) {
+        guard let curves else { return ("", []) }
+        let path = CurveTable.path(beside: statisticsPath)
+        do {
+            try Kind.csv.write(curves.text, to: path, ownFiles: ownFiles)
+        } catch {
+            return (", but not \(path): \(error)", [])
+        }
+        return (" and \(path)", [path])
     }
 
     private func write(_ kind: Kind, to path: String) throws(SystemFailure) {

@@ -21,22 +21,6 @@ struct MetricsTable {
         $0 != .lost && $0 != .messagesPerSecond
     }
 
-    /// The patterns of our own tables, for a single cluster and for a race. They tell those tables
-    /// from the user's other files, which an export must not overwrite.
-    ///
-    /// A table of an older version matches too, because only the first columns are required. A
-    /// table to which the user has added a column does not match.
-    static let fileKinds = [timeColumns, [contenderColumn] + timeColumns].map { leadingColumns in
-        let start = (leadingColumns + ["node-count", "topology", "rate"]).csvRow + ","
-        return FileKind(start: start) { hasOnlyKnownColumns($0) }
-    }
-
-    private static func hasOnlyKnownColumns(_ text: String) -> Bool {
-        let firstLine = String(text.unicodeScalars.prefix { $0 != "\n" })
-        let columns = Set(firstLine.split(separator: ",").map { String($0) })
-        return columns.isSubset(of: [contenderColumn] + header)
-    }
-
     /// The file without its last line break.
     let text: String
 
@@ -55,9 +39,8 @@ struct MetricsTable {
 
     /// The names of the columns. `row(of:)` has the same order.
     ///
-    /// A new version of the program adds any columns at the end, so that no column changes its
-    /// position. That is why the options come in three groups by age (`first`, `later` and
-    /// `newest`), with a group of metrics between each two.
+    /// New columns go at the end, so that no column changes its position. Groups of options
+    /// (`first`, `later`, `newest`) therefore alternate with groups of metrics.
     private static var header: [String] {
         // The names of the options are the same in every scenario.
         let options = Scenario().columns
@@ -89,5 +72,23 @@ struct MetricsTable {
 
     private static func lines(_ rows: [[String]]) -> String {
         rows.map(\.csvRow).joined(separator: "\n")
+    }
+
+    // MARK: Recognizing earlier exports
+
+    /// The patterns of our own tables, for a single cluster and for a race. They tell those tables
+    /// from the user's other files, which an export must not overwrite.
+    ///
+    /// A table of an older version matches too, because only the first columns are required. A
+    /// table to which the user has added a column does not match.
+    static let fileKinds = [timeColumns, [contenderColumn] + timeColumns].map { leadingColumns in
+        let start = (leadingColumns + ["node-count", "topology", "rate"]).csvRow + ","
+        return FileKind(start: start) { hasOnlyKnownColumns($0) }
+    }
+
+    private static func hasOnlyKnownColumns(_ text: String) -> Bool {
+        let firstLine = String(text.unicodeScalars.prefix { $0 != "\n" })
+        let columns = Set(firstLine.split(separator: ",").map { String($0) })
+        return columns.isSubset(of: [contenderColumn] + header)
     }
 }

@@ -19,9 +19,9 @@ struct RecentScreens {
         let start: Double
         let keyframe: Canvas
         let theme: Theme
-        /// The events of all screens of the part, including the events that led to the keyframe.
+        /// The events of all screens of the part, beginning with those that led to the keyframe.
         var events: [Asciicast.Event] = []
-        /// The number of `events`, at the front, that led to the keyframe.
+        /// The number of `events` that led to the keyframe.
         var keyframeEventCount = 0
 
         var byteCount: Int { events.reduce(0) { $0 + $1.data.utf8.count } }

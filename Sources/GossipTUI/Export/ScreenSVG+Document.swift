@@ -31,7 +31,7 @@ extension ScreenSVG {
         let layersByRange = Dictionary(grouping: layers) { $0.key.frames }
             .sorted { ($0.key.first, $0.key.end) < ($1.key.first, $1.key.end) }
         let groups = layersByRange.map { frames, layers in
-            let texts = layers.map { key, layer in Self.elements(of: layer, in: key.look) }
+            let texts = layers.map { key, layer in Self.elements(of: layer, in: key.appearance) }
             return group(texts.sorted().joined(), in: frames)
         }
 
@@ -79,14 +79,15 @@ extension ScreenSVG {
     }
 
     /// Returns the SVG elements of a layer: the path of its backgrounds, and then its text.
-    private static func elements(of layer: Layer, in look: Appearance) -> String {
+    private static func elements(of layer: Layer, in appearance: Appearance) -> String {
         let background =
             layer.backgroundPath.isEmpty
-            ? "" : #"<path stroke="\#(backgroundColor(of: look))" d="\#(layer.backgroundPath)"/>"#
+            ? ""
+            : #"<path stroke="\#(backgroundColor(of: appearance))" d="\#(layer.backgroundPath)"/>"#
 
         // Several runs share their attributes through a group.
         let runs = layer.runs
-        let attributes = textAttributes(of: look)
+        let attributes = textAttributes(of: appearance)
         if runs.count <= 1 || attributes.isEmpty {
             return background + runs.map { $0.element(with: attributes) }.joined()
         }
@@ -94,31 +95,32 @@ extension ScreenSVG {
     }
 
     /// Returns the attributes of text, each after a space: ` fill="#35b779" font-weight="bold"`.
-    private static func textAttributes(of look: Appearance) -> String {
+    private static func textAttributes(of appearance: Appearance) -> String {
         var attributes = ""
-        if let background = look.background {
-            // Each background comes with the colour of the text on it, its `textPaletteIndex`.
+        if let background = appearance.background {
             attributes += #" fill="\#(ArrivalColor.hexadecimal(background.textPaletteIndex))""#
-        } else if look.attributes.contains(.reverse) {
+        } else if appearance.attributes.contains(.reverse) {
             attributes += #" fill="\#(pageColor)""#
-        } else if look.color != nil {
-            attributes += #" fill="\#(foregroundColor(of: look))""#
+        } else if appearance.color != nil {
+            attributes += #" fill="\#(foregroundColor(of: appearance))""#
         }
 
-        if look.attributes.contains(.bold) { attributes += #" font-weight="bold""# }
-        if look.attributes.contains(.dim) { attributes += #" fill-opacity=".5""# }
-        if look.attributes.contains(.underline) { attributes += #" text-decoration="underline""# }
+        if appearance.attributes.contains(.bold) { attributes += #" font-weight="bold""# }
+        if appearance.attributes.contains(.dim) { attributes += #" fill-opacity=".5""# }
+        if appearance.attributes.contains(.underline) {
+            attributes += #" text-decoration="underline""#
+        }
         return attributes
     }
 
     /// Returns the colour of a layer's background path. Reversed text and solid blocks have such a
     /// path without a background colour, and use their foreground colour for it.
-    private static func backgroundColor(of look: Appearance) -> String {
-        look.background?.hexadecimal ?? foregroundColor(of: look)
+    private static func backgroundColor(of appearance: Appearance) -> String {
+        appearance.background?.hexadecimal ?? foregroundColor(of: appearance)
     }
 
-    private static func foregroundColor(of look: Appearance) -> String {
-        switch look.color {
+    private static func foregroundColor(of appearance: Appearance) -> String {
+        switch appearance.color {
         case nil: plainTextColor
         case .red: "#f0616b"
         case .green: "#35b779"

@@ -13,7 +13,7 @@ extension ScreenSVG {
     /// The properties that all characters of a layer share.
     struct LayerKey: Hashable {
         let frames: FrameRange
-        let look: Appearance
+        let appearance: Appearance
     }
 
     /// Characters that appear and disappear together, and have the same colours and attributes.

@@ -17,8 +17,6 @@ import Text
 /// 1. It waits in `pending`, where a later screen may replace it.
 /// 2. It becomes the latest frame, `latestCanvas`.
 /// 3. When a later frame changes one of its cells, the old character moves to `pastLayers`.
-///
-/// `ScreenSVG+Layer.swift` defines the layers, and `ScreenSVG+Document.swift` turns them into text.
 struct ScreenSVG {
     /// The start of our own pictures, in which `%` stands for a number. It tells them from the
     /// user's other files, which an export must not overwrite.
@@ -31,11 +29,9 @@ struct ScreenSVG {
     /// The size of a cell, in pixels.
     static let cellSize = (width: 9, height: 17)
 
-    /// The usual time between two frames, in seconds.
-    private static let frameSeconds = 0.1
-    /// The time after which the next frame is due. It is slightly shorter than `frameSeconds`, so
+    /// The time after which the next frame is due. It is slightly under a tenth of a second, so
     /// that a rounding error does not drop a screen that comes exactly on time.
-    private static let frameDueSeconds = frameSeconds * 0.99
+    private static let frameDueSeconds = 0.1 * 0.99
     /// A screen that stays unreplaced for longer than this becomes a frame, even if no frame was
     /// due or the budget is used up.
     private static let longScreenSeconds = 0.5
@@ -79,16 +75,15 @@ struct ScreenSVG {
         // A screen that is still pending is dropped, unless it has lasted long.
         if let pending, time - pending.time > Self.longScreenSeconds { commitPendingScreen() }
 
-        // The new screen becomes a frame at once if it may, and otherwise stays pending.
         pending = (canvas, theme, time)
         if isFrameDue(at: time) && isWithinBudget(at: time) { commitPendingScreen() }
     }
 
     /// The document, with the pending screen as its last frame.
     var text: String {
-        var whole = self
-        whole.commitPendingScreen()
-        return whole.document(of: whole.allLayers)
+        var finished = self
+        finished.commitPendingScreen()
+        return finished.document(of: finished.allLayers)
     }
 
     // MARK: Frames
@@ -118,7 +113,7 @@ struct ScreenSVG {
 
         let newFrame = frameTimes.count
         let bytesBefore = byteCount
-        retireCells(replacedBy: next, all: replacesAllCells, at: newFrame)
+        moveToPastLayers(cellsReplacedBy: next, replacesAllCells: replacesAllCells, at: newFrame)
         latestFrameBytes = byteCount - bytesBefore
 
         // The new frame may have another number of cells.
@@ -131,16 +126,20 @@ struct ScreenSVG {
         size = (max(size.columns, next.columns), max(size.rows, next.rows))
     }
 
-    /// Moves the cells of `latestCanvas` that differ in `next`, or `all` cells, to `pastLayers`.
-    /// `newFrame` is the number of the frame that will show `next`.
-    private mutating func retireCells(replacedBy next: Canvas, all: Bool, at newFrame: Int) {
+    /// Moves the cells of `latestCanvas` that `next` replaces to `pastLayers`. `newFrame` is the
+    /// number of the frame that will show `next`.
+    private mutating func moveToPastLayers(
+        cellsReplacedBy next: Canvas, replacesAllCells: Bool, at newFrame: Int
+    ) {
         // The dictionary is swapped out of `self` meanwhile, to avoid copying it for each cell.
         var layers: [LayerKey: Layer] = [:]
         swap(&layers, &pastLayers)
         for row in 0..<latestCanvas.rows {
-            guard all || next.row(row) != latestCanvas.row(row) else { continue }
+            guard replacesAllCells || next.row(row) != latestCanvas.row(row) else { continue }
             for column in 0..<latestCanvas.columns {
-                guard all || next[column, row] != latestCanvas[column, row] else { continue }
+                guard replacesAllCells || next[column, row] != latestCanvas[column, row] else {
+                    continue
+                }
                 byteCount += addCell(column, row, until: newFrame, to: &layers)
                 unchangedSince[row * latestCanvas.columns + column] = newFrame
             }
@@ -170,25 +169,26 @@ struct ScreenSVG {
         // The right half of a double-width character counts as a blank.
         var cell = latestCanvas[column, row]
         if cell.glyph == Cell.covered { cell.glyph = " " }
-        let look = latestTheme.appearance(of: cell.style)
-        guard cell.glyph != " " || look.showsOnBlanks else { return 0 }
+        let appearance = latestTheme.appearance(of: cell.style)
+        guard cell.glyph != " " || appearance.showsOnBlanks else { return 0 }
 
         let frames = FrameRange(
             first: unchangedSince[row * latestCanvas.columns + column], end: end)
-        let key = LayerKey(frames: frames, look: look)
+        let key = LayerKey(frames: frames, appearance: appearance)
         let place = Point(column: column, row: row)
         let bytesBefore = layers[key]?.byteCount ?? 0
 
         // A blank needs no text, unless it is underlined.
-        let isUnderlined = look.attributes.contains(.underline)
+        let isUnderlined = appearance.attributes.contains(.underline)
         if cell.glyph != " " || isUnderlined {
             layers[key, default: Layer()].add(cell.glyph, at: place, isUnderlined: isUnderlined)
         }
 
         // When the picture is scaled, gaps appear between neighbouring `█` characters. A background
         // in the same colour fills the gaps.
-        let isSolidBlock = cell.glyph == "█" && !look.attributes.contains(.dim)
-        let hasOwnBackground = look.attributes.contains(.reverse) || look.background != nil
+        let isSolidBlock = cell.glyph == "█" && !appearance.attributes.contains(.dim)
+        let hasOwnBackground =
+            appearance.attributes.contains(.reverse) || appearance.background != nil
         if hasOwnBackground || isSolidBlock {
             layers[key, default: Layer()].addBackground(at: place)
         }

@@ -15,9 +15,9 @@ struct TextRun {
     private static let baseline = 13
     /// The most blanks between two characters of a run; more would take more bytes than a new run.
     private static let maxGap = 12
-    /// A no-break space. Viewers drop ordinary spaces at the ends of a text, and collapse several
-    /// spaces into one, so an ordinary space is only used alone, between two other characters.
-    private static let fixedSpace: Unicode.Scalar = "\u{A0}"
+    /// The usual character for a blank. Viewers drop ordinary spaces at the ends of a text and
+    /// collapse several into one, so an ordinary space is used only for a gap of one cell.
+    private static let noBreakSpace: Unicode.Scalar = "\u{A0}"
 
     /// The characters for box drawing and the block elements.
     private static let boxesAndBlocks: ClosedRange<Unicode.Scalar> = "─"..."▟"
@@ -32,12 +32,12 @@ struct TextRun {
     init(_ glyph: Unicode.Scalar, at place: Point) {
         start = place
         firstGlyph = glyph
-        text.unicodeScalars.append(glyph == " " ? Self.fixedSpace : glyph)
+        text.unicodeScalars.append(glyph == " " ? Self.noBreakSpace : glyph)
     }
 
     /// Appends a character and returns true, or returns false if it cannot join the run. Characters
     /// must come in reading order. If `allowsGap` is true, ASCII text may continue after a few
-    /// blank cells. Underlined text allows no gap, because the gap would be underlined too.
+    /// blank cells.
     mutating func append(_ glyph: Unicode.Scalar, at place: Point, allowsGap: Bool) -> Bool {
         guard place.row == start.row else { return false }
 
@@ -51,8 +51,8 @@ struct TextRun {
             }
         guard canJoin else { return false }
 
-        text += gap == 1 ? " " : String(repeating: String(Self.fixedSpace), count: gap)
-        text.unicodeScalars.append(glyph == " " ? Self.fixedSpace : glyph)
+        text += gap == 1 ? " " : String(repeating: String(Self.noBreakSpace), count: gap)
+        text.unicodeScalars.append(glyph == " " ? Self.noBreakSpace : glyph)
         cellCount += gap + 1
         return true
     }

@@ -14,15 +14,6 @@ struct TopologyExport {
     /// The highest number in a name that `:save` chooses by itself.
     private static let maxFileNumber = 999
 
-    /// Returns true if the name ends like that of a DOT file.
-    private static func isDOT(_ path: String) -> Bool {
-        path.hasSuffix(".dot") || path.hasSuffix(".gv")
-    }
-
-    private static func firstFreePath() -> String? {
-        (1...maxFileNumber).lazy.map { "topology-\($0).dot" }.first { !LineFile.exists(at: $0) }
-    }
-
     /// Writes DOT or JSON, depending on the extension of `path`. If `path` is nil, it writes DOT to
     /// the first free name, such as `topology-1.dot`.
     func write(to path: String?) -> Exports.Receipt {
@@ -50,7 +41,6 @@ struct TopologyExport {
         if graph.names.isEmpty { graph.names = snapshot.names.list }
 
         do throws(SystemFailure) {
-            // The empty list names the kinds of file that may be replaced besides `ownFiles`.
             var file = try AtomicFile(path: path, inPlaceOf: [], or: ownFiles)
             try file.write(Self.isDOT(path) ? graph.dotText : graph.jsonText)
             try file.finish()
@@ -59,5 +49,14 @@ struct TopologyExport {
         }
         return Exports.Receipt(
             notice: "wrote \(path); --topology \(path.shellWord) opens it again", files: [path])
+    }
+
+    /// Returns true if the name ends like that of a DOT file.
+    private static func isDOT(_ path: String) -> Bool {
+        path.hasSuffix(".dot") || path.hasSuffix(".gv")
+    }
+
+    private static func firstFreePath() -> String? {
+        (1...maxFileNumber).lazy.map { "topology-\($0).dot" }.first { !LineFile.exists(at: $0) }
     }
 }

@@ -9,9 +9,8 @@ import Lessons
 extension ChapterState {
     /// The view that determines which pane is shown beside the chapter's picture.
     ///
-    /// It is the chapter's own view, with one exception. The view `spread` shows when a value
-    /// really arrived at each node, but a *stable* latency is only estimated from the clients'
-    /// reads. So a question about that gets the histogram of the view `latency`.
+    /// A question about *stable* latency, which is estimated from the clients' reads, gets the
+    /// histogram of `latency`, because `spread` shows when a value really arrived at each node.
     var paneView: Chapter.View {
         let needsLatencyPane = chapter.view == .spread && latencyMeasure == .stable
         return needsLatencyPane ? .latency : chapter.view
@@ -42,7 +41,7 @@ extension ChapterState {
         return slow.thousandths < Speed.opening.thousandths ? .opening : slow
     }
 
-    /// The wall time in which the run plays up to its next stop.
+    /// The wall-clock time in which the run plays up to its next stop.
     var playingTime: Duration {
         // Divide the simulated time by the speed, which is stored in thousandths.
         .microseconds((nextStopTime - start).microseconds * 1_000 / Int64(speed.thousandths))

@@ -5,11 +5,11 @@ import Lessons
 /// Each attempt is run and gets a `Grade`. The puzzle comes with a *sample* solution, which has the
 /// best known score, and may come with a *proof* that no solution is better.
 extension ChapterState {
-    /// The rules of the puzzle that is being played. Nil if the chapter is no puzzle, or while
-    /// there are no `attempts`: those are created from the results of running the chapter.
+    /// The rules of the puzzle that is being played; nil if the chapter is no puzzle, or until its
+    /// results are there.
     var puzzle: Puzzle? {
-        let isPlayable = attempts != nil
-        return isPlayable ? lesson.chapters[index].puzzle : nil
+        guard attempts != nil else { return nil }
+        return lesson.chapters[index].puzzle
     }
 
     /// True if `←` and `→` select the nodes of a puzzle, rather than move through the lesson.

@@ -76,14 +76,15 @@ enum Intro {
     // MARK: The caption
 
     /// Returns the sentence below the picture.
-    static func caption(for run: ClusterSnapshot) -> String {
-        let now = run.now.sinceStart
-        let nodeCount = run.neighbors.count
+    static func caption(for snapshot: ClusterSnapshot) -> String {
+        let now = snapshot.now.sinceStart
+        let nodeCount = snapshot.neighbors.count
         // The number of nodes that have the newest value; 0 before the first value.
-        let holderCount = run.recentValues.last?.holderCount ?? 0
+        let holderCount = snapshot.recentValues.last?.holderCount ?? 0
         let progress = "\(holderCount.grouped) \(holderCount == 1 ? "has" : "have") it."
         // The longest time that a value took to reach every node; empty until one has.
-        let latency = run.statistics.propagation.maximum.map { $0.inSeconds.withOneDecimal } ?? ""
+        let latency =
+            snapshot.statistics.propagation.maximum.map { $0.inSeconds.withOneDecimal } ?? ""
 
         switch now {
         case ..<firstValueTime:
