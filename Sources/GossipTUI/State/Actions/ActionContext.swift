@@ -63,19 +63,17 @@ struct ActionContext {
         let list =
             nodes.count <= 2
             ? nodes.map(\.description).joined(separator: ",") : "\(NodeGroup.nodes(nodes))"
+        return typedCommand("partition \(withTypedNames(list))")
+    }
 
-        // `list` calls the nodes by their *default names*, which count from zero: n0, n1 …. Real
-        // nodes are addressed by their own names, so `naming` puts those in. In a range, it
-        // replaces the two ends, and the result is still a range.
-        let snapshot = cluster.snapshot
-        let hasRealNodes = cluster.realNodes != nil
-        if hasRealNodes { return typedCommand("partition \(snapshot.names.naming(list))") }
+    /// Replaces the default names (n0, n1 …) in `list` with the names that the user must type.
+    private func withTypedNames(_ list: String) -> String {
+        // Real nodes are addressed by their own names.
+        if cluster.realNodes != nil { return cluster.snapshot.names.naming(list) }
 
-        // Simulated nodes can be addressed by their default names, so `unambiguous` normally
-        // returns `list` unchanged. The exception is a loaded graph whose own names clash with
-        // them: if it calls its first node "n3", typing `n3` would not mean the fourth node. Only
-        // for such a graph does `unambiguous` put in the own names, again at both ends of a range.
-        return typedCommand("partition \(snapshot.scenario.unambiguous(list))")
+        // Simulated nodes need their own names only where the default names would be misread, as
+        // in a loaded graph that calls its first node "n3".
+        return cluster.snapshot.scenario.unambiguous(list)
     }
 
     /// An example of the command `partition` whose nodes exist: n3 and n4, or else n0.
@@ -94,7 +92,6 @@ struct ActionContext {
             return .perform(effect, notice: notice)
         }
 
-        // The user's protocol file has a mistake. Saving a corrected file loads it again.
         let hasProtocolFileFailed = cluster.fileStatus.failure != nil
         if hasProtocolFileFailed {
             return .notice(

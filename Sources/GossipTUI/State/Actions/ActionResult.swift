@@ -16,10 +16,10 @@ struct ActionResult: Hashable {
     /// The notice together with its advice and its keys. `DashboardModel` may append to it when it
     /// performs the effect.
     var fullNotice: Notice {
-        var response = Notice(notice ?? "")
-        response.advice = advice
-        response.offeredKeys = offeredKeys
-        return response
+        var full = Notice(notice ?? "")
+        full.advice = advice
+        full.offeredKeys = offeredKeys
+        return full
     }
 
     /// Appends `clause` to the notice, after a semicolon. A clause tells of a further consequence

@@ -30,9 +30,8 @@ extension ClusterCommands {
         }
     }
 
-    /// Handles a drag between two nodes. In the playground, it cuts or heals a link of the original
-    /// topology, and adds or removes any other link. In modes whose `ModeTraits.Drag` is not
-    /// `cutOrLink`, it does what `toggleLink` does.
+    /// Handles a drag between two nodes. If the mode lets a drag cut links, a link of the original
+    /// topology is cut or healed. Any other drag does what `toggleLink` does.
     func drag(from source: NodeID, to destination: NodeID) -> ActionResult {
         let bothNodesExist = max(source, destination).index < snapshot.neighbors.count
         guard bothNodesExist else { return .done }

@@ -21,28 +21,29 @@ extension ClusterCommands {
 
     /// Returns the reason why `commands` would change nothing; nil if they would change something.
     func noOpReason(of commands: [LiveCommand]) -> String? {
-        // Restarting or resuming nodes that are not down or paused.
-        let unmet = commands.compactMap(unmetRequirement)
-        if let first = unmet.first, unmet.count == commands.count {
-            return unmet.count == 1
-                ? "\(snapshot.names[first.node]) is not \(first.state)"
-                : "none of these nodes is \(first.state)"
-        }
+        if let reason = wrongStateReason(of: commands) { return reason }
 
-        // Healing certain links that have no fault.
-        if case .healLinks(let links)? = commands.first {
-            let hasFault = snapshot.faults.compactMap(\.links).contains(where: links.isSame)
-            if !hasFault {
-                return snapshot.names.naming("\(links)")
-                    + " has no fault to heal; :heal alone ends the faults of all links"
-            }
+        if case .healLinks(let links)? = commands.first, !hasFault(on: links) {
+            return snapshot.names.naming("\(links)")
+                + " has no fault to heal; :heal alone ends the faults of all links"
         }
-
-        // Healing everything, while no fault is of a kind that healing ends.
         if commands == [.heal], !cluster.snapshots.contains(where: \.isHealable) {
             return nothingToHealReason
         }
         return nil
+    }
+
+    /// Returns a reason such as "n3 is not down" if every command has an unmet requirement.
+    private func wrongStateReason(of commands: [LiveCommand]) -> String? {
+        let unmet = commands.compactMap(unmetRequirement)
+        guard let first = unmet.first, unmet.count == commands.count else { return nil }
+        return unmet.count == 1
+            ? "\(snapshot.names[first.node]) is not \(first.state)"
+            : "none of these nodes is \(first.state)"
+    }
+
+    private func hasFault(on links: LinkGroup) -> Bool {
+        snapshot.faults.compactMap(\.links).contains(where: links.isSame)
     }
 
     /// The refusal of `:heal`, which says how the present faults end instead.

@@ -4,17 +4,13 @@ import Formats
 
 /// The commands and notices for partitioning the cluster, and for healing it.
 ///
-/// There are two sorts of partitions. `cutInHalves` chooses the sides itself, and cuts the links
-/// between them (`Fault.cut`). A `PartitionKind` has random sides (`Fault.partition`). In the
-/// partition menu, the digits 1 to 5 choose a partition, and 0 heals.
+/// `cutInHalves` chooses the sides itself, and cuts the links between them (`Fault.cut`). A
+/// `PartitionKind` has random sides (`Fault.partition`). In the partition menu, the digits 1 to 5
+/// choose a partition, and 0 heals.
 ///
-/// There are also two commands that heal. Their effect depends on who has started the fault. The
-/// *nemesis* is the part of a run that starts faults at random times.
-///
-///     fault of links                       `.heal`     `.healLinks`
-///     started by the user                  ends it     ends it, if it has just those links
-///     a partition by the nemesis           ends it     leaves it
-///     scheduled for a time by `--fault`    leaves it   leaves it
+/// Two commands heal. `.healLinks` ends the user's fault on the given links. `.heal` ends all the
+/// user's faults of links, and also a partition that the run has started at a random time. Neither
+/// ends a *scheduled* fault, to which the option `--fault` has given a fixed time.
 extension ClusterCommands {
     func partition(_ kind: PartitionKind) -> ActionResult {
         guard snapshot.scenario.nodeCount <= kind.largestNodeCount else {
@@ -36,14 +32,14 @@ extension ClusterCommands {
         return request(commandsToHealPartitions + [.strike(.cut(links))], notice: words)
     }
 
-    /// The commands to heal the current partitions; empty if there are no partitions. A scheduled
-    /// partition gets a command too, although that command will not end it.
-    ///
-    /// Unless a partition is random, the commands leave other faults of links in place.
+    /// The commands that heal the current partitions; empty if there is none. A scheduled partition
+    /// gets a command too, which has no effect on it.
     private var commandsToHealPartitions: [LiveCommand] {
         // The fault of a random partition does not list its links, which `.healLinks` would need.
-        let isRandom = snapshot.faults.contains { if case .partition = $0 { true } else { false } }
-        if isRandom { return [.heal] }
+        let hasRandomPartition = snapshot.faults.contains { fault in
+            if case .partition = fault { true } else { false }
+        }
+        if hasRandomPartition { return [.heal] }
 
         return snapshot.faults.compactMap { fault in
             guard case .cut(let links) = fault, isPartition(links) else { return nil }
@@ -67,14 +63,15 @@ extension ClusterCommands {
 
     /// The meanings of the key, which depend on the links that are cut now.
     private enum ToggleMeaning {
+        /// There is no partition, and no cut that can be healed.
         case cutInHalves
+        /// There is a partition, and no cut is scheduled.
         case healPartitions
-        /// The cut links form no partition, so heal all links.
+        /// The cuts form no partition, and none is scheduled.
         case healAllLinks
-        /// Some of the cuts are scheduled. Heal all links that can be healed, and say what stays.
+        /// Some cuts can be healed, and others are scheduled.
         case healBesideScheduledCut
-        /// The scenario has scheduled the partition. No command can end it, and the key must not
-        /// add a second partition, so it only explains that.
+        /// There is a partition, but no cut can be healed. The key only says so.
         case refuseToHeal
     }
 
@@ -112,17 +109,20 @@ extension ClusterCommands {
         case .cutInHalves:
             let result = cutInHalves(hint: "\(toggleKey) or 0 heals, \(Self.digitsHint)")
             return offeringDigits(with: result, includingHeal: true)
-        case .healPartitions: return requestHealing(by: commandsToHealPartitions)
-        case .healAllLinks: return requestHealing(by: [.heal])
+        case .healPartitions:
+            return requestHealing(by: commandsToHealPartitions)
+        case .healAllLinks:
+            return requestHealing(by: [.heal])
         case .healBesideScheduledCut:
             return request([.heal], notice: "your faults are healed; \(Self.scheduledCutNote)")
-        case .refuseToHeal: return .notice(noOpReason(of: [.heal]) ?? Self.scheduledCutNote)
+        case .refuseToHeal:
+            return .notice(noOpReason(of: [.heal]) ?? Self.scheduledCutNote)
         }
     }
 
     /// Requests the healing `commands`, with a notice that says whether other faults remain.
     private func requestHealing(by commands: [LiveCommand]) -> ActionResult {
-        // Each `.healLinks` ends one fault, whereas `.heal` ends them all.
+        // No cut is scheduled here, so each `.healLinks` ends one fault.
         let linkFaultCount = snapshot.faults.count(where: \.isOfLinks)
         let leavesFaults = commands != [.heal] && linkFaultCount > commands.count
 

@@ -4,31 +4,20 @@ import Formats
 
 /// The commands and notices for the keys that step through topologies and batch intervals.
 ///
-/// These methods return commands. The model later applies them to the present run, or starts a new
-/// run with them (`DashboardModel.chooseRun`).
-///
-/// Commands normally pass through `request`, which refuses them once the run is *over*: it has
-/// finished, or has stopped early, as at a mistake in a protocol file. But these two keys should
-/// then start a new run. So they bypass `request`, and return `.perform`, in these cases:
-///
-/// * A topology: whenever a simulation is over.
-/// * A batch interval: if a single simulation has finished with a verdict, and no fault is active.
-///   A verdict is valid for only one setting, so the new interval gets a run of its own.
-///
-/// Both cases need a mode that allows a new run. A race and a lesson do not.
+/// A new setting applies to the present run, or the model starts a new run with it. `request`
+/// refuses all commands once the run is over. So where a new run should follow such a run, these
+/// methods return their commands directly.
 extension ClusterCommands {
-    /// True if the mode lets the model start a new run to demonstrate a change.
+    /// True if the mode lets a change start a new run. A race and a lesson do not.
     private var modeAllowsNewRun: Bool { context.mode.traits.demonstratesCommands }
 
     // MARK: The topology
 
     /// Switches to the next (`offset` 1) or the previous (-1) topology that allows this many nodes.
     func switchTopology(by offset: Int, in exploration: Exploration) -> ActionResult {
-        // A run that gets a verdict (`getsVerdict`) or is over would normally restart for a new
-        // topology. If the nodes ignore the topology, that would only repeat the run, so refuse.
-        // The refusal is true in any mode, and for real nodes too, so it need not test for those.
-        let wouldStartNewRun = getsVerdict || cluster.isOver
-        if snapshot.isTopologyUnused, wouldStartNewRun {
+        // If the nodes ignore the topology, a new run would only repeat this one.
+        let needsNewRun = getsVerdict || cluster.isOver
+        if snapshot.isTopologyUnused, needsNewRun {
             return .notice("the topology has no effect: the nodes do not use its links")
         }
 
@@ -37,12 +26,15 @@ extension ClusterCommands {
         let commands: [LiveCommand] = [.change(.overlay(next))]
         let words = "topology \(next.title)"
 
-        // `renamingNote` is about nodes that keep running, so a new run does not need it.
-        let restartsEndedRun = cluster.isOver && cluster.realNodes == nil && modeAllowsNewRun
-        if restartsEndedRun { return .perform(.commands(commands), notice: words) }
+        if topologyRestartsEndedRun { return .perform(.commands(commands), notice: words) }
 
         let remark = snapshot.isTopologyUnused ? ": the nodes do not use its links" : ""
         return request(commands, notice: words + remark + snapshot.renamingNote(for: next))
+    }
+
+    /// True if a simulation is over, so that only a new run can show another topology.
+    private var topologyRestartsEndedRun: Bool {
+        cluster.isOver && cluster.realNodes == nil && modeAllowsNewRun
     }
 
     // MARK: The batch interval
@@ -81,13 +73,9 @@ extension ClusterCommands {
         return request(commands, notice: words)
     }
 
-    /// True if the run has finished with a verdict, and another batch interval should get its own
-    /// in a new run. A run that has stopped early does not count.
-    ///
-    /// A new run drops the user's faults. For a topology, the model accepts that once the run is
-    /// over, because nothing else could show the topology. For an interval, it starts a new run
-    /// only for the verdict, and not while the user's faults are active. So this is false while any
-    /// fault is active.
+    /// True if the run has finished with a verdict. A verdict holds for one batch interval, so the
+    /// next interval gets a run of its own. False while a fault is active, because a new run would
+    /// drop the user's faults.
     private var batchesRestartEndedRun: Bool {
         let hasVerdict = cluster.phase == .finished && getsVerdict
         return hasVerdict && snapshot.faults.isEmpty && cluster.isSingleSimulation

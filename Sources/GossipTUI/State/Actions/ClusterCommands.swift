@@ -10,8 +10,7 @@ import Formats
 /// n3", or only the notice "n3 is down: it cannot broadcast".
 struct ClusterCommands {
     let context: ActionContext
-    /// True if the run will be judged at its end, or has been. The keys for the topology and the
-    /// batch interval need this (see `ClusterCommands+Settings.swift`).
+    /// True if the run will be judged at its end, or has been.
     let getsVerdict: Bool
     /// True if the user has chosen the *pace*, the rule by which clients send new values.
     let hasChosenPace: Bool
@@ -28,11 +27,9 @@ struct ClusterCommands {
             ActionResult(notice: reason, advice: adviceOnUselessRestart(commands))
         }
 
-        // Refuse a list that would change nothing at all, with a reason such as "n2 is not down".
         if let reason = noOpReason(of: commands) { return refusal(reason) }
 
         // Leave out the restarts of nodes that are not down, and resumptions of those not paused.
-        // The remaining commands must be possible in this mode, and with these nodes.
         let effective = commands.filter { unmetRequirement(of: $0) == nil }
         if let reason = context.refusal(of: .cluster(.commands(effective))) {
             return refusal(reason)

@@ -24,8 +24,7 @@ enum Effect: Hashable {
     /// Applies commands, in order.
     case commands([LiveCommand])
     case message(MessageEffect)
-    /// Removes the earlier run from the charts. When the user rewinds and changes something, the
-    /// rest of the run is replaced, but the charts keep showing it for comparison.
+    /// Removes from the charts the run as it went before the user rewound and changed something.
     case hideEarlierRun
     /// Takes the comparison of a change off the screen.
     case closeComparison(ChangeID)

@@ -9,13 +9,15 @@ import Engine
 ///
 ///     timely    it has happened, and no fault has delayed it
 ///     late      it has happened, but a fault has delayed it
-///     pending   it is under way, perhaps on a *detour* around a fault   (`backlog.pending`)
-///     stalled   it is stuck, as behind a cut, but may still happen      (`backlog.blocked`)
-///     missing   it will never happen                                    (`backlog.missing`)
+///     pending   it is under way, perhaps on a detour around a fault
+///     blocked   it is stuck, as behind a cut, but may still happen
+///     missing   it will never happen
 ///
-/// A `LatencyMeasure` chooses the samples of a histogram. `.delivery` has one for each delivery.
-/// `.lastNode` (the period's `propagation`) has one for each value, the time until every live node
-/// has it. `.stable` also has one for each value, the time until no client's read misses it.
+/// A `LatencyMeasure` chooses the *samples* of a histogram:
+///
+///     .delivery   one for each delivery
+///     .lastNode   one for each value: the time until every live node has it (`propagation`)
+///     .stable     one for each value: the time until no client's read misses it
 struct ComparedValues: Hashable {
     /// The values of a period that are compared.
     enum Selection {
@@ -24,7 +26,7 @@ struct ComparedValues: Hashable {
         /// The values that have met no fault, to show the usual latency.
         case undisturbed
         /// The undisturbed values that were simulated twice, with an old and a new setting, to show
-        /// the effect of that setting. The period comes from a `ControlledResult`.
+        /// the effect of that setting.
         case paired
     }
 
@@ -39,50 +41,40 @@ struct ComparedValues: Hashable {
     let origin: NodeID?
     /// The latencies of the timely deliveries of the selected values.
     let deliveries: LatencyHistogram
-    /// The pending, stalled and missing deliveries of the selected values.
+    /// The pending, blocked and missing deliveries of the selected values.
     var backlog: Backlog
-    /// True if we can tell that the pending and stalled deliveries will still happen. We cannot
+    /// True if we can tell that the pending and blocked deliveries will still happen. We cannot
     /// with real nodes, for example, whose next steps are unknown.
     let isForeseeable: Bool
-    /// True if a fault that stalls deliveries still lasts.
+    /// True if a fault that blocks deliveries still lasts.
     let isBlocked: Bool
-    /// True if the side counts some deliveries of values that are older than its period.
-    ///
-    /// A cut can delay a value that was broadcast just before it. The side since the cut shows the
-    /// cut's whole effect, so it counts those delayed deliveries too. But `valueCount` leaves the
-    /// older values out, so `ComparisonHeading` then shows no number of values.
+    /// True if this side begins with a cut, and also counts the deliveries of older values that the
+    /// cut has delayed. `valueCount` leaves those values out.
     var includesEarlierValues = false
 
     var scenario: Scenario { period.scenario }
 
-    /// True if any delivery is late, stalled or missing, or is on a detour and so will be late.
+    /// True if any delivery is late, blocked or missing, or is on a detour and so will be late.
     var hasDisturbedDeliveries: Bool { lateCount(.delivery) > 0 || backlog.isDisturbed }
 
     /// True if enough values have finished spreading for a maximum latency to be shown. While the
     /// first value is still on its way, the longest latency so far would be too low.
-    ///
-    /// A value is *spreading* while it is on its way to some node without being delayed by a fault.
-    /// `backlog.spreadingCount` counts those values.
     var hasFinishedValue: Bool {
         switch selection {
         case .paired:
             // The two sides of a pair must cover the same values, so none may still be spreading.
             return valueCount > 0 && backlog.spreadingCount == 0
         case .all where hasDisturbedDeliveries:
-            // A value may have stopped spreading here only because its remaining deliveries are
-            // stalled. So require a value that was timely at every node. If a fault has delayed
-            // every value, there is none: the timely latencies then describe no whole value, and
-            // `maximum` stays nil.
+            // A value may have stopped spreading only because it is blocked. So require one that
+            // was timely at every node.
             return period.timely.propagation.count > 0
         case .all, .undisturbed:
-            // Nothing is stalled here: `.all` with a stalled delivery is the case above, and
-            // `.undisturbed` leaves such values out. So a value that is no longer spreading has
-            // reached every node, or has died out. Both count as finished.
+            // A value that is no longer spreading has reached every node, or has died out.
             return valueCount > backlog.spreadingCount
         }
     }
 
-    /// The screen's word for the stalled deliveries, which `backlog.blocked` counts.
+    /// The screen's word for the blocked deliveries.
     var blockedDeliveriesWord: String {
         if isBlocked { return "blocked" }
         return isForeseeable ? "overdue" : "unfinished"
@@ -115,10 +107,8 @@ struct ComparedValues: Hashable {
         return completeValueCount - period.timely.propagation.count
     }
 
-    /// Returns the number of samples that the screen sums up as "held up": the late, the stalled
-    /// and the missing ones.
-    ///
-    /// Even undisturbed values can have missing samples, for example if random gossip dies out.
+    /// Returns the number of samples that the screen sums up as "held up". Even undisturbed values
+    /// can have missing samples, for example if random gossip dies out.
     func lateBlockedOrMissingCount(_ measure: LatencyMeasure) -> Int {
         lateCount(measure) + backlog.blocked[measure] + backlog.missing[measure]
     }

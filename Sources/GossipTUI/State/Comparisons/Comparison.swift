@@ -18,11 +18,8 @@ struct Comparison: Hashable {
     /// The control run's result, which has the sides; nil if the change has no control run.
     @Indirect private(set) var controlResult: ControlledResult?
 
-    /// True if the screen shows this comparison in place of the `EarlierRun`.
-    ///
-    /// If the user rewinds and then changes a setting, the charts could show either baseline: the
-    /// run as it went before the rewind, or `sides.baseline`. The earlier run had other values, so
-    /// it is the less fair baseline.
+    /// True if the screen shows this comparison in place of the *earlier run*, the run as it went
+    /// before a rewind. That run had other values, so it is the less fair baseline.
     var replacesEarlierRun: Bool { sides != nil && !change.isCutOrHealing }
 
     /// True if there is a control run, and it has yet to catch up with the moment shown.

@@ -4,8 +4,7 @@ import Engine
 /// starts at an *origin*, and every node forwards it to its neighbours.
 ///
 /// The figures are computed from the graph rather than measured, because the worst case needs a
-/// flood from every origin. `TopologyTable` has a profile for each topology that the user has
-/// tried, and `RaceCourse` uses a profile to choose the first origin of a race.
+/// flood from every origin.
 struct FloodProfile: Hashable {
     /// The hops and the time that a value needs from one origin to the last node.
     struct Flood: Hashable {
@@ -72,7 +71,7 @@ struct FloodProfile: Hashable {
 
 /// The time of each hop of a flood: the mean latency, and the longest wait for a batch.
 private struct FloodTimes {
-    private enum Hops {
+    private enum HopTimes {
         /// Every hop takes this time.
         case equal(TimeSpan)
         /// Entry [i][k] is the time from node i to `neighbors[i][k]`.
@@ -80,7 +79,7 @@ private struct FloodTimes {
     }
 
     private let neighbors: [[NodeID]]
-    private let hops: Hops
+    private let hopTimes: HopTimes
 
     init(over neighbors: [[NodeID]], in scenario: Scenario) {
         let network = scenario.network
@@ -93,19 +92,19 @@ private struct FloodTimes {
         self.neighbors = neighbors
         if network.hasSingleMeanLatency {
             // All links are equal, so any pair of nodes gives their time.
-            hops = .equal(hopTime(from: NodeID(0), to: NodeID(0)))
+            hopTimes = .equal(hopTime(from: NodeID(0), to: NodeID(0)))
         } else {
             let microseconds = neighbors.enumerated().map { source, destinations in
                 destinations.map { hopTime(from: NodeID(source), to: $0).microseconds }
             }
-            hops = .perLink(microseconds: microseconds)
+            hopTimes = .perLink(microseconds: microseconds)
         }
     }
 
     /// Returns the flood from `origin`, whose farthest node is `hopCount` hops away.
     func flood(from origin: NodeID, hopCount: Int) -> FloodProfile.Flood {
         let time =
-            switch hops {
+            switch hopTimes {
             case .equal(let hopTime): hopTime * Int64(hopCount)
             case .perLink(let microseconds): longestTime(from: origin, over: microseconds)
             }

@@ -29,10 +29,10 @@ struct LatestChange: Hashable {
     struct Healing: Hashable {
         /// The values from before the healing that some node still lacks.
         let unrepairedValues: ValueStates
-        /// The latest time since the healing at which a value from before the healing reached its
-        /// last node, and so left `unrepairedValues`; nil if none has yet.
+        /// The latest time since the healing at which an older value reached its last node; nil if
+        /// none has yet.
         let latestCompletion: Instant?
-        /// The start of the oldest pending value; nil if there is none.
+        /// The start of the oldest unrepaired value; nil if there is none.
         let waitingSince: Instant?
         /// The value that the map follows to show the repair; nil if no value was missing.
         let value: ValueID?
@@ -44,18 +44,14 @@ struct LatestChange: Hashable {
     let id: ChangeID
     @Indirect private(set) var kind: Kind
     /// The settings without the change and with it. For a cut or a healing, they are the settings
-    /// before the cut and now. Those are usually equal, but differ if the user has cut the links,
-    /// changed a setting, and then healed the cut.
+    /// before the cut and now.
     let difference: ScenarioDifference
     /// The commands that changed the settings, which the control run leaves out; nil for a cut or a
     /// healing.
     var setting: SettingChange?
     /// The latest time at which a command switched on anti-entropy, the periodic repair of lost
-    /// values; zero if none has.
-    ///
-    /// It matters only without a control run, when the values before the change are compared with
-    /// the values since. If anti-entropy was switched on during either of those two periods, its
-    /// effect would be mistaken for that of the change. The dashboard then shows no comparison.
+    /// values; zero if none has. Values from before this time cannot be compared with later ones,
+    /// because the effect of anti-entropy would be mistaken for that of the change.
     var antiEntropyStart = Instant.zero
 
     /// True if the change is a cut or a healing, which are the changes without a `setting`.

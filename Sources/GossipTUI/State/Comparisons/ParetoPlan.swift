@@ -79,34 +79,29 @@ struct ParetoPlan: Hashable {
 
     /// Returns the scenario's cluster, load and protocol, without anything else.
     static func baseScenario(of scenario: Scenario) -> Scenario {
-        var subject = Scenario()
-        subject.nodeCount = scenario.nodeCount
-        subject.overlay = scenario.overlay
-        subject.network = scenario.network
-        subject.workload.rate = scenario.workload.rate
-        subject.workload.valueSize = scenario.workload.valueSize
-        subject.broadcastProtocol = scenario.broadcastProtocol
-        return subject
+        var base = Scenario()
+        base.nodeCount = scenario.nodeCount
+        base.overlay = scenario.overlay
+        base.network = scenario.network
+        base.workload.rate = scenario.workload.rate
+        base.workload.valueSize = scenario.workload.valueSize
+        base.broadcastProtocol = scenario.broadcastProtocol
+        return base
     }
 
     /// Returns true if `scenario` gets the `challenge` plan.
-    ///
-    /// That plan is fixed: it runs its own two protocols, on the default network and with the
-    /// default value size of 0. Its results are of no use for another network or value size.
-    ///
-    /// Both its protocols can send a value at once. If the user's protocol is of the other kind,
-    /// which sends only on a timer, the search tunes that protocol instead of replacing it.
     static func usesChallengePlan(_ scenario: Scenario) -> Bool {
+        // A protocol that sends only on a timer is tuned, not replaced with the plan's protocols.
         let sendsOnlyOnTimer = scenario.broadcastProtocol.traits.sending.alwaysBatches
         if sendsOnlyOnTimer { return false }
 
         let hasClusterAndLoadOfChallenges = ChallengeLimits.areMeant(for: scenario)
         guard hasClusterAndLoadOfChallenges else { return false }
 
+        // The plan's results hold only for the default network and value size.
         let defaults = Scenario()
         return scenario.network == defaults.network && scenario.workload.valueSize == 0
     }
-
 }
 
 // MARK: The challenge

@@ -37,11 +37,9 @@ struct ParetoSearch: Hashable {
     private(set) var combinations: [Combination] = []
     /// The chart positions of the dominated combinations.
     private(set) var dominatedPoints: [TradeOff] = []
-    /// The recommended combination, which the chart marks with a star; nil if there is none.
-    ///
-    /// It has the fewest messages among the combinations that are good enough. In the plan for the
-    /// Gossip Glomers challenges, that means passing both challenges 3d and 3e, or else at least
-    /// 3e. In any other plan, it means being no slower than the user's own settings.
+    /// The recommended combination, which the chart marks with a star; nil if there is none. It has
+    /// the fewest messages among those that pass the challenges or, in any other plan, among those
+    /// that are no slower than the user's own settings.
     private(set) var best: Combination?
     /// The scenario to which the user has moved the cursor on the front; nil before any move.
     @Indirect private var cursorScenario: Scenario?
@@ -53,8 +51,7 @@ struct ParetoSearch: Hashable {
     /// The share of the runs that are finished, 0...1.
     var finishedFraction: Double { Double(outcomes.count) / Double(runCount) }
 
-    /// The runs that are not finished: every combination with the first seed, then every one with
-    /// the second, and so on.
+    /// The runs that are not finished, in the order of `outcomes`.
     var remainingRuns: [Scenario] {
         let runs = (0..<UInt64(plan.seedCount)).flatMap { seed in
             plan.scenarios.map { $0.seeded(seed) }
@@ -66,7 +63,7 @@ struct ParetoSearch: Hashable {
     var hasFailed: Bool { outcomes.count == runCount && combinations.isEmpty }
 
     /// True if the searched scenario has the cluster and the load of the challenges, so that the
-    /// chart shows their limits. It does not matter which kind of plan is used.
+    /// chart shows their limits.
     var showsChallengeLimits: Bool { ChallengeLimits.areMeant(for: plan.baseScenario) }
 
     /// The combination under the cursor: the one to which the user has moved it, or else `best`, or

@@ -30,10 +30,8 @@ extension Scenario {
 
     /// The rival of a protocol that ignores the topology, and so would tie with any other topology.
     ///
-    /// The preset `blogHeapBatched` is the article's solution to a *challenge*, an exercise that
-    /// prescribes a cluster and a load. `areMeant` tests whether this scenario has those. If so,
-    /// the rival is the whole preset. If not, the preset would replace the user's cluster with the
-    /// challenge's. The rival then takes just the preset's protocol, without heap and batches.
+    /// It is the article's solution to the Gossip Glomers challenges. That preset brings the
+    /// cluster and the load of the challenges, so any other scenario races just its protocol.
     private var rivalOfProtocolWithoutTopology: String {
         let preset = NamedScenario.blogHeapBatched
         let hasClusterAndLoadOfPreset = ChallengeLimits.areMeant(for: self)
@@ -46,9 +44,10 @@ extension Scenario {
     }
 
     /// The name of the protocol, such as `flood`. If values spread by gossip alone, it is the kind
-    /// of gossip, such as `push-pull`. `BareWord.name(of:)` returns that kind, and otherwise nil.
+    /// of gossip, such as `push-pull`.
     var protocolName: String {
-        BareWord.name(of: self) ?? broadcastProtocol.rule.name
+        let kindOfGossip = BareWord.name(of: self)
+        return kindOfGossip ?? broadcastProtocol.rule.name
     }
 
     /// Returns the topology `offset` places from the current topology, wrapping around, and
@@ -66,11 +65,10 @@ extension Scenario {
             return order.element(offset, after: overlay.entryInOrder)
         }
 
-        // Step through the order with `own` represented by its entry, such as the plain heap for an
-        // edited heap. A step that lands on that entry yields `own` itself.
-        if !order.contains(own.entryInOrder) { order.insert(own.entryInOrder, at: 0) }
-        let next = order.element(offset, after: overlay.entryInOrder)
-        return next == own.entryInOrder ? own : next
+        let ownEntry = own.entryInOrder
+        if !order.contains(ownEntry) { order.insert(ownEntry, at: 0) }
+        let nextEntry = order.element(offset, after: overlay.entryInOrder)
+        return nextEntry == ownEntry ? own : nextEntry
     }
 }
 

@@ -5,8 +5,7 @@ import Engine
 /// `TopologyTable` creates it when the user changes the topology. The dashboard then broadcasts a
 /// value at `origin`, the node from which the worse topology is slowest, to show the difference.
 ///
-/// In a *flood*, every node forwards the value to its neighbours. The `timeOrHopCount` of a flood is its
-/// time to the last node or, if the links take no time, its number of hops.
+/// In a *flood*, every node forwards the value to its neighbours.
 struct TopologyComparison: Hashable {
     typealias Flood = FloodProfile.Flood
 
@@ -44,7 +43,7 @@ struct TopologyComparison: Hashable {
     var origin: NodeID? { slowestFlood?.origin }
 
     /// True if no origin is worse for the loser than `origin`.
-    var isFromWorstOrigin: Bool { slowestFlood?.timeOrHopCount == loser.worstLength }
+    var isFromWorstOrigin: Bool { slowestFlood?.timeOrHopCount == loser.worstTimeOrHopCount }
 
     /// The words for the loser's worst origin: `grid's worst origin`.
     var worstOriginPhrase: String {
@@ -54,7 +53,7 @@ struct TopologyComparison: Hashable {
     }
 
     /// True if the topologies are equally fast at worst.
-    var isTie: Bool { winner.worstLength == loser.worstLength }
+    var isTie: Bool { winner.worstTimeOrHopCount == loser.worstTimeOrHopCount }
 
     /// Returns the floods in which the loser is faster than the winner is from the same origin.
     /// `own` is the loser's flood, and `other` is the winner's.
@@ -62,25 +61,24 @@ struct TopologyComparison: Hashable {
         let floodsByOrigin = winner.profile.floods.map { ($0.origin, $0) }
         let winnerFloods = Dictionary(floodsByOrigin, uniquingKeysWith: { first, _ in first })
         return loser.profile.floods.compactMap { own in
-            guard let other = winnerFloods[own.origin], own.timeOrHopCount < other.timeOrHopCount
-            else {
-                return nil
-            }
-            return (own, other)
+            guard let other = winnerFloods[own.origin] else { return nil }
+            return own.timeOrHopCount < other.timeOrHopCount ? (own, other) : nil
         }
     }
 }
 
 extension TopologyTable.Row {
-    /// The length of the slowest flood; the largest number if the topology is not connected.
-    fileprivate var worstLength: Int64 { profile.floods.map(\.timeOrHopCount).max() ?? .max }
+    /// The measure of the slowest flood; `.max` if the topology is not connected.
+    fileprivate var worstTimeOrHopCount: Int64 {
+        profile.floods.map(\.timeOrHopCount).max() ?? .max
+    }
 
     /// The key by which topologies are ranked, where lower is better. The slowest flood decides,
-    /// then the mean length of the floods, and then the number of messages.
+    /// then the mean of the floods, and then the number of messages.
     fileprivate var rank: (worst: Int64, mean: Double, messageCount: Int) {
         let total = profile.floods.reduce(0) { $0 + $1.timeOrHopCount }
         let mean = Double(total) / Double(max(1, profile.floods.count))
-        return (worstLength, mean, profile.messageCount ?? 0)
+        return (worstTimeOrHopCount, mean, profile.messageCount ?? 0)
     }
 }
 

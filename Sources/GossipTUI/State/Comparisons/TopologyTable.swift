@@ -8,16 +8,8 @@ import Engine
 /// of topology. A row stays after a seek or a restart. It is computed again only if a setting
 /// changes on which it depends.
 ///
-/// A topology is an `Overlay`. A plain grid has no size of its own: it is built for whatever size
-/// the cluster has. A graph from a file has a *fixed size*, and so has a topology in which the user
-/// has added or removed nodes. For these, `baseNodeCount` is the size before the edits. If the user
-/// adds a node to a grid of 25, the fixed size is 26, and `baseNodeCount` is 25.
-///
-/// A random overlay also holds a seed, and is unequal to the same topology with another seed. So
-/// random overlays get a common seed before they are compared:
-///
-///     `rows`, `tried`   the seed of the present scenario
-///     `loadedOrEditedGraph`             the default seed, which `unseeded` sets
+/// A topology is an `Overlay`. Most are built for whatever size the cluster has. A graph from a
+/// file has a *fixed size*, and so has a topology in which the user has added or removed nodes.
 struct TopologyTable: Hashable {
     /// One topology, with the computed reach and cost of a flood over it.
     struct Row: Hashable {
@@ -42,8 +34,7 @@ struct TopologyTable: Hashable {
             let network = scenario.network
             baseNodeCount = scenario.overlay.baseNodeCount ?? scenario.nodeCount
             seed = scenario.seed
-            // If all links are alike, the network gives the same answer for any two nodes. So ask
-            // with n0 at both ends, the one node that every cluster has.
+            // If all links are alike, any pair of nodes gives their latency.
             latency = network.latency(from: NodeID(0), to: NodeID(0)).meanMilliseconds
             latencyMap = network.latencyMap
             linkLatencies = network.linkLatencies
@@ -55,14 +46,11 @@ struct TopologyTable: Hashable {
     private(set) var rows: [Row] = []
     /// The index of the present topology's row.
     private(set) var currentRowIndex: Int?
-    /// The user's own graph: the latest one that was loaded or edited; nil if there is none. If the
-    /// user discards the edits, it is the same graph without them.
-    ///
-    /// The key `t` steps through the standard topologies and this graph, so that the user can
-    /// return to it. The rows do not use it. It is kept here because `update` sees each topology.
+    /// The latest graph that the user has loaded or edited, with the default seed; nil if there is
+    /// none. The key for the next topology offers it among the standard topologies.
     private(set) var loadedOrEditedGraph: Overlay?
-    /// All topologies so far, without repetitions. Those that do not fit the present size of the
-    /// cluster stay here, but have no row.
+    /// All topologies so far, without repetitions, and with the present seed. Those that do not fit
+    /// the present size of the cluster have no row.
     private var tried: [Overlay] = []
     /// The conditions under which `rows` were computed; nil before the first update.
     private var conditions: Conditions?
@@ -94,7 +82,7 @@ struct TopologyTable: Hashable {
         let validRows = present == conditions ? rows : []
         conditions = present
         lastPath = path
-        updateOwnGraph(along: path)
+        updateLoadedOrEditedGraph(along: path)
 
         let size = present.baseNodeCount
         let variants = Self.variants(of: scenario, with: tried + path, nodeCount: size)
@@ -112,22 +100,15 @@ struct TopologyTable: Hashable {
         currentRowIndex = rows.firstIndex { $0.overlay == scenario.overlay }
     }
 
-    /// Sets `loadedOrEditedGraph` to the latest graph in `path` that the user has loaded or edited.
-    ///
-    /// A graph's `base` is that graph without edits, and going back to it discards the edits. `loadedOrEditedGraph`
-    /// then becomes the base, and not nil, so that `t` still offers a graph that was loaded from a
-    /// file. The same rule makes `loadedOrEditedGraph` the plain grid below. That does no harm: `t` offers a
-    /// standard topology just once.
-    ///
-    ///     path    grid   edited grid   heap          grid
-    ///     own     nil    edited grid   edited grid   grid
-    private mutating func updateOwnGraph(along path: [Overlay]) {
-        // The overlays in `path` have the seeds of their runs. The standard topologies in
-        // `topologyOrder` have the default seed, so compare with that seed.
+    /// Remembers the latest loaded or edited graph in `path`. If the user has since gone back to
+    /// the same graph without its edits, remembers that instead.
+    private mutating func updateLoadedOrEditedGraph(along path: [Overlay]) {
+        // Overlays with different seeds are unequal, so give all the default seed (`unseeded`),
+        // which the standard topologies have.
         for overlay in path.map(\.unseeded) {
-            let isLoadedOrEdited = !Scenario.topologyOrder.contains(overlay)
+            let isStandard = Scenario.topologyOrder.contains(overlay)
             let discardsEdits = overlay == loadedOrEditedGraph?.base.unseeded
-            if isLoadedOrEdited || discardsEdits { loadedOrEditedGraph = overlay }
+            if !isStandard || discardsEdits { loadedOrEditedGraph = overlay }
         }
     }
 
@@ -139,14 +120,12 @@ struct TopologyTable: Hashable {
         var variants: [Scenario] = []
         for overlay in overlays {
             var variant = scenario
-            // The setter gives a random overlay the seed of `scenario`.
+            // The setter gives a random topology the seed of `scenario`. So one that was tried with
+            // two seeds is kept once.
             variant.overlay = overlay
             variant.nodeCount = overlay.fixedNodeCount ?? nodeCount
-            // All variants now have the same seed. So a random topology that was tried with two
-            // seeds yields equal variants, and is kept once.
-            if !variants.contains(where: { $0.overlay == variant.overlay }) {
-                variants.append(variant)
-            }
+            let isNew = !variants.contains { $0.overlay == variant.overlay }
+            if isNew { variants.append(variant) }
         }
         return variants
     }
