@@ -15,8 +15,8 @@ extension Mouse {
     /// The valid column and row numbers.
     private static let coordinateRange = 1...65_535
 
-    /// Reads a report without its start, such as `0;12;3M`. Nil if it is not in the SGR format, or
-    /// is about anything but the left button or the wheel.
+    /// Reads a report without Esc and the `reportPrefix`, such as `0;12;3M`. Nil if it is not in
+    /// the SGR format, or is about anything but the left button or the wheel.
     init?(report: ArraySlice<CursesScreen.Input>) {
         let fields = String(String.UnicodeScalarView(report.dropLast().compactMap(\.scalar)))
             .split(separator: ";")

@@ -6,8 +6,8 @@ import Platform
 /// The terminal of the program: screen, keyboard and signals.
 ///
 /// There is one per process. The main loop shows frames with `present`, and waits for keys and
-/// signals with `events`. `leave` gives the terminal back to the shell until the next frame, as
-/// after Ctrl-Z, and `close` does so for good.
+/// signals with `events`. `returnToShell` gives the terminal back until the next frame, as after
+/// Ctrl-Z, and `close` does so for good.
 ///
 /// The *guard* (`terminal_guard_…`) is C code that also works in a signal handler. While the
 /// picture is on the screen, it holds back standard error, and restores the terminal after a crash.
@@ -84,8 +84,9 @@ final class Terminal {
 
     deinit { close() }
 
-    /// Shows the canvas, clipped to the screen; without colours, any theme looks monochrome. If it
-    /// `usesMouse`, the program gets mouse events, and the terminal does not.
+    /// Shows the canvas, clipped to the screen. Without colours, any theme looks monochrome.
+    ///
+    /// - Parameter usesMouse: True to get mouse events, false to leave the mouse to the terminal.
     func present(_ canvas: Canvas, in theme: Theme, usesMouse: Bool) {
         guard isOpen else { return }
 
@@ -94,7 +95,7 @@ final class Terminal {
             screen.theme = theme
             shown = nil
         }
-        // After `leave`, this frame takes the terminal again, so the guard must resume too.
+        // After `returnToShell`, this frame takes the terminal again, so the guard resumes too.
         if !screen.isActive { terminal_guard_enter() }
 
         // Send only the cells that have changed, or all if the picture on the screen is unknown.
@@ -212,8 +213,8 @@ final class Terminal {
                 hasResumed = true
             case SIGCONT:
                 awaitsSIGCONT = false
-                // Another program may have used the terminal in the meantime. Leaving it makes the
-                // next frame set it up and paint it afresh.
+                // Another program may have used the terminal in the meantime. This makes the next
+                // frame set it up and paint it afresh.
                 returnToShell()
                 hasResumed = true
             case SIGWINCH:

@@ -6,11 +6,11 @@ import Text
 /// The sentences of a `ChangeSummary` about a change of the batch interval. Each comes in several
 /// lengths, longest first.
 ///
-/// Batching is a trade: values that wait for a batch share a message (the `messageEffectWordings`), but arrive later
-/// (the `latencyEffectWordings`). The `baseline` side has the old interval, and the `changed` side the present one.
+/// Batching is a trade-off: values that wait for a batch share a message, but arrive later. The
+/// `baseline` side has the old interval, and the `changed` side the present one.
 struct BatchingTradeoff {
     private let comparison: Comparison
-    /// The kind of latency in which the price is stated.
+    /// The kind of latency that the sentences report.
     private let measure: LatencyMeasure
     @Indirect private var snapshot: ClusterSnapshot
     private let batchings: Pair<Batching>
@@ -34,12 +34,11 @@ struct BatchingTradeoff {
     var sideWithLongerInterval: ComparisonSide { waitsLonger ? .changed : .baseline }
     var hasUnbatchedSide: Bool { intervals[sideWithLongerInterval.opposite] == .zero }
 
-    /// True if the user has switched batching off, and the load has changed with it.
+    /// True if switching batching off has changed the load too, so that the sides cannot show what
+    /// batches save.
     ///
-    /// A workload with a `pauseAfterSpread` sends one value, waits until it has spread, and pauses. That would
-    /// leave nothing to batch, so while batching is on, the simulator sends a *burst* of eight
-    /// values in place of the one. Switching batching off ends these bursts, and the single values
-    /// that are measured from then on cannot show what the batches had saved.
+    /// Clients with a `pauseAfterSpread` send one value at a time, which leaves nothing to batch.
+    /// While batching is on, they therefore send a *burst* of several values at a time.
     var haveBurstsEnded: Bool {
         let isBatchingOff = interval == .zero
         return isBatchingOff && snapshot.scenario.workload.pauseAfterSpread != nil
@@ -98,8 +97,10 @@ struct BatchingTradeoff {
     // MARK: Time
 
     /// Returns the effect on the latency: the two sides' maximum latencies once they are known, and
-    /// until then the wait at each hop. If the sentence `followsGain`, it begins with "In return".
-    func latencyEffectWordings(followsGain: Bool) -> [String] {
+    /// until then the wait at each hop.
+    ///
+    /// - Parameter followsMessageEffect: True to begin with "In return".
+    func latencyEffectWordings(followsMessageEffect: Bool) -> [String] {
         let clauses: [String]
         if let maxima {
             let isLongerIntervalSlower =
@@ -107,12 +108,12 @@ struct BatchingTradeoff {
             guard isLongerIntervalSlower else {
                 return luckRemark(on: maxima[sideWithLongerInterval])
             }
-            clauses = measuredPrice(maxima.map(\.wholeMilliseconds))
+            clauses = measuredLatencyClauses(maxima.map(\.wholeMilliseconds))
         } else {
-            clauses = waitAtEachHop
+            clauses = waitAtEachHopClauses
         }
 
-        if followsGain { return clauses.map { "In return, \($0)." } }
+        if followsMessageEffect { return clauses.map { "In return, \($0)." } }
         return clauses.map { $0.prefix(1).uppercased() + "\($0.dropFirst())." }
     }
 
@@ -129,7 +130,7 @@ struct BatchingTradeoff {
     }
 
     /// Returns the clauses that compare the maxima, whose `times` are in milliseconds.
-    private func measuredPrice(_ times: Pair<String>) -> [String] {
+    private func measuredLatencyClauses(_ times: Pair<String>) -> [String] {
         let time = "\(times.changed) ms"
 
         // The stable latency is the time for which the clients' reads have missed a value.
@@ -146,8 +147,8 @@ struct BatchingTradeoff {
         ]
     }
 
-    /// The clause that stands in for the `measuredPrice` while there are no `maxima`.
-    private var waitAtEachHop: [String] {
+    /// The clauses that say how long a value waits for a batch.
+    private var waitAtEachHopClauses: [String] {
         guard interval > .zero else { return ["no value waits for a batch"] }
         let wait =
             broadcastProtocol.hasPoissonBatches

@@ -3,56 +3,48 @@ import Engine
 import Formats
 import Text
 
-/// The summary of a change of the batch interval. Batching is a trade: the bars and the first
-/// sentence show its gain in messages, and the histograms and the second sentence its price
-/// in time. Each `[String]` is one text in several lengths, longest first.
+/// The summary of a change of the batch interval. Batching is a trade-off: the bars and the first
+/// sentence show its effect on the messages, and the second sentence its effect on the latency.
+/// Each `[String]` is one text in several lengths, longest first.
 ///
 /// The two *sides* are the old interval and the new one. The bars come from a *control run*, a
 /// second simulation that repeats the same values with the old interval.
-///
-/// A workload's `pauseAfterSpread` is a pause between values: its clients send one value, wait until it has
-/// spread, and pause. That leaves nothing to batch. So while batching is on, these clients send a
-/// *burst* of several values in place of the one.
 extension ChangeSummary {
     /// Fills in the summary, with the sentences of `BatchingTradeoff`.
     mutating func compareBatches(
         in comparison: Comparison, by measure: LatencyMeasure, with commands: ClusterCommands
     ) {
         let snapshot = commands.snapshot
-        let trade = BatchingTradeoff(comparison, measure: measure, snapshot: snapshot)
-        let costBars = addCostBars(of: comparison, trade, in: snapshot.scenario)
-        let outcome = Self.outcome(of: trade, by: costBars)
+        let tradeoff = BatchingTradeoff(comparison, measure: measure, snapshot: snapshot)
+        let costBars = addCostBars(of: comparison, tradeoff, in: snapshot.scenario)
+        let outcome = Self.outcome(of: tradeoff, by: costBars)
 
-        // The title claims a saving only if the bars show one. Otherwise `trade.title` just states
-        // the setting, as in "batches every 50 ms".
-        let subject = trade.hasUnbatchedSide ? "batches" : "longer batches"
-        titles = [outcome == .saving ? "\(subject) save messages" : trade.title]
+        // Without a measured saving, the title only states the setting: "batches every 50 ms".
+        let subject = tradeoff.hasUnbatchedSide ? "batches" : "longer batches"
+        titles = [outcome == .saving ? "\(subject) save messages" : tradeoff.title]
 
-        // The first sentence states the gain as a general rule: "Values that wait together share a
-        // message". That needs no measurement, so it is dropped only if the bars contradict it.
-        let statesGain = outcome != .noSaving
-        reasonWordings = statesGain ? trade.messageEffectWordings : trade.noSavingWordings
+        // The effect on the messages is a general rule, stated unless the bars contradict it.
+        let statesEffect = outcome != .noSaving
+        reasonWordings = statesEffect ? tradeoff.messageEffectWordings : tradeoff.noSavingWordings
 
-        // The second sentence states the price. If it follows the gain, it can begin with "In
-        // return". But if the user must act before anything can be measured, it names that `step`
-        // instead: "Broadcast a value with … to compare." The `purposeWordings` are its endings.
+        // If the user must act first, say so: "Broadcast a value with … to compare."
         let purposeWordings = ["see the effect of batches", "compare"]
-        let step = comparison.nextStepAdvice(to: purposeWordings, with: commands)
+        let advice = comparison.nextStepAdvice(to: purposeWordings, with: commands)
         consequenceWordings =
-            step.isEmpty ? trade.latencyEffectWordings(followsGain: statesGain) : step
+            advice.isEmpty
+            ? tradeoff.latencyEffectWordings(followsMessageEffect: statesEffect) : advice
     }
 
     /// Adds the bars for the messages of both sides, with their heading and the main figure, and
     /// returns them. Returns nil, and adds nothing, if there is nothing to compare.
     private mutating func addCostBars(
-        of comparison: Comparison, _ trade: BatchingTradeoff, in scenario: Scenario
+        of comparison: Comparison, _ tradeoff: BatchingTradeoff, in scenario: Scenario
     ) -> Pair<Bar>? {
-        // `comparison.sides` has the latencies; nil until they can be compared. The messages are
-        // counted separately, so `control.costs` may still be nil. The bars then say "pending".
-        guard comparison.sides != nil, let control = comparison.controlResult else { return nil }
-        // If the user has switched batching off, clients with a `pauseAfterSpread` send single values again.
-        // Those cannot show what batches save, so there are no bars.
-        guard !trade.haveBurstsEnded else { return nil }
+        let hasMeasuredValues = comparison.sides != nil
+        guard hasMeasuredValues, let control = comparison.controlResult else { return nil }
+        // Clients that send one value at a time send bursts instead while batching is on. Once the
+        // bursts have ended, their single values cannot show what batches save.
+        guard !tradeoff.haveBurstsEnded else { return nil }
 
         let names = comparison.change.difference.sideLabels.map(\.short)
         let pair = Self.costBars(control.costs, named: names, in: scenario)
@@ -74,12 +66,13 @@ extension ChangeSummary {
 
     /// Returns what the `bars` say about the batches. They say nothing if both are empty, as for a
     /// single node, or if another setting may have caused their difference.
-    private static func outcome(of trade: BatchingTradeoff, by bars: Pair<Bar>?) -> BatchingOutcome
+    private static func outcome(of tradeoff: BatchingTradeoff, by bars: Pair<Bar>?)
+        -> BatchingOutcome
     {
         guard let bars else { return .unknown }
         let hasMessages = bars.both.contains { $0.length > 0 }
-        guard hasMessages, !trade.hasOtherChanges else { return .unknown }
-        return showsSaving(bars, on: trade.sideWithLongerInterval) ? .saving : .noSaving
+        guard hasMessages, !tradeoff.hasOtherChanges else { return .unknown }
+        return showsSaving(bars, on: tradeoff.sideWithLongerInterval) ? .saving : .noSaving
     }
 
     /// Returns true if the bar of `side` is the shorter one, and by enough that the numbers beside
@@ -112,10 +105,6 @@ extension ChangeSummary {
 
     /// Returns the heading of the `costBars`, in several lengths. It names the load if that has
     /// bursts, or more than one value a second.
-    ///
-    /// A workload with a `pauseAfterSpread` is taken to send bursts, which it does only while batching is on.
-    /// `addCostBars` ensures that: with a `pauseAfterSpread` and batching off, `haveBurstsEnded` is true, and
-    /// it returns before this call.
     private static func costHeadings(in scenario: Scenario) -> [String] {
         if ChallengeLimits.areMeant(for: scenario) {
             return ["messages per operation, under the same load", "msgs/op, under the same load"]
@@ -124,8 +113,8 @@ extension ChangeSummary {
         let workload = scenario.workload
         let plain = "messages per value"
 
-        let areClientsSending = workload.rate > 0
-        if areClientsSending && workload.pauseAfterSpread != nil {
+        let sendsBursts = workload.rate > 0 && workload.pauseAfterSpread != nil
+        if sendsBursts {
             return ["\(Workload.burstSize) values at a time", "\(Workload.burstSize) at once"]
                 .map { "\(plain), \($0)" }
         }

@@ -7,9 +7,8 @@ import Text
 /// the sentences how the missing values get across the former cut. The bars compare the slowest
 /// value before the cut with the slowest value since.
 ///
-/// The sentences follow one example, `healing.value`, which some nodes lacked at the healing. Its
-/// `crossing` is the arrival with which it got over the former cut. Each `[String]` is one text in
-/// several lengths, longest first.
+/// The sentences follow one example, `healing.value`, which some nodes lacked at the healing. Each
+/// `[String]` is one text in several lengths, longest first.
 extension ChangeSummary {
     /// Shows how the repair goes, and what the cut has cost.
     mutating func explain(
@@ -18,29 +17,11 @@ extension ChangeSummary {
     ) {
         let snapshot = context.cluster.snapshot
         let healedAt = comparison.change.id.start
-        let story = Self.crossingStory(of: healing, in: snapshot)
 
         if !healing.unrepairedValues.incomplete.isEmpty {
-            // Some values from before the healing have not reached every node.
-            titles = ["healed \((snapshot.now - healedAt).inSeconds.withOneDecimal) s ago"]
-            reasonWordings = Self.fate(of: healing.unrepairedValues)
-            if snapshot.needsGossip {
-                consequenceWordings = Self.gossipAdvice(in: context)
-            } else if let rejoinAdvice = snapshot.repairAdvice {
-                consequenceWordings = [rejoinAdvice]
-            } else {
-                consequenceWordings = story
-            }
-        } else if let end = healing.latestCompletion {
-            // All values from before the healing have reached every node by now.
-            let time = end - healedAt
-            let agreed = "agreed \(time.textWithUnit) later"
-            titles = [
-                "healed: all \(snapshot.liveCount.grouped) \(agreed)", "healed: \(agreed)", agreed,
-            ]
-            mainFigure = (time.numberAndUnit.number, "\(time.numberAndUnit.unit) to agree")
-            reasonWordings = story
-            consequenceWordings = Self.gossipRemark(on: healing.arrivalAcrossCut, in: snapshot)
+            explainOngoingRepair(of: healing, after: snapshot.now - healedAt, in: context)
+        } else if let agreedAt = healing.latestCompletion {
+            explainFinishedRepair(of: healing, taking: agreedAt - healedAt, in: snapshot)
         } else {
             titles = ["healed"]
             reasonWordings = ["No node had missed a value."]
@@ -50,21 +31,52 @@ extension ChangeSummary {
         if wasAnyValueMissing { addLatencyBars(of: healing, in: comparison, at: snapshot) }
     }
 
+    /// Sets the texts while some values from before the healing have not reached every node.
+    private mutating func explainOngoingRepair(
+        of healing: LatestChange.Healing, after time: TimeSpan, in context: ActionContext
+    ) {
+        let snapshot = context.cluster.snapshot
+        titles = ["healed \(time.inSeconds.withOneDecimal) s ago"]
+        reasonWordings = Self.fate(of: healing.unrepairedValues)
+        if snapshot.needsGossip {
+            consequenceWordings = Self.gossipAdvice(in: context)
+        } else if let repairAdvice = snapshot.repairAdvice {
+            consequenceWordings = [repairAdvice]
+        } else {
+            consequenceWordings = Self.crossingStory(of: healing, in: snapshot)
+        }
+    }
+
+    /// Sets the texts once all values from before the healing have reached every node.
+    private mutating func explainFinishedRepair(
+        of healing: LatestChange.Healing, taking time: TimeSpan, in snapshot: ClusterSnapshot
+    ) {
+        let agreed = "agreed \(time.textWithUnit) later"
+        titles = [
+            "healed: all \(snapshot.liveCount.grouped) \(agreed)", "healed: \(agreed)", agreed,
+        ]
+        mainFigure = (time.numberAndUnit.number, "\(time.numberAndUnit.unit) to agree")
+        reasonWordings = Self.crossingStory(of: healing, in: snapshot)
+        consequenceWordings = Self.gossipRemark(on: healing.arrivalAcrossCut, in: snapshot)
+    }
+
     /// Returns the sentence on the values that some node still lacks. Values that have stopped
     /// spreading are reported in preference to those that may still arrive.
-    private static func fate(of pending: ValueStates) -> [String] {
-        if let lost = pending.countsByState.first(where: \.state.hasStopped) {
+    private static func fate(of unrepaired: ValueStates) -> [String] {
+        if let lost = unrepaired.countsByState.first(where: \.state.hasStopped) {
             let pronoun = lost.count == 1 ? "it" : "them"
             return ["\(lost.text), so some nodes never got \(pronoun).", "\(lost.text)."]
         }
 
-        let count = pending.incomplete.count
+        let count = unrepaired.incomplete.count
         let values = "\(count.grouped("value")) from the cut"
         return [
             "\(values) \(count == 1 ? "has" : "have") not reached every node yet.",
             "\(count.grouped("value is", plural: "values are")) still overdue.",
         ]
     }
+
+    // MARK: Bars
 
     /// Adds the bars: the time that the slowest value took to reach its last node, before the cut
     /// and since the cut.
@@ -83,15 +95,14 @@ extension ChangeSummary {
         bars.append(Self.barSinceCut(sides.changed, of: healing, at: snapshot))
     }
 
-    /// Returns the bar of the slowest of those `values` that were *timely*: they met no fault. Nil
-    /// if there is none. `shownTime` removes the jitter where it can, so that 603 ms show as 600.
+    /// Returns the bar of the slowest of those `values` that met no fault; nil if there is none.
     private static func barBeforeCut(_ values: ComparedValues, at snapshot: ClusterSnapshot) -> Bar?
     {
         guard let longest = values.timelyLatencies(.lastNode).maximum else { return nil }
         return bar("before cut", snapshot.shownTime(longest, .lastNode, of: values), style: .faint)
     }
 
-    /// Returns the bar of the slowest of all `values` since the cut, timely or not.
+    /// Returns the bar of the slowest of all `values` since the cut.
     private static func barSinceCut(
         _ values: ComparedValues, of healing: LatestChange.Healing, at snapshot: ClusterSnapshot
     ) -> Bar {
@@ -117,27 +128,29 @@ extension ChangeSummary {
             style: style)
     }
 
-    /// Returns the remark that gossip picks random peers, if the `crossing` was made by gossip
-    /// (anti-entropy) between two nodes that have no link on the map. Otherwise it is empty.
+    // MARK: Across the former cut
+
+    /// Returns the remark that gossip picks random peers, if gossip (anti-entropy) has brought the
+    /// `arrival` between two nodes that have no link on the map. Otherwise it is empty.
     private static func gossipRemark(
-        on crossing: ValueArrivals.Arrival?, in snapshot: ClusterSnapshot
+        on arrival: ValueArrivals.Arrival?, in snapshot: ClusterSnapshot
     ) -> [String] {
         // The remark makes sense only if values usually travel over the topology's links.
         guard snapshot.followsTopology else { return [] }
-        guard let crossing, let source = crossing.source else { return [] }
-        guard repair(behind: crossing, in: snapshot) == .antiEntropy else { return [] }
+        guard let arrival, let source = arrival.source else { return [] }
+        guard repair(behind: arrival, in: snapshot) == .antiEntropy else { return [] }
 
-        let areLinked = snapshot.neighbors[source.index].contains(crossing.node)
+        let areLinked = snapshot.neighbors[source.index].contains(arrival.node)
         if areLinked { return [] }
         return ["Gossip picks random peers, linked or not.", "Gossip picks random peers."]
     }
 
-    /// Returns the protocol's means of repair if that has brought about the `crossing`; nil if the
+    /// Returns the protocol's means of repair if that has brought about the `arrival`; nil if the
     /// value came by the protocol's ordinary dissemination.
-    private static func repair(behind crossing: ValueArrivals.Arrival, in snapshot: ClusterSnapshot)
+    private static func repair(behind arrival: ValueArrivals.Arrival, in snapshot: ClusterSnapshot)
         -> Repair?
     {
-        crossing.kind == .dissemination ? nil : snapshot.scenario.broadcastProtocol.repair
+        arrival.kind == .dissemination ? nil : snapshot.scenario.broadcastProtocol.repair
     }
 
     /// Returns the sentence on how the example value got across the former cut, or will get across.
@@ -145,8 +158,8 @@ extension ChangeSummary {
         of healing: LatestChange.Healing, in snapshot: ClusterSnapshot
     ) -> [String] {
         guard let value = healing.value else { return [] }
-        guard let crossing = healing.arrivalAcrossCut, let source = crossing.source else {
-            // No crossing is known: either the value has arrived everywhere, or it still waits.
+        guard let arrival = healing.arrivalAcrossCut, let source = arrival.source else {
+            // No arrival across the cut is known.
             if healing.unrepairedValues.state(of: value) == .complete {
                 return ["Value \(value) reached its last node only after the healing."]
             }
@@ -158,10 +171,10 @@ extension ChangeSummary {
         }
 
         var means = ""
-        if let repair = repair(behind: crossing, in: snapshot) {
+        if let repair = repair(behind: arrival, in: snapshot) {
             means = repair == .antiEntropy ? " by gossip" : " by \(repair.name)"
         }
-        let ends = "\(snapshot.names[source]) to \(snapshot.names[crossing.node])"
+        let ends = "\(snapshot.names[source]) to \(snapshot.names[arrival.node])"
         return [
             "Value \(value) had to wait for the healing, and then got across\(means), from \(ends).",
             "After healing, value \(value) got across\(means): \(ends).",

@@ -8,8 +8,8 @@ import Text
 /// second what will become of the missing values. Each `[String]` is one text in several lengths,
 /// longest first. `ChangeSummary+Healing.swift` takes over once the cut has healed.
 ///
-/// `PartitionSides` puts the nodes into two groups, however many sides the partition has: `home` is
-/// the side of the value's origin, and `far` has all other nodes.
+/// `PartitionSides` puts the nodes into two groups, however many sides the partition has: the
+/// `originSide`, on which the value began, and the `farSide`, which has all other nodes.
 extension ChangeSummary {
     /// Shows how far the value on the map has got on each side.
     mutating func explainPartition(
@@ -19,8 +19,7 @@ extension ChangeSummary {
         let snapshot = shown.cluster.snapshot
         guard let valuesSinceCut = comparison.valuesSinceCut else { return }
 
-        // The user may cut again without healing. The measurements then go on from the first cut,
-        // whereas the user's latest change, which `id` identifies by its time, is the latest cut.
+        // These differ if the user has cut again without healing.
         let firstCutTime = valuesSinceCut.period.start
         let latestCutTime = comparison.change.id.start
 
@@ -67,8 +66,7 @@ extension ChangeSummary {
     private static func effectOfCut(between sides: PartitionSides, in snapshot: ClusterSnapshot)
         -> [String]
     {
-        // Only a one-way cut between two sides has an `openDirectionOfCut`: the numbers (0 and 1) of the
-        // sides from and to which messages still pass. The opposite way is blocked.
+        // In a one-way cut, messages still pass from side `open.from` to side `open.to`.
         if let open = snapshot.openDirectionOfCut {
             let sidesByNumber = sides.both
             let blockedSender = sidesByNumber[open.to]
@@ -92,12 +90,7 @@ extension ChangeSummary {
 
     /// Returns the sentence that explains unexpected bars; nil if there is nothing to explain.
     ///
-    /// The user expects a value to reach all nodes on the side of its origin, `sides.home`, and no
-    /// node on the `far` side. That does not hold for a one-way cut, which gets no such sentence.
-    /// There are two surprises, and if both apply, the first is explained:
-    ///
-    /// 1. The value has reached the far side.
-    /// 2. The value has missed nodes on its own side.
+    /// The user expects a value to reach all nodes on the origin's side, and none on the far side.
     private static func explainSurprise(
         in spread: ValueSpread, on sides: PartitionSides, cutAt cutTime: Instant,
         of shown: ShownValue
@@ -110,13 +103,13 @@ extension ChangeSummary {
         let progress = snapshot.valueStates.incomplete.first { $0.value == spread.value }
         let reached = spread.holders.union(progress?.receivers ?? NodeSet())
 
-        // 1. The value began no later than the cut, and so could get across.
+        // First surprise: a value that began no later than the cut has got across.
         let hasReachedFarSide = !sides.farSide.nodes.intersection(reached).isEmpty
         if spread.acceptedAt <= cutTime, hasReachedFarSide {
             return explainCrossing(of: spread.value, to: sides.farSide, cutAt: cutTime, of: shown)
         }
 
-        // 2. A flood has missed nodes on the origin's own side, and only the cut can be to blame.
+        // Second surprise: a flood has missed nodes on the origin's side, because of the cut.
         // A value is *stranded* once the protocol's ordinary dissemination has missed some node.
         let isStranded = progress?.state.isStranded ?? false
         let hasFloodFailed = isStranded && snapshot.scenario.broadcastProtocol.rule.floods
@@ -126,9 +119,10 @@ extension ChangeSummary {
         return explainMisses(of: spread, on: sides.originSide, of: shown)
     }
 
-    /// Returns the sentence on how a `value` from before the cut has reached the `far` side.
+    /// Returns the sentence on how a `value` from before the cut has reached the `farSide`.
     private static func explainCrossing(
-        of value: ValueID, to far: PartitionSides.Side, cutAt cutTime: Instant, of shown: ShownValue
+        of value: ValueID, to farSide: PartitionSides.Side, cutAt cutTime: Instant,
+        of shown: ShownValue
     ) -> [String] {
         let underWay = [
             "The cut drops new messages, but a message already under way still arrives.",
@@ -141,21 +135,20 @@ extension ChangeSummary {
 
         guard let arrivals = shown.mainArrivals?.arrivals else { return olderThanCut }
         let hadCrossedBeforeCut = arrivals.contains {
-            $0.at <= cutTime && far.nodes.contains($0.node)
+            $0.at <= cutTime && farSide.nodes.contains($0.node)
         }
         return hadCrossedBeforeCut ? olderThanCut : underWay
     }
 
-    /// Returns the sentence on the nodes of the `home` side that a flood has missed; nil if it has
+    /// Returns the sentence on the nodes of the `originSide` that a flood has missed; nil if it has
     /// missed none.
     private static func explainMisses(
-        of spread: ValueSpread, on home: PartitionSides.Side, of shown: ShownValue
+        of spread: ValueSpread, on originSide: PartitionSides.Side, of shown: ShownValue
     ) -> [String]? {
-        let missedCount = home.nodes.count - home.nodes.intersection(spread.holders).count
+        let missedCount =
+            originSide.nodes.count - originSide.nodes.intersection(spread.holders).count
         guard missedCount > 0 else { return nil }
 
-        // If a repair has already brought the value to some of the missed nodes, `missedCount` is
-        // only the rest, so the sentence says "still".
         let isPartlyRepaired = shown.mainArrivalMap?.hasRepairedLateNode ?? false
         let misses = isPartlyRepaired ? "still misses" : "also misses"
         let fact = "The flood \(misses) \(missedCount.grouped("node")) on the origin's side"
@@ -180,11 +173,10 @@ extension ChangeSummary {
         // This is unknown for a user's protocol file, which may repair losses in its own code.
         guard let survives = broadcastProtocol.survivesPartitions else { return [] }
 
-        // A protocol survives only through its `repair`. It may also have a repair that is too
-        // weak, because it gives up on old values. Without a sufficient repair, the user must add
-        // gossip.
-        let sufficientRepair = survives ? broadcastProtocol.repair : nil
-        guard let repair = sufficientRepair else { return gossipAdvice(in: context) }
+        // A protocol may have a repair and still not survive, if that gives up on old values.
+        guard survives, let repair = broadcastProtocol.repair else {
+            return gossipAdvice(in: context)
+        }
 
         // The screen calls anti-entropy "gossip". Any other repair goes by its own name.
         guard repair == .antiEntropy else {
@@ -212,8 +204,7 @@ extension ChangeSummary {
 }
 
 extension Comparison {
-    /// The measurements of the values since the cut. A `Comparison` calls "before" and "after" its
-    /// `sides`, which have nothing to do with the sides of the cut.
+    /// The measurements of the values since the cut; nil if there are none.
     fileprivate var valuesSinceCut: ComparedValues? { sides?.changed }
 }
 

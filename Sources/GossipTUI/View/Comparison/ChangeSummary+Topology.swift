@@ -24,8 +24,8 @@ extension ChangeSummary {
         // 1. Without measured values, there are no bars and no winner.
         guard let sides = comparison.sides else {
             let purposes = ["compare \(names.changed) and \(names.baseline)", "compare them"]
-            let step = comparison.nextStepAdvice(to: purposes, with: commands)
-            consequenceWordings = step.isEmpty ? explanation.consequenceWordings : step
+            let advice = comparison.nextStepAdvice(to: purposes, with: commands)
+            consequenceWordings = advice.isEmpty ? explanation.consequenceWordings : advice
             return
         }
 
@@ -85,7 +85,7 @@ extension ChangeSummary {
     }
 
     /// Returns the titles that say what the `bars` show, whose `times` are known. A winner must
-    /// lead by more than 5 %, as in a race, and by more than `jitterAllowance`.
+    /// lead by more than 5 % (`areTied`), and by more than `jitterAllowance`.
     private static func verdict(on bars: Pair<Bar>, with times: Pair<TimeSpan>) -> [String] {
         let names = bars.map(\.label)
         guard bars.differs(in: \.number) else {

@@ -9,8 +9,8 @@ import Engine
 /// max time to the last node         headings
 /// grid ■■■■■■■■■■■■■■■■■■ 800 ms    bars
 /// heap ■■■■■■■■■          400 ms
-/// At worst: grid 8 hops, heap 5.    reason
-/// The heap's reach can double …     consequence
+/// At worst: grid 8 hops, heap 5.    reasonWordings
+/// The heap's reach can double …     consequenceWordings
 /// ```
 ///
 /// Each `[String]` holds one text in several lengths, longest first, from which the pane picks what
@@ -67,38 +67,31 @@ extension ChangeSummary {
 }
 
 extension Comparison {
-    /// Returns the sentence that tells the user what to do to get a comparison. It has the form
-    /// "STEP to PURPOSE.", as in "End the pause with :resume to compare them." Empty if nothing is
-    /// needed, or nothing helps.
+    /// Returns the sentence that tells the user what to do to get a comparison, such as "End the
+    /// pause with :resume to compare them." Empty if nothing is needed, or nothing helps.
     ///
-    /// To compare two settings, the dashboard needs a value that is broadcast after the change and
-    /// meets no fault. A second simulation, the *control run*, repeats that value with the old
-    /// setting. `controlResult` collects such values, and exists even while it has none.
+    /// A comparison needs a new value that meets no fault. A second simulation, the *control run*,
+    /// then repeats that value with the old setting.
     ///
-    /// - Parameter purposeWordings: The PURPOSE in several lengths, longest first.
+    /// - Parameter purposeWordings: The words after "to", in several lengths, longest first.
     func nextStepAdvice(to purposeWordings: [String], with commands: ClusterCommands) -> [String] {
         let isComparedAlready = sides != nil
         guard !isComparedAlready else { return [] }
-        // No step helps if this change has no control run, or if that run has halted for good
-        // (`takesNoMoreValues`). It can halt before it has compared any value, as when a protocol file fails.
-        guard let controlResult, !controlResult.takesNoMoreValues else { return [] }
-        guard let step = commands.stepToComparison else { return [] }
+        let controlRunAwaitsValues = controlResult?.takesNoMoreValues == false
+        guard controlRunAwaitsValues, let step = commands.stepToComparison else { return [] }
 
         let sentences = purposeWordings.map { "\(step) to \($0)." }
         guard commands.hasCutToHeal else { return sentences }
 
-        // The step is to heal the cut. After that, the dashboard first shows the repair, and only
-        // then the comparison. The longest sentence says so.
+        // After a healing, the dashboard first shows the repair, and only then the comparison.
         let longestPurpose = purposeWordings[0]
         return ["\(step) to \(longestPurpose) after the repair."] + sentences
     }
 }
 
 extension ClusterCommands {
-    /// True if links are cut, and the cut key now tries to heal them. Otherwise it makes a cut.
-    ///
-    /// Known limit: the key cannot heal a partition that the scenario has scheduled. This property
-    /// does not tell such a partition apart, so the summary suggests the key even then.
+    /// True if the partition key would try to heal a cut, rather than make one. It tries in vain
+    /// if the scenario has scheduled that cut.
     fileprivate var hasCutToHeal: Bool { toggleHeals }
 
     /// The user's next step towards a comparison, which needs a new value that meets no fault: end

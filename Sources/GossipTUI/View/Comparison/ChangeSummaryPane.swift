@@ -4,7 +4,7 @@ import Formats
 import Text
 
 /// The pane beside the map that draws a `ChangeSummary`: what the latest change has done. A high
-/// pane adds the result in large digits and, for two topologies, an `OriginPlot`.
+/// pane adds the main figure in large digits and, for two topologies, an `OriginPlot`.
 ///
 /// ```
 /// ╭ heap beats grid ───────────────╮
@@ -22,8 +22,7 @@ struct ChangeSummaryPane: Pane {
     /// would appear and vanish whenever the sentences change their length.
     private static let minRowsForExtras = 13
 
-    /// The bars and the texts. Its `titles`, its `headings` and its two sentences, `reasonWordings` and
-    /// `consequenceWordings`, are each a list of wordings, longest first.
+    /// The bars and the texts. Each text is a list of wordings, longest first.
     private let content: ChangeSummary
     /// The topologies for the plot that compares them origin by origin, where an *origin* is the
     /// node at which a value starts; nil if there is no such plot.
@@ -86,8 +85,8 @@ struct ChangeSummaryPane: Pane {
         let blankLine: [StyledText] = [.empty]
 
         // 1. The large digits, if they are preferred. They leave a row for a sentence.
-        let largeResult = largeDigits(columns: area.columns)
-        var digits = prefersLargeDigits ? budget.take(firstOf: [largeResult], leaving: 1) : []
+        let largeFigure = largeDigits(columns: area.columns)
+        var digits = prefersLargeDigits ? budget.take(firstOf: [largeFigure], leaving: 1) : []
 
         // 2. The two sentences.
         let sentences = sentenceLines(columns: area.columns, from: &budget)
@@ -99,7 +98,7 @@ struct ChangeSummaryPane: Pane {
         var plot: [StyledText] = []
         if area.rows >= Self.minRowsForExtras {
             plot = budget.take(firstOf: originPlots(columns: area.columns))
-            if digits.isEmpty { digits = budget.take(firstOf: [blankLine + largeResult]) }
+            if digits.isEmpty { digits = budget.take(firstOf: [blankLine + largeFigure]) }
         }
 
         canvas.write(Array([bars, gap, sentences, plot, digits].joined()), in: area)
@@ -138,9 +137,9 @@ struct ChangeSummaryPane: Pane {
 
         let heading =
             content.headings.first { $0.columns <= columns } ?? content.headings.last ?? ""
-        let lengthOfFullBar = content.fullBarLength ?? longest
+        let fullBarLength = content.fullBarLength ?? longest
         let bars = content.bars.map { bar -> StyledText in
-            let share = bar.length / lengthOfFullBar
+            let share = bar.length / fullBarLength
             // Any length above zero gets at least one block.
             let count = bar.length > 0 ? max(1, Int((share * Double(barColumns)).rounded())) : 0
             let label = StyledText.label(
@@ -151,10 +150,10 @@ struct ChangeSummaryPane: Pane {
         return [StyledText(heading, .title)] + bars
     }
 
-    /// Returns the lines of the result in large digits; empty if there is none, or it is too wide.
+    /// Returns the main figure in large digits; empty if there is none, or it is too wide.
     private func largeDigits(columns: Int) -> [StyledText] {
-        guard let result = content.mainFigure else { return [] }
-        let large = LargeNumber(number: result.number, unit: result.unit, glyphs: glyphs)
+        guard let figure = content.mainFigure else { return [] }
+        let large = LargeNumber(number: figure.number, unit: figure.unit, glyphs: glyphs)
         return large.columns <= columns ? large.lines(style: .metric) : []
     }
 

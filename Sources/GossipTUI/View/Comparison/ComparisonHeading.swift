@@ -10,15 +10,13 @@ import Text
 /// Both parts come in several lengths, longest first. The figures choose their length first, and
 /// the name takes what is left.
 ///
-/// A *sample* is one latency of the histogram. The histogram's bars count the *timely* samples,
-/// which have arrived without being delayed by a fault. The heading has notes on the others:
+/// A *sample* is one latency of the histogram. The bars count the *timely* samples, which no fault
+/// has delayed. The figures end with a note on the others:
 ///
-/// - A *pending* sample is still on its way.
-/// - A *held up* sample is *late* (it has arrived, but a fault delayed it), *stalled* (it is stuck
-///   for now) or *missing* (it will never arrive). The histogram counts these in an extra column.
-///
-/// The baseline may come from a *control run*, which repeats the same values with the old setting.
-/// `comparison.controlResult` is the result of that run.
+///     pending    still on its way
+///     late       delayed by a fault, but has arrived    ┐
+///     blocked    stuck for now                          ├ held up
+///     missing    will never arrive                      ┘
 struct ComparisonHeading {
     /// The `baseline`, without the user's change, or the `changed` side.
     let side: ComparisonSide
@@ -35,26 +33,26 @@ struct ComparisonHeading {
     /// Returns the heading: the name on the left, and the figures on the right.
     func line(within columns: Int) -> StyledText {
         let names = names
-        let figures = figures
         let shortestName = names.last ?? ""
+        let figure = longestFigure(beside: shortestName, within: columns)
 
-        // 1. The figures: the longest form that leaves room for the shortest name and `leastGap`
-        // blanks. The changed side's name stands out by its colour, so one blank is enough. The
-        // baseline's name is grey, and asks for two. `leastGap` serves only this choice.
-        let leastGap = side == .changed ? 1 : 2
-        let figureColumns = columns - shortestName.columns - leastGap
-        let figure = figures.first { $0.columns <= figureColumns } ?? figures.last ?? .empty
-
-        // 2. The name, by the same rule on both sides: the longest form that leaves two blanks
-        // before the figures. If none does, the shortest form, cut to leave one blank.
+        // Take the longest name that leaves two blanks, or else cut the shortest to leave one.
         let columnsBeforeFigure = columns - figure.columns
         let uncrowdedName = names.first { $0.columns + 2 <= columnsBeforeFigure }
         let nameColumns = max(0, columnsBeforeFigure - 1)
         let name = uncrowdedName ?? shortestName.shortened(to: nameColumns)
 
-        // 3. The gap is all that remains: pad the name up to the figures, which end the line.
         let style: Style = side == .changed ? .bar : .comparison
         return StyledText(name, style).padded(to: nameColumns + 1) + figure
+    }
+
+    /// Returns the longest form of the figures that fits beside `name`, or else the shortest.
+    private func longestFigure(beside name: String, within columns: Int) -> StyledText {
+        // The changed side's name stands out by its colour, so one blank is enough.
+        let gap = side == .changed ? 1 : 2
+        let freeColumns = columns - name.columns - gap
+        let figures = figures
+        return figures.first { $0.columns <= freeColumns } ?? figures.last ?? .empty
     }
 
     // MARK: Names
@@ -80,7 +78,8 @@ struct ComparisonHeading {
         return ["\(longest), \(values)\(fromOrigin)", "\(longest),\(fromOrigin)"] + plain
     }
 
-    /// The names of the control run, such as `the same values on the grid`.
+    /// The names of the *control run*, which repeats the same values with the old setting, such as
+    /// `the same values on the grid`.
     private var controlRunNames: [String] {
         let name = comparison.change.difference.sideLabels[side]
         let same = compared.valueCount == 1 ? "same value" : "same values"
@@ -109,8 +108,7 @@ struct ComparisonHeading {
         return (omitsLaterValues ? "first " : "") + compared.valueCount.grouped("value")
     }
 
-    /// ` from n0`, with its leading blank, as in `1 value from n0`. A side has an `origin` only if
-    /// all its values began at that node.
+    /// ` from n0`, with its leading blank; nil unless all values began at the same node.
     private var fromOrigin: String? { compared.origin.map { " from \(snapshot.names[$0])" } }
 
     /// The names of the time before or since a cut, with any setting that has changed since it.
@@ -133,50 +131,42 @@ struct ComparisonHeading {
         let times = finishedLatencies.map { self.times(of: $0) } ?? []
         let notes = heldUpNotes
 
-        // No times yet: only a note.
-        guard let shortestTime = times.last else { return notes.isEmpty ? [pendingNote] : notes }
+        if times.isEmpty { return notes.isEmpty ? [pendingNote] : notes }
+        if !notes.isEmpty { return figures(joining: times, with: notes) }
 
-        // Times, and nothing is held up: `max 400 ms`. Pending samples need no mention if they are
-        // sure to arrive (`isForeseeable`). Real programs, for example, may never send them, and
-        // the line then warns: `max 400 ms, 3 unfinished`.
-        guard !notes.isEmpty else {
-            let pending: StyledText = compared.isForeseeable ? .empty : pendingNote
-            return times.map { .joining([$0, pending], by: ", ") }
-        }
+        // Beside times, pending samples are mentioned only if they may never arrive.
+        let pending: StyledText = compared.isForeseeable ? .empty : pendingNote
+        return times.map { .joining([$0, pending], by: ", ") }
+    }
 
-        // Times with a note. The separator tells whether the times cover the late samples:
-        //
-        //     max 400 ms + 2 late   no
-        //     max 900 ms, 2 late    yes: on the side since a cut
-        //
-        // The shortest form has only their number, which the label of the extra column explains.
+    /// Returns each form of the `times` with each form of the `notes` on the held up samples. The
+    /// last form has only the number of those samples.
+    ///
+    ///     max 400 ms + 2 late    the times leave out the late samples
+    ///     max 900 ms, 2 late     the times include them
+    private func figures(joining times: [StyledText], with notes: [StyledText]) -> [StyledText] {
         let separator = timesIncludeLateSamples ? ", " : " + "
-        let bareCount = StyledText(
-            compared.lateBlockedOrMissingCount(measure).grouped, .lagging)
+        let shortestTime = times.last ?? .empty
+        let bareCount = StyledText(heldUpCount.grouped, .lagging)
         let forms =
             times.flatMap { time in notes.map { [time, $0] } } + [[shortestTime, bareCount]]
         return forms.map { .joining($0, by: separator) }
     }
 
-    /// True if the times cover late samples too. That is so on the side since a cut, once the cut
-    /// has affected a sample, because its delays are the very effect to be shown. Other sides take
-    /// their times from the timely samples alone.
+    /// True on the side since a cut, once the cut has affected a sample: its delays are the very
+    /// effect to be shown. Other sides take their times from the timely samples alone.
     private var timesIncludeLateSamples: Bool {
         isAboutPartition && side == .changed && compared.hasDisturbedDeliveries
     }
 
-    /// The latencies from which the times are taken; nil if there are none, or if it is too early.
-    /// If a value needs 800 ms to reach all nodes, its maximum after 300 ms would read `max 300
-    /// ms`, and pass for the result.
+    /// The latencies from which the times are taken; nil if there are none, or if the slowest are
+    /// still to come, so that a maximum would be too low.
     private var finishedLatencies: LatencyHistogram? {
         let latencies: LatencyHistogram
         if timesIncludeLateSamples {
-            // The `backlog` has the samples that have not arrived. It is *disturbed* if one is
-            // stalled, is missing, or is taking a detour around a fault. The times would then lack
-            // the slowest samples. So they stay hidden, for good if a sample never arrives.
-            if compared.backlog.isDisturbed { return nil }
-            // `period` is the side's whole record: its timely samples and its late ones.
-            latencies = compared.period.latencies(measure)
+            let lacksDelayedSamples = compared.backlog.isDisturbed
+            guard !lacksDelayedSamples else { return nil }
+            latencies = compared.period.latencies(measure)  // Both timely and late.
         } else {
             guard compared.hasFinishedValue else { return nil }
             latencies = compared.timelyLatencies(measure)
@@ -213,11 +203,13 @@ struct ComparisonHeading {
         return forms + [maximum]
     }
 
+    private var heldUpCount: Int { compared.lateBlockedOrMissingCount(measure) }
+
     /// The notes on the held up samples, longest first, such as `2 late, 3 missing` and `5 held
     /// up`; empty if there are no such samples.
     private var heldUpNotes: [StyledText] {
         let parts = Self.heldUpKinds(of: compared, measure).map { "\($0.count.grouped) \($0.word)" }
-        let total = "\(compared.lateBlockedOrMissingCount(measure).grouped) held up"
+        let total = "\(heldUpCount.grouped) held up"
         let texts = parts.count > 1 ? [parts.joined(separator: ", "), total] : parts
         return texts.map { StyledText($0, .lagging) }
     }
@@ -226,11 +218,10 @@ struct ComparisonHeading {
     static func heldUpKinds(of values: ComparedValues, _ measure: LatencyMeasure)
         -> [(count: Int, word: String)]
     {
-        // The screen calls stalled samples `blocked` while the fault lasts. Otherwise it calls them
-        // `overdue` if they are sure to arrive, and `unfinished` if not.
-        let stalled = (count: values.backlog.blocked[measure], word: values.blockedDeliveriesWord)
+        // Once the fault has ended, the word for blocked samples is `overdue` or `unfinished`.
+        let blocked = (count: values.backlog.blocked[measure], word: values.blockedDeliveriesWord)
         let late = (count: values.lateCount(measure), word: "late")
         let missing = (count: values.backlog.missing[measure], word: "missing")
-        return [late, stalled, missing].filter { $0.count > 0 }
+        return [late, blocked, missing].filter { $0.count > 0 }
     }
 }
