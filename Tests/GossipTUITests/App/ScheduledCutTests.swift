@@ -48,4 +48,12 @@ struct ScheduledCutTests {
         #expect(player.state.notice.text?.contains("the scheduled cut stays") == true)
         #expect(player.state.run.cluster.snapshot.faults == [.cut(Self.links)])
     }
+
+    @Test func `a comparison does not advise to heal the cut`() throws {
+        var player = Self.playerDuringCut()
+
+        player.press("t")
+
+        #expect(try player.text(of: .changeSummary).contains("Wait for the fault to end"))
+    }
 }

@@ -80,22 +80,10 @@ extension ClusterCommands {
         guard hasCutLinks else { return .cutInHalves }
 
         let isPartitioned = !commandsToHealPartitions.isEmpty
-        let canHealAnyCut =
-            snapshot.isHealable && snapshot.faults.count(where: \.isCut) > scheduledCutCount
-        guard canHealAnyCut else { return isPartitioned ? .refuseToHeal : .cutInHalves }
+        guard snapshot.hasHealableCut else { return isPartitioned ? .refuseToHeal : .cutInHalves }
 
-        if scheduledCutCount > 0 { return .healBesideScheduledCut }
+        if snapshot.scheduledCutCount > 0 { return .healBesideScheduledCut }
         return isPartitioned ? .healPartitions : .healAllLinks
-    }
-
-    /// The number of active cuts and partitions that the scenario has scheduled.
-    private var scheduledCutCount: Int {
-        let elapsed = snapshot.now - Instant.zero
-        return snapshot.scenario.faults.count { scheduled in
-            let hasEnded = scheduled.end.map { $0 <= elapsed } ?? false
-            let isDue = scheduled.start <= elapsed && !hasEnded
-            return isDue && scheduled.fault.isCut && snapshot.faults.contains(scheduled.fault)
-        }
     }
 
     /// True if `togglePartition` would try to heal, and false if it would partition the cluster.
@@ -145,6 +133,21 @@ extension ClusterCommands {
             return isDigit
         }
         return result
+    }
+}
+
+extension ClusterSnapshot {
+    /// True if a command can heal some cut or partition.
+    var hasHealableCut: Bool { isHealable && faults.count(where: \.isCut) > scheduledCutCount }
+
+    /// The number of active cuts and partitions that the scenario has scheduled.
+    fileprivate var scheduledCutCount: Int {
+        let elapsed = now - Instant.zero
+        return scenario.faults.count { scheduled in
+            let hasEnded = scheduled.end.map { $0 <= elapsed } ?? false
+            let isDue = scheduled.start <= elapsed && !hasEnded
+            return isDue && scheduled.fault.isCut && faults.contains(scheduled.fault)
+        }
     }
 }
 

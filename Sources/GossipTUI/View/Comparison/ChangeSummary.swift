@@ -81,7 +81,7 @@ extension Comparison {
         guard controlRunAwaitsValues, let step = commands.stepToComparison else { return [] }
 
         let sentences = purposeWordings.map { "\(step) to \($0)." }
-        guard commands.hasCutToHeal else { return sentences }
+        guard commands.snapshot.hasHealableCut else { return sentences }
 
         // After a healing, the dashboard first shows the repair, and only then the comparison.
         let longestPurpose = purposeWordings[0]
@@ -90,10 +90,6 @@ extension Comparison {
 }
 
 extension ClusterCommands {
-    /// True if the partition key would try to heal a cut, rather than make one. It tries in vain
-    /// if the scenario has scheduled that cut.
-    fileprivate var hasCutToHeal: Bool { toggleHeals }
-
     /// The user's next step towards a comparison, which needs a new value that meets no fault: end
     /// a fault if there is one, or else broadcast a value. Nil if the clients will send such a
     /// value by themselves, or if the run is over.
@@ -101,7 +97,7 @@ extension ClusterCommands {
         guard !context.cluster.isOver else { return nil }
 
         // Faults of links: a cut, another fault that `:heal` ends, or one that it does not end.
-        if hasCutToHeal {
+        if snapshot.hasHealableCut {
             return "Heal the cut with \(context.keys.label(for: .cluster(.togglePartition)))"
         }
         if snapshot.isHealable { return "End the fault with \(context.typedCommand("heal"))" }
