@@ -2,9 +2,7 @@ import Drawing
 import Engine
 
 /// The places of the statistics view's panes on the screen: two columns, or three on a wide screen.
-///
-/// The *main pane* is the pane that the user has asked for. A run is *measured per delivery* if its
-/// statistics count per arrival of a value at a node, and not per client operation.
+/// The *main pane* is the one that the user has asked for.
 extension StatisticsView {
     /// The narrowest screen on which the trade-off chart fits beside other panes.
     private static let minColumnsForTradeOff = 96
@@ -15,9 +13,8 @@ extension StatisticsView {
             return layout.fillWithMainPane()
         }
 
-        // If rows are short, earlier panes of a column have priority. Each point of the trade-off
-        // chart that the user runs adds a row to the table of topologies. The map comes first in
-        // that case, so that the growing table does not displace the map that shows the runs.
+        // If rows are short, earlier panes of a column have priority. Running points of the
+        // trade-off chart fills the table, which must not displace the map that shows those runs.
         let claims = Claims(in: layout)
         let mapAndTable = isTradeOffMain ? [claims.map, claims.table] : [claims.table, claims.map]
         if layout.isWide {
@@ -50,28 +47,28 @@ extension StatisticsView {
         init(in layout: ScreenLayout) {
             let content = layout.content
 
-            // `replyPaneRows` is set if the latency pane shows replies, for lack of broadcast values.
+            // In a run that broadcasts no values, the latency pane shows the nodes' replies.
             let broadcastsValues = content.replyPaneRows == nil
-            if let answerRows = content.replyPaneRows {
-                latency = PaneClaim(.latency, rows: min(max(2, answerRows), 12))
+            if let replyRows = content.replyPaneRows {
+                latency = PaneClaim(.latency, rows: min(max(2, replyRows), 12))
             } else {
                 latency = PaneClaim(.latency, rows: 8, weight: 3)
             }
             value = PaneClaim(.value, rows: broadcastsValues ? 6 : 0, weight: 2)
             path = PaneClaim(.path, rows: content.hasPathPane ? PathPane.rows.usual : 0, weight: 1)
 
-            // A run that is measured per delivery needs more rows, for the table of message kinds.
+            // Statistics per delivery of a value need more rows, for a table of message kinds.
             traffic = PaneClaim(.traffic, rows: content.measuresDeliveries ? 8 : 4, weight: 1)
 
             let maxTableRows = max(4, layout.body.rows / 4)
             table = PaneClaim(.topologies, rows: min(content.topologyRows, maxTableRows))
 
-            // The verdict explains the result that the `OutcomeBar` shows.
+            // The verdict explains the result that the bar below the header shows.
             let hasOutcomeBar = content.outcomeRows > 0
             verdict = PaneClaim(.challenge, rows: hasOutcomeBar ? content.verdictRows : 0)
 
-            // The trade-off chart counts messages per client operation. A run that is measured per
-            // delivery does not count in that way, so it has the chart only if the user asks.
+            // The trade-off chart counts per client operation, so statistics per delivery include
+            // it only if the user asks.
             let wantsChart =
                 (content.hasTradeOff && !content.measuresDeliveries)
                 || content.mainPane == .tradeOff

@@ -4,16 +4,15 @@ import Engine
 /// The dashboard's statistics view: latencies, traffic, the verdict, the path of a value and the
 /// trade-off of settings.
 ///
-/// As a `DashboardView`, it declares how each of its panes is made from the state, and which keys
-/// the footer offers. `StatisticsView+Layout.swift` places the panes on the screen. The *main pane*
-/// is the pane that the user has asked for.
+/// This file declares the panes and the keys; `StatisticsView+Layout.swift` places the panes. The
+/// *main pane* is the one that the user has asked for.
 enum StatisticsView: DashboardView {
     static let kind = ViewKind.statistics
 
     // MARK: Panes
 
-    /// The recipes of the panes. Each gets the dashboard's state, and the layout, which none of
-    /// them needs. A `name` replaces the label of the pane on a small screen, unless it is nil.
+    /// The factories that make each pane from the dashboard's state. A `name` replaces the label of
+    /// the pane on a small screen, unless it is nil.
     static let panes = [
         PaneFactory(
             .latency, name: { cluster in cluster.snapshot.hasSpreadingWorkload ? nil : "replies" }
@@ -37,10 +36,11 @@ enum StatisticsView: DashboardView {
             TopologiesPane(state.run.exploration.topologies, of: state.run.cluster)
         },
         PaneFactory(.value) { state, _ in
-            ValuePane(
+            let details = state.run.cluster.details
+            return ValuePane(
                 snapshot: state.run.cluster.snapshot, value: state.run.selection.value,
-                arrivals: state.run.cluster.details.shownValueArrivals, glyphs: state.glyphs,
-                keys: state.keys, earlierArrivals: state.run.cluster.details.earlierRun?.arrivals)
+                arrivals: details.shownValueArrivals, glyphs: state.glyphs, keys: state.keys,
+                earlierArrivals: details.earlierRun?.arrivals)
         },
         PaneFactory(.tradeOff) { state, _ in
             TradeOffPane(
@@ -53,17 +53,17 @@ enum StatisticsView: DashboardView {
     /// Returns the histogram of latencies, or two histograms if a change is being compared. A
     /// workload that broadcasts no values has no latencies, and shows its replies instead.
     private static func latencyOrRepliesPane(in state: DashboardState) -> any Pane {
-        guard state.run.cluster.snapshot.hasSpreadingWorkload else {
-            return AnswersPane(snapshot: state.run.cluster.snapshot)
-        }
         let run = state.run
+        guard run.cluster.snapshot.hasSpreadingWorkload else {
+            return AnswersPane(snapshot: run.cluster.snapshot)
+        }
         return HistogramPairPane(run.cluster, run.mode, state.preferences, in: run.views.current)
             ?? LatencyPane(run.cluster, run.mode, state.preferences, in: run.views.current)
     }
 
     // MARK: Keys
 
-    /// The keys for choosing a point of the Pareto front: the settings in the trade-off chart that
+    /// The keys for selecting a point of the Pareto front: the settings in the trade-off chart that
     /// no others beat in both latency and messages.
     private static let paretoActions: [Key: ParetoAction] = [
         .left: .choose(-1), .right: .choose(1), .enter: .run,
@@ -85,10 +85,10 @@ enum StatisticsView: DashboardView {
             .display(.histogram(nil)), .selection(.slowestValue), .display(.nextLatencyScale),
         ]
 
-        // While the Pareto front is shown, Enter runs the chosen point instead of opening the menu.
-        // A word of nil removes the menu from the footer.
-        return FooterKeys(
-            actions: actions, words: showsFront(in: state) ? [.menu(.open): nil] : [:])
+        guard showsFront(in: state) else { return FooterKeys(actions: actions, words: [:]) }
+
+        // Enter runs the selected point instead of opening the menu. Nil removes the menu's entry.
+        return FooterKeys(actions: actions, words: [.menu(.open): nil])
     }
 
     static func action(for key: Key, in state: DashboardState) -> Action? {
@@ -98,7 +98,6 @@ enum StatisticsView: DashboardView {
     /// Returns true if the Pareto front is on the screen, so that the arrow keys select from it.
     private static func showsFront(in state: DashboardState) -> Bool {
         guard state.run.views.mainPane == .tradeOff else { return false }
-        // The search has a chosen point as soon as it has found a front.
         let hasFront = state.paretoSearch.selectedCombination != nil
         return hasFront && ScreenLayout(state).hasFrame(for: .tradeOff)
     }

@@ -2,13 +2,11 @@ import Charts
 import Drawing
 import Engine
 
-/// The chart of `TradeOffPane`: its points, their signs and labels, and the ranges of its axes. A
-/// *combination* is a set of settings that the search has tried. The *Pareto front* consists of the
-/// combinations that no other beats in both messages and latency. On the front, `best` is the one
-/// that the search recommends, and `selectedCombination` the one under the user's cursor.
+/// The chart of `TradeOffPane`: its points, their signs and labels, and the ranges of its axes.
 ///
-/// A chart that shows the limits of the challenges (`showsLimits`) has the *stable* latency, an
-/// estimate from the clients' reads. Any other has the *true* time until the last node has a value.
+/// A *combination* is a set of settings that the search has tried. The *Pareto front* consists of
+/// the combinations that no other beats in both messages and latency. The chart `showsLimits` if it
+/// is about the cluster and load of the challenges, standard tests that limit both figures.
 extension TradeOffPane {
     /// The narrowest chart whose label of the best point also names its settings.
     private static let minColumnsForLongLabel = 60
@@ -22,12 +20,12 @@ extension TradeOffPane {
     private enum Layer: CaseIterable {
         /// The combinations that others beat.
         case dominated
-        /// The Pareto front, without the best and the chosen combination.
+        /// The Pareto front, without the best and the selected combination.
         case front
-        /// The recommended combination, unless it is chosen.
+        /// The combination that the search recommends, unless it is selected.
         case best
         /// The combination under the cursor.
-        case chosen
+        case selected
         /// The current run.
         case run
 
@@ -36,7 +34,7 @@ extension TradeOffPane {
             case .dominated: .faint
             case .front: .metric
             case .best: .best
-            case .chosen: .selected
+            case .selected: .selected
             case .run: .bar
             }
         }
@@ -45,9 +43,9 @@ extension TradeOffPane {
     func drawChart(on canvas: inout Canvas, in area: Rect) {
         // The chart is drawn in Unicode like all panes, and the finished screen is translated if
         // the terminal needs ASCII.
-        let chart = CellChart(
+        let cellChart = CellChart(
             chart(columns: area.columns), columns: area.columns, rows: area.rows, isASCII: false)
-        for (row, cells) in chart.rows.enumerated() {
+        for (row, cells) in cellChart.rows.enumerated() {
             for (column, cell) in cells.enumerated() {
                 guard let cell, let glyph = cell.character.unicodeScalars.first else { continue }
                 canvas[area.column + column, area.row + row] = Cell(
@@ -76,11 +74,11 @@ extension TradeOffPane {
                 isBackground: layer == .dominated)
         }
 
-        let places = series.flatMap(\.points).map(\.tradeOff)
+        let tradeOffs = series.flatMap(\.points).map(\.tradeOff)
         let ranges =
             showsLimits
             ? Self.challengeRanges
-            : (places.map(\.x).wholeDecades, places.map(\.y).wholeDecades)
+            : (tradeOffs.map(\.x).wholeDecades, tradeOffs.map(\.y).wholeDecades)
         return TradeOffChart(
             series, isChallenge: showsLimits, latencies: ranges.latencies,
             messages: ranges.messages,
@@ -96,47 +94,44 @@ extension TradeOffPane {
         case .dominated: signs.pick("◦", "°", ".")
         case .front: dot
         case .best: star
-        case .chosen: search.selectedCombination == search.best ? star : dot
+        case .selected: search.selectedCombination == search.best ? star : dot
         case .run: signs.pick("◆", "♦", "@")
         }
     }
 
     private func points(of layer: Layer, isNarrow: Bool) -> [TradeOffChart.Point] {
         let best = search.best
-        let choice = search.selectedCombination
+        let selected = search.selectedCombination
         switch layer {
         case .dominated: return search.dominatedPoints.map { TradeOffChart.Point($0) }
         case .front:
             let front = search.combinations
-            return front.filter { $0 != best && $0 != choice }
-                .map { Self.point(at: $0.place, label: $0.label, claim: .usual) }
+            return front.filter { $0 != best && $0 != selected }
+                .map { Self.point(at: $0.place, label: $0.label, priority: .usual) }
         case .best:
-            guard let best, best != choice else { return [] }
+            guard let best, best != selected else { return [] }
             let label = isNarrow ? "best" : "best: \(best.label)"
-            return [Self.point(at: best.place, label: label, claim: .high)]
-        case .chosen:
-            guard let choice else { return [] }
-            let label = choice == best ? "best: \(choice.label)" : choice.label
-            return [Self.point(at: choice.place, label: label, claim: .absolute)]
+            return [Self.point(at: best.place, label: label, priority: .high)]
+        case .selected:
+            guard let selected else { return [] }
+            let label = selected == best ? "best: \(selected.label)" : selected.label
+            return [Self.point(at: selected.place, label: label, priority: .absolute)]
         case .run:
             guard let currentRunTradeOff else { return [] }
             let nodeCount = snapshot.scenario.nodeCount
             let differsFromFront = hasFront && nodeCount != searchedNodeCount
             let label = differsFromFront ? "now, \(nodeCount) nodes" : "now"
-            return [Self.point(at: currentRunTradeOff, label: label, claim: .high)]
+            return [Self.point(at: currentRunTradeOff, label: label, priority: .high)]
         }
     }
 
-    /// Returns a labelled point. `claim` is the priority of its label. The point gets the rank of
-    /// the front, even if it is the run, so that it is drawn on top of the dominated points.
+    /// Returns a labelled point that is drawn on top of the dominated points.
     private static func point(
-        at place: TradeOff, label: String, claim: TradeOffChart.Point.LabelPriority
-    )
-        -> TradeOffChart.Point
-    {
-        var point = TradeOffChart.Point(place, label: label)
+        at tradeOff: TradeOff, label: String, priority: TradeOffChart.Point.LabelPriority
+    ) -> TradeOffChart.Point {
+        var point = TradeOffChart.Point(tradeOff, label: label)
         point.rank = .front
-        point.labelPriority = claim
+        point.labelPriority = priority
         return point
     }
 }

@@ -4,7 +4,7 @@ import Formats
 import Text
 
 /// The row below the chart of `TradeOffPane`. Once the search has found a Pareto front, the row
-/// describes the combination of settings that the user has chosen on it:
+/// describes the combination of settings that the user has selected on it:
 ///
 /// ```
 ///  star, 200 ms  1.71 messages  485 ms
@@ -16,32 +16,36 @@ extension TradeOffPane {
     private static let progressColumns = 8
 
     func statusLine(within columns: Int) -> StyledText {
-        if let choice = search.selectedCombination { return line(about: choice, within: columns) }
+        if let selected = search.selectedCombination {
+            return line(about: selected, within: columns)
+        }
         if search.isSearching { return .joining([progressBar], within: columns) }
         let hint = hints.first { $0.columns <= columns }
         return .joining([.faint(hint ?? "")], within: columns)
     }
 
-    /// Returns the name, the figures and the verdicts of the chosen combination, after the progress
-    /// of the search if that is still running.
-    private func line(about choice: ParetoSearch.Combination, within columns: Int) -> StyledText {
+    /// Returns the name, the figures and the verdicts of `combination`, after the progress of the
+    /// search if that is still running.
+    private func line(about combination: ParetoSearch.Combination, within columns: Int)
+        -> StyledText
+    {
         func fits(_ parts: [StyledText]) -> Bool { StyledText.joining(parts).columns <= columns }
 
         let progress = search.isSearching ? [progressBar] : []
-        let figures = Self.figures(of: choice.place)
-        let results = figures + [Self.verdicts(on: choice.results)]
+        let figures = Self.figures(of: combination.place)
+        let findings = figures + [Self.verdicts(on: combination.results)]
 
-        let fullName = StyledText.metric(choice.name)
-        let shortName = StyledText.metric(choice.label)
+        let fullName = StyledText.metric(combination.name)
+        let shortName = StyledText.metric(combination.label)
         let name = fits([fullName] + figures) ? fullName : shortName
 
         // The chart shows the name too, so the line drops the name if that makes room for the
         // verdicts.
-        let withName = progress + [name] + results
-        let withoutName = progress + results
-        let hasVerdicts = !choice.results.isEmpty
+        let withName = progress + [name] + findings
+        let withoutName = progress + findings
+        let hasVerdicts = !combination.results.isEmpty
         let dropsName = hasVerdicts && !fits(withName) && fits(withoutName)
-        return .joining((dropsName ? withoutName : withName) + [searchAgain], within: columns)
+        return .joining((dropsName ? withoutName : withName) + [searchAgainHint], within: columns)
     }
 
     /// Returns the verdicts and their provisos, such as "without partitions", in one piece, so that
@@ -89,9 +93,9 @@ extension TradeOffPane {
     }
 
     /// A hint to search again if the front was computed for a different cluster.
-    private var searchAgain: StyledText {
-        search.isSearching || isSearchCurrent
-            ? .empty : .faint("\(keys.label(for: .pareto(.toggleSearch))) searches for yours")
+    private var searchAgainHint: StyledText {
+        if search.isSearching || isSearchCurrent { return .empty }
+        return .faint("\(keys.label(for: .pareto(.toggleSearch))) searches for yours")
     }
 
     private var progressBar: StyledText {

@@ -12,13 +12,8 @@ import Text
 ///  2,781/s ▂▃▅▅▆▅▅▆▇▆▅▅▅▆▅
 /// ```
 ///
-/// The pane has two forms:
-///
-/// * The usual form, above, begins with a `headline`: the messages per client operation, or per
-///   value. It has the `KindTable`, the traffic by kind of message, only if rows are left over.
-/// * The form *by kind* is for runs that have no cost per operation to show: those without values,
-///   and those that count per delivery. It begins with a `total`, and has the `KindTable` in place
-///   of the lines of details.
+/// That is the usual form. A run that has no values, or that `measuresDeliveries`, gets the form
+/// *by kind* instead, which centres on a table of the traffic by kind of message.
 struct TrafficPane: Pane {
     let snapshot: ClusterSnapshot
     /// True if the statistics count per delivery of a value to a node, and not per operation.
@@ -36,18 +31,10 @@ struct TrafficPane: Pane {
     /// True if the pane has the form by kind.
     private var isByKind: Bool { !snapshot.protocolState.hasValues || measuresDeliveries }
 
-    /// The first figure of the form by kind: the duplicates per node or, in a run without values,
-    /// the messages sent.
-    private var total: StyledText {
-        snapshot.protocolState.hasValues ? snapshot.duplicatesText : snapshot.sentText
-    }
-
-    // MARK: The two forms
-
     var title: String { "traffic ── messages between nodes" + statistics.sinceNote }
 
     func summary(within columns: Int) -> StyledText {
-        if isByKind { return .joining([total, lost, rateText], within: columns) }
+        if isByKind { return .joining([byKindHeadline, lost, rateText], within: columns) }
         guard let headline else { return .faint("after a few values") }
         return .joining([headline, usefulShare] + perValueDetail + [rateText], within: columns)
     }
@@ -56,6 +43,8 @@ struct TrafficPane: Pane {
         if isByKind { return drawByKind(on: &canvas, in: area) }
         drawUsualForm(on: &canvas, in: area)
     }
+
+    // MARK: The two forms
 
     private func drawUsualForm(on canvas: inout Canvas, in area: Rect) {
         guard let headline else {
@@ -81,8 +70,7 @@ struct TrafficPane: Pane {
 
     private func drawByKind(on canvas: inout Canvas, in area: Rect) {
         var rest = area
-        let first = StyledText.joining([total, lost], within: area.columns)
-        canvas.append([first], to: &rest)
+        canvas.append([.joining([byKindHeadline, lost], within: area.columns)], to: &rest)
         canvas.append(outcomeLines(columns: area.columns), to: &rest)
         canvas.append(kindTable.lines(columns: area.columns, rows: rest.rows), to: &rest)
         drawRate(on: &canvas, in: rest)
@@ -94,8 +82,8 @@ struct TrafficPane: Pane {
 
     // MARK: The headline
 
-    /// `27.8 messages per operation  1,015 lost`, or the same per value; nil before there are
-    /// enough values.
+    /// The headline of the usual form: `27.8 messages per operation  1,015 lost`, or the same per
+    /// value. Nil before there are enough values.
     private var headline: StyledText? {
         if isHeadlinePerValue, let count = messagesPerValue {
             return .joining([Self.perValue(count), lost])
@@ -104,19 +92,21 @@ struct TrafficPane: Pane {
         return .joining([.metric(cost.text) + .label(" messages per operation"), lost])
     }
 
-    /// True if the headline has the messages per value, and false if it has those per operation.
-    ///
-    /// If the two figures measure the same, the pane shows only the one per value. If they differ,
-    /// it shows both: per operation in the headline, and per value in `perValueDetail`.
-    private var isHeadlinePerValue: Bool {
-        // The figures differ under a steady load. Some values are then always still spreading, and
-        // only the figure per operation includes them.
-        if snapshot.scenario.workload.sendsAtRandomTimes { return false }
+    /// The headline of the form by kind: the duplicates per node or, in a run without values, the
+    /// messages sent.
+    private var byKindHeadline: StyledText {
+        snapshot.protocolState.hasValues ? snapshot.duplicatesText : snapshot.sentText
+    }
 
-        // The two figures also differ if clients read, since a read is an operation too.
+    /// True if the messages per value replace those per operation in the headline.
+    private var isHeadlinePerValue: Bool { areBothCostsEquivalent && messagesPerValue != nil }
+
+    /// True if the messages per value and the messages per operation measure the same thing: every
+    /// operation is a broadcast, and no steady load keeps some values spreading.
+    private var areBothCostsEquivalent: Bool {
+        let hasSteadyLoad = snapshot.scenario.workload.sendsAtRandomTimes
         let traffic = statistics.traffic
-        let areAllBroadcasts = traffic.operationCount == traffic.broadcastCount
-        return areAllBroadcasts && messagesPerValue != nil
+        return !hasSteadyLoad && traffic.operationCount == traffic.broadcastCount
     }
 
     /// The messages per value; nil until some value has finished spreading.
@@ -135,35 +125,37 @@ struct TrafficPane: Pane {
     // MARK: Outcomes and details
 
     /// True if the protocol has values, and the workload spreads them. Otherwise every message
-    /// would count as a control message, so outcomes are not shown.
+    /// would have the same outcome, "control", so outcomes are not shown.
     private var spreadsValues: Bool {
         snapshot.protocolState.hasValues && snapshot.hasSpreadingWorkload
     }
 
-    /// Returns the `TrafficBar`, which divides the messages by their outcomes. It has the plain
-    /// numbers of messages if the pane `measuresDeliveries`, because there is no headline then.
-    /// Otherwise it has the unit of the headline: per value or per operation.
+    /// Returns the bar that divides the messages by their outcomes, and its legend.
     private func outcomeLines(columns: Int) -> [StyledText] {
         guard spreadsValues else { return [] }
         guard snapshot.areOutcomesKnown else {
             return "Outcomes unknown: some values were not found in the messages."
                 .wrapped(to: columns, style: .label)
         }
+        return outcomeBar.lines(columns: columns)
+    }
 
+    /// The bar of outcomes: plain numbers of messages in the form by kind, and otherwise in the
+    /// unit of the headline.
+    private var outcomeBar: TrafficBar {
         let outcomes = statistics.traffic.outcomes
-        if measuresDeliveries { return TrafficBar(counts: outcomes).lines(columns: columns) }
+        if isByKind { return TrafficBar(counts: outcomes) }
 
-        // The bar takes whole numbers. To keep one decimal, it gets ten times the messages per
-        // value, and divides them by ten.
+        // The bar takes whole numbers, so it gets tenths of a message to keep one decimal.
         if isHeadlinePerValue, let tenths = snapshot.outcomesPerValue(scale: 10) {
-            return TrafficBar(counts: tenths, divisor: 10).lines(columns: columns)
+            return TrafficBar(counts: tenths, divisor: 10)
         }
 
         var bar = TrafficBar(counts: outcomes, divisor: statistics.traffic.operationCount)
         if ChallengeLimits.areMeant(for: snapshot.scenario) {
             bar.limits = ChallengeLimits.all.map(\.messagesPerOperation).sorted()
         }
-        return bar.lines(columns: columns)
+        return bar
     }
 
     /// The share of useful messages, which stands in for the bar in a single line.

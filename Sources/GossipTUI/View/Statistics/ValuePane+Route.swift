@@ -16,32 +16,30 @@ extension ValuePane {
     func routeLines(of arrivals: ValueArrivals, within columns: Int) -> [StyledText] {
         guard let lastNode = arrivals.arrivals.last?.node else { return [] }
         let validationTime = snapshot.scenario.broadcastProtocol.validationTime
-        let steps = arrivals.path(to: lastNode, validationTime: validationTime)
-
-        // Each step is one hop: an `arrival`, and the `times` that the parts of the hop took.
-        guard let last = steps.last, let origin = steps[0].arrival.source,
-            let slowest = steps.max(by: { $0.times.total < $1.times.total })
+        let hops = arrivals.path(to: lastNode, validationTime: validationTime)
+        guard let last = hops.last, let origin = hops[0].arrival.source,
+            let slowest = hops.max(by: { $0.times.total < $1.times.total })
         else { return [] }
 
         let names = snapshot.names
-        let route = ([origin] + steps.map(\.arrival.node)).map { names[$0] }.joined(
-            separator: arrow)
+        let nodes = [origin] + hops.map(\.arrival.node)
+        let route = nodes.map { names[$0] }.joined(separator: arrow)
         let start = StyledText.label("last \(names[last.arrival.node]): ")
         let routeLine = start + .metric(route.shortened(to: max(0, columns - start.columns)))
 
-        // Compare the nominal times, which are without jitter where that is possible, so that a hop
-        // does not count as slower by its jitter alone.
+        // Nominal times omit jitter where possible, so that jitter alone makes no hop the slowest.
         let time = snapshot.nominalTime(slowest.times.total)
-        let hasFasterHop = steps.contains { snapshot.nominalTime($0.times.total) < time }
+        let hasFasterHop = hops.contains { snapshot.nominalTime($0.times.total) < time }
         guard hasFasterHop else { return [routeLine] }
 
         let link = names[slowest.arrival.source ?? origin] + arrow + names[slowest.arrival.node]
-        let hop: StyledText =
+        let shortHopLine: StyledText =
             .label("slowest hop: ") + .metric(link) + .label(", \(time.wholeMilliseconds) ms")
-        let timed: StyledText =
-            hop + .label(", until ") + .metric(slowest.arrival.at.preciseClockText)
+        let longHopLine: StyledText =
+            shortHopLine + .label(", until ") + .metric(slowest.arrival.at.preciseClockText)
+        let hopLine = longHopLine.columns <= columns ? longHopLine : shortHopLine
         let sending = sendingLine(of: slowest.arrival, slowest.times, within: columns)
-        return [routeLine, timed.columns <= columns ? timed : hop, sending]
+        return [routeLine, hopLine, sending]
     }
 
     /// Returns when the value left its sender, and how long the sender had held it: `gossiped at
@@ -50,19 +48,7 @@ extension ValuePane {
         of arrival: ValueArrivals.Arrival, _ times: HopTimes, within columns: Int
     ) -> StyledText {
         guard let sentAt = arrival.sentAt, let kind = arrival.kind else { return .empty }
-
-        // Any message that is not ordinary dissemination belongs to a repair. A repair of all
-        // values, as by anti-entropy, "gossips". A repair of only some values, such as GossipSub's
-        // IHAVE and IWANT, "serves".
-        let repairScope = snapshot.scenario.broadcastProtocol.repair?.scope ?? .allValues
-        let verb =
-            if kind == .dissemination {
-                "forwarded"
-            } else if repairScope == .allValues {
-                "gossiped"
-            } else {
-                "served"
-            }
+        let verb = kind == .dissemination ? "forwarded" : repairVerb
 
         // The sender first checks the value, and may then keep it, for example until a batch.
         let wait = times[.validation] + times[.waiting] + times[.queue]
@@ -73,6 +59,13 @@ extension ValuePane {
         let end = StyledText.label(" after ") + .metric("\(wait.wholeMilliseconds) ms")
         let whole = start + .label(",") + end
         return whole.columns <= columns ? whole : .label(verb) + end
+    }
+
+    /// The verb for sending a value in a repair: "gossiped" if the repair covers all values, as
+    /// anti-entropy does, and "served" if it covers only some, as in GossipSub.
+    private var repairVerb: String {
+        let scope = snapshot.scenario.broadcastProtocol.repair?.scope ?? .allValues
+        return scope == .allValues ? "gossiped" : "served"
     }
 
     private var arrow: String { glyphs == .ascii ? ">" : "→" }

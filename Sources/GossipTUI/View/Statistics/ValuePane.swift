@@ -109,8 +109,8 @@ struct ValuePane: Pane {
     private func headline(of arrivals: ValueArrivals, lackingCount: Int, within columns: Int)
         -> StyledText
     {
-        let live = snapshot.liveCount
-        let holders = live - lackingCount
+        let liveCount = snapshot.liveCount
+        let holderCount = liveCount - lackingCount
         let isComplete = lackingCount == 0
         // A complete value shows the time that it took, without jitter where that is possible. Any
         // other value shows its age.
@@ -119,7 +119,7 @@ struct ValuePane: Pane {
             ? snapshot.nominalDuration(of: arrivals) : snapshot.now - arrivals.acceptedAt
         let progress =
             StyledText(
-                "\(holders.grouped) of \(live.grouped)", isComplete ? .informed : .metric)
+                "\(holderCount.grouped) of \(liveCount.grouped)", isComplete ? .informed : .metric)
             + .label(" nodes after ") + .metric("\(latency.wholeMilliseconds) ms")
 
         let roundCount = isComplete ? snapshot.roundCount(of: arrivals) : nil
@@ -181,5 +181,4 @@ struct ValuePane: Pane {
             separator: " ")
         return start + .label(names.shortened(to: max(0, columns - start.columns)))
     }
-
 }

@@ -109,9 +109,10 @@ struct VerdictPane: Pane {
     /// The hint on running the program again; nil while it runs, and for recordings.
     private var rerunHint: StyledText? {
         guard nodes.verdict != nil, !nodes.isRecording else { return nil }
-        let start = nodes.changedProgram.map { "\($0) has changed: " } ?? ""
-        return .label(start) + StyledText(keys.label(for: .run(.again)), .key)
-            + .label(" runs \(start.isEmpty ? "the program" : "it") again.")
+        let changeNote = nodes.changedProgram.map { "\($0) has changed: " } ?? ""
+        let program = changeNote.isEmpty ? "the program" : "it"
+        let key = StyledText(keys.label(for: .run(.again)), .key)
+        return .label(changeNote) + key + .label(" runs \(program) again.")
     }
 
     /// Returns `text` in lines of the width of `area`.
