@@ -36,7 +36,7 @@ struct ScreenGeometry {
         guard case .race(let mode) = run.mode else { return areas.map { ($0, clusterLayout) } }
 
         let maps = RaceScreen(state: state, race: mode.race).maps(in: areas)
-        // Nodes may be moving to new places. The resting layout has the places where they stop.
+        // If nodes are moving to new places, use the places where they will stop.
         return zip(areas, maps).map { area, map in (area, map.layoutWithoutAnimation(in: area)) }
     }
 
@@ -106,7 +106,6 @@ struct ScreenGeometry {
         return TimelineBar(run.cluster, run.clock, state.preferences, columns: state.columns)
             .moment(at: point, row: row)
     }
-
 }
 
 extension Point {

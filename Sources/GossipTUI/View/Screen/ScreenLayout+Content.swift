@@ -30,7 +30,7 @@ extension ScreenLayout {
         var nodeCount: Int
         /// The pane that the user asked for, which also determines the view.
         var mainPane = PaneKind.cluster
-        /// True if the spread, the tree along which a value travelled, takes the place of the map.
+        /// True if the tree along which a value travelled takes the place of the map.
         var showsBroadcastTree = false
         /// True if the main pane has the whole body.
         var isZoomed = false

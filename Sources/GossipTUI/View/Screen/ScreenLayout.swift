@@ -13,9 +13,9 @@ import Drawing
 ///  footer
 /// ```
 ///
-/// The initializer lets the current `DashboardView` fill the body, with `stack`, `place` and
-/// `addSummaryLines`. A pane that does not fit is reduced to a summary line or omitted. The main pane,
-/// which the user has asked for, is the last to give way. The pane `.cluster` is the map.
+/// The current `DashboardView` fills the body by calling `stack`, `place` and `addSummaryLines`. A
+/// pane that does not fit is reduced to a summary line or omitted. The *main pane*, which the user
+/// has asked for, is the last to give way. The pane `.cluster` is the map.
 struct ScreenLayout: Hashable {
     /// A pane with a frame.
     struct Slot: Hashable {
@@ -131,7 +131,7 @@ struct ScreenLayout: Hashable {
     /// The last row of a notice, the response to a key. It is the row above the footer, if any.
     var noticeRow: Int { (footerRow ?? rows) - 1 }
 
-    /// The area of the outcome.
+    /// The area of the `OutcomeBar`, below the header.
     var outcomeArea: Rect { Rect(row: 1, columns: columns, rows: content.outcomeRows) }
 
     // MARK: Finding panes
@@ -139,11 +139,10 @@ struct ScreenLayout: Hashable {
     /// Returns the frame of a pane; nil if it has only a line, or is left out.
     func frame(of pane: PaneKind) -> Rect? { slots.first { $0.pane == pane }?.frame }
 
-    /// The frame of the map; nil if it is left out, or if the frame shows the spread instead, the
-    /// tree along which a value travelled.
+    /// The frame of the map; nil if it is left out, or if a value's broadcast tree takes its place.
     var mapFrame: Rect? {
-        let showsSpread = content.showsBroadcastTree && content.mainPane.view == .map
-        return showsSpread ? nil : frame(of: .cluster)
+        let isMapReplaced = content.showsBroadcastTree && content.mainPane.view == .map
+        return isMapReplaced ? nil : frame(of: .cluster)
     }
 
     /// Returns true if the pane has a frame.

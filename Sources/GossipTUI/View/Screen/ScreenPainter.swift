@@ -8,20 +8,14 @@ import Engine
 ///     frames     F  m  m  m  m  F  m  m  m  m  F      F: a full redraw, of the present state
 ///                └─ about 0.1 s ┘                     m: the same canvas, with the messages moved
 ///
-/// A frame `m` is a *partial redraw*. It must not contradict the rest of the canvas, which states
-/// the number of messages and lights the nodes that hold one value, the *shown value*. So
-/// `ClusterSnapshot.withMessagesAdvanced` may leave out messages sent since the last full redraw:
-///
-/// - If the messages are few enough to count by eye, it leaves out all new messages.
-/// - Otherwise, if the number of nodes with the shown value has changed, it leaves out at least the
-///   new messages with that value. They might come from a node that is not lit yet.
+/// A frame `m` is a *partial redraw*. It leaves out new messages that would visibly contradict the
+/// rest of the canvas, such as its count of the messages in flight.
 struct ScreenPainter {
     /// The wall-clock seconds between full redraws: just under 0.1, to allow for jitter.
     private static let fullRedrawInterval = 0.09
-    /// The wall-clock time from one full redraw to the next, at most, at the usual frame rate. It
-    /// exceeds `fullRedrawInterval`, because a redraw waits for the next frame. It is a `TimeSpan`
-    /// because `simulatedSpan(of:)` takes one, to convert it to simulated time.
-    private static let nextRedrawDeadline = TimeSpan.milliseconds(120)
+    /// The longest wall-clock time between full redraws at the usual frame rate. It exceeds
+    /// `fullRedrawInterval`, because a redraw waits for the next frame.
+    private static let maxWallTimeBetweenRedraws = TimeSpan.milliseconds(120)
 
     /// The latest frame, in Unicode; nil if the next frame must be a full redraw.
     private var latest: Canvas?
@@ -72,44 +66,42 @@ struct ScreenPainter {
         // The two instants are in simulated time.
         let lastRedraw = drawn.cluster.now
         let nextRedraw =
-            lastRedraw + state.run.clock.speed.simulatedSpan(of: Self.nextRedrawDeadline)
+            lastRedraw + state.run.clock.speed.simulatedSpan(of: Self.maxWallTimeBetweenRedraws)
         if wouldMissMessage(in: new, between: lastRedraw, and: nextRedraw) { return nil }
 
-        // Keep each drawn snapshot, but give it the present time and the messages to draw.
         let shownValue = drawn.selection.value
         let moved = zip(old, new).map { drawnSnapshot, present in
             drawnSnapshot.withMessagesAdvanced(to: present, shownValue: shownValue)
         }
 
-        // The first snapshot is that of the user's cluster. Any others are its rivals in a race,
-        // the mode that runs several clusters side by side.
+        // The first snapshot is that of the user's cluster. Any others are its rivals in a race.
         var state = state
         state.run.cluster.snapshot = moved[0]
         state.run.cluster.rivals = Array(moved.dropFirst())
+        restoreSharedData(from: drawn, in: &state)
+        return state
+    }
 
-        // The panes stay as they were drawn, and the map must agree with them. So the rest of this
-        // function resets data that both read, such as a value's path, to the last full redraw. The
-        // list is kept by hand: any field that it omits has its present value.
+    /// Resets data that both the map and the panes read. The panes stay as they were `drawn`, and
+    /// the map must agree with them.
+    private func restoreSharedData(from drawn: RunState, in state: inout DashboardState) {
         state.run.cluster.details = drawn.cluster.details
         state.run.cluster.comparison = drawn.cluster.comparison
         state.run.cluster.demonstration = drawn.cluster.demonstration
 
-        // Restore the shown value and the picture of its spread. `selection.value` is computed: it
-        // is the user's choice (`followedValue`), or else the dashboard's (`focus`).
+        // These decide which value is shown, and how.
         state.run.selection.focus = drawn.selection.focus
         state.run.selection.followedValue = drawn.selection.followedValue
         state.run.views.spread = drawn.views.spread
 
         // The mode of a race holds its results so far.
         if case .race = state.run.mode, case .race = drawn.mode { state.run.mode = drawn.mode }
-        return state
     }
 
     /// Returns true if a message that is now in flight needs a full redraw to be seen at all.
     ///
-    /// If the messages are few (`hasFewMessages`), a partial redraw shows no new ones. A
-    /// message that is sent after one full redraw and arrives before the next would then appear in
-    /// no frame.
+    /// While the messages are few, a partial redraw shows no new ones. A message that is sent after
+    /// one full redraw and arrives before the next would then appear in no frame.
     private func wouldMissMessage(
         in snapshots: [ClusterSnapshot], between lastRedraw: Instant, and nextRedraw: Instant
     ) -> Bool {

@@ -13,7 +13,7 @@ struct TrafficCounter {
     /// False to leave out the cost, because a pane on the screen has it.
     var showsCost = true
 
-    /// The cost in messages, and what it is counted per; nil if the workload spreads no values, or
+    /// The cost in messages per value or operation; nil if the workload spreads no values, or
     /// if the cost is not known yet.
     private var cost: (number: String, unit: String)? {
         guard snapshot.hasSpreadingWorkload else { return nil }
@@ -24,7 +24,6 @@ struct TrafficCounter {
             guard let perOperation = OperationCost(snapshot) else { return nil }
             return (perOperation.text, "operation")
         }
-        // The cost is `valueOnceSpread` once some value has finished spreading. Before that, it is too low.
         guard let perValue = snapshot.valueOnceSpread(.messagesPerValue) else { return nil }
         return (perValue.whole, "value")
     }

@@ -16,7 +16,7 @@ import Text
 ///     flight       the message crosses the link
 ///     pause        the message waits for a paused receiver
 ///
-/// A sentence names the part with the largest sum over the path, and then its cause.
+/// The main sentence names the part with the largest sum over the path, and then its cause.
 ///
 /// A value is *pushed* if the protocol's usual forwarding brings it. Otherwise a *repair* does,
 /// such as anti-entropy, the periodic gossip between nodes.
@@ -35,19 +35,12 @@ struct PathCause {
 
     /// The parts that the sentences blame. Flight is unavoidable, so if it is the largest part,
     /// they also name the *runner-up*: the next largest part, if it takes over a tenth of the time.
-    ///
-    /// The pane shows a main sentence (`mainSentence`) and sometimes a second sentence (`secondSentence`):
-    ///
-    ///     case            main sentence                                  second sentence
-    ///     largestPart     Queues took 287 of 572 ms…
-    ///     flightAnd       Flight took 120 of 320 ms, and queues 100…
-    ///     mostlyFlight    Flight took 220 of 320 ms…                     Queues added 100 ms…
     private enum Blame {
-        /// The largest part alone.
+        /// The largest part alone: `Queues took 287 of 572 ms…`
         case largestPart
-        /// Flight, which is less than half of the time, and the runner-up.
+        /// Flight is under half of the time: `Flight took 120 of 320 ms, and queues 100…`
         case flightAnd(runnerUp: HopTimes.Part)
-        /// Flight, which is at least half of the time, with the runner-up as an afterthought.
+        /// Flight is at least half of the time: `Flight took 220 of 320 ms… Queues added 100 ms…`
         case mostlyFlight(runnerUp: HopTimes.Part)
     }
 
@@ -80,41 +73,36 @@ struct PathCause {
 
     // MARK: Sentences
 
-    /// The main sentence: `Queues took 287 of 572 ms…`, or `Flight took 120 of 320 ms, and queues
-    /// 100…`.
+    /// The sentence on the largest part, and for `flightAnd` on the runner-up too.
     var mainSentence: String {
         let part = path.largestPart
-        let times = path.times
-        let share =
-            "\(subject(of: part)) took \(millisecondsText(times[part])) of \(millisecondsText(times.total)) ms"
+        let total = millisecondsText(path.times.total)
+        let share = "\(subject(of: part)) took \(millisecondsText(path.times[part])) of \(total) ms"
         guard case .flightAnd(let runnerUp) = blame else { return share + reason(for: part) }
-        return
-            "\(share), and \(subject(of: runnerUp).lowercased()) \(millisecondsText(times[runnerUp]))"
+
+        let runnerUpTime = millisecondsText(path.times[runnerUp])
+        return "\(share), and \(subject(of: runnerUp).lowercased()) \(runnerUpTime)"
             + reason(for: runnerUp)
     }
 
-    /// The second sentence, by the first rule that applies:
-    ///
-    /// 1. If there is a `repairWorthRemark`, the sentence explains the wait for that repair.
-    /// 2. If the blame is `mostlyFlight`, the sentence names the runner-up.
-    /// 3. Otherwise there is no second sentence.
-    ///
-    /// The choice does not affect `blamedHopIndex`, which goes by the `culprit` alone.
-    var secondSentence: String? {
-        if let hop = repairWorthRemark { return "\(causeOfWait(before: hop))." }
-        guard case .mostlyFlight(let runnerUp) = blame else { return nil }
-        return "\(subject(of: runnerUp)) added \(millisecondsText(path.times[runnerUp])) ms"
-            + reason(for: runnerUp)
-    }
+    /// A sentence on a repair or else on the runner-up; nil if there is nothing to add.
+    var secondSentence: String? { sentenceOnRepair ?? sentenceOnRunnerUp }
 
-    /// The last hop that a repair made; nil if there is none, or if it needs no remark.
-    private var repairWorthRemark: ValuePath.Hop? {
-        // The pane explains at most one wait, and the time until a repair is a wait. If waiting is
-        // the culprit, the sentence that names the culprit already explains the longest wait.
+    /// The cause of the wait before the last repair; nil if there is none to explain.
+    private var sentenceOnRepair: String? {
+        // At most one wait is explained, and the culprit's goes before the wait for a repair.
         if culprit == .waiting { return nil }
         // If gossip spreads all values, a hop without a push is nothing special.
         if spreadsByGossipAlone { return nil }
-        return path.hops.last { !$0.isPushed }
+        guard let repairHop = path.hops.last(where: { !$0.isPushed }) else { return nil }
+        return "\(causeOfWait(before: repairHop))."
+    }
+
+    /// `Queues added 100 ms…`; nil unless the main sentence leaves out a runner-up.
+    private var sentenceOnRunnerUp: String? {
+        guard case .mostlyFlight(let runnerUp) = blame else { return nil }
+        return "\(subject(of: runnerUp)) added \(millisecondsText(path.times[runnerUp])) ms"
+            + reason(for: runnerUp)
     }
 
     private func subject(of part: HopTimes.Part) -> String {
@@ -139,9 +127,9 @@ struct PathCause {
 
         switch part {
         case .validation:
-            return
-                ": \(spans.count.grouped("node")) checked the value for \(millisecondsText(mean)) ms"
-                + (spans.count > 1 ? " each." : ".")
+            let nodes = spans.count.grouped("node")
+            let ending = spans.count > 1 ? " each." : "."
+            return ": \(nodes) checked the value for \(millisecondsText(mean)) ms\(ending)"
         case .waiting: return "\(opening) \(causeOfWait(before: hop))."
         case .queue: return "\(opening) \(causeOfQueue(before: hop))."
         case .pause: return "\(opening) the message waited for \(name(hop.destination)) to resume."

@@ -38,9 +38,9 @@ struct PathChart {
         let barColumns = max(1, columns - labelColumns - timeColumns)
         let bars = staggeredBars(of: groups, within: barColumns)
 
-        let slowHop = cause.blamedHopIndex
+        let blamedHopIndex = cause.blamedHopIndex
         let rows = groups.indices.map { row -> StyledText in
-            let isHighlighted = groups[row].indices.contains { $0 == slowHop }
+            let isHighlighted = groups[row].indices.contains { $0 == blamedHopIndex }
             let style: Style = isHighlighted ? .metric : .label
             let label = StyledText("\(labels[row]) ".rightAligned(to: labelColumns), style)
             let time = StyledText(times[row].rightAligned(to: timeColumns), style)

@@ -72,16 +72,16 @@ struct PathPane: Pane {
         guard let path else { return canvas.write(placeholder, wrappedIn: area) }
         let cause = PathCause(path: path, snapshot: snapshot)
 
-        // Rows are granted to the sentence first, then to the legend, and then to the hops.
+        // Rows are granted to the main sentence first, then to the legend, and then to the hops.
         var rest = area
-        let sentence = cause.mainSentence.wrapped(to: area.columns, style: .metric)
-        canvas.append(sentence.abridged(toRows: area.rows), to: &rest)
+        let mainSentence = cause.mainSentence.wrapped(to: area.columns, style: .metric)
+        canvas.append(mainSentence.abridged(toRows: area.rows), to: &rest)
         let chart = PathChart(cause: cause, glyphs: glyphs, columns: area.columns)
         let legend = chart.legend
         guard rest.rows > legend.count, area.columns >= Self.minChartColumns else { return }
         let rowCount = min(path.hops.count, rest.rows - legend.count)
 
-        // Spare rows go to the axis, the remark and a free line, in that order.
+        // Spare rows go to the axis, the second sentence and a free line, in that order.
         var spare = rest.rows - legend.count - rowCount
         /// Returns `lines` and takes their rows, if there is room for all of them.
         func takeIfRoom(_ lines: [StyledText]) -> [StyledText] {
@@ -91,12 +91,11 @@ struct PathPane: Pane {
         }
         let plot = chart.plot(rowCount: rowCount)
         let axis = takeIfRoom([plot.axis])
-        let remark = takeIfRoom(
+        let secondSentence = takeIfRoom(
             cause.secondSentence?.wrapped(to: area.columns, style: .label) ?? [])
         let gap = takeIfRoom([.empty])
-        canvas.write(remark + gap + plot.rows + axis + legend, in: rest)
+        canvas.write(secondSentence + gap + plot.rows + axis + legend, in: rest)
     }
-
 }
 
 extension PaneKind {

@@ -11,9 +11,9 @@ import Text
 struct SpreadPane: Pane {
     /// The picture; nil if there is no tree to show.
     private let picture: SpreadPicture?
-    /// The plans of all clusters on the screen. A *plan* is the tree as it will be once the value
-    /// has spread or, if that is not known, the tree so far.
-    private let plans: [SpreadTree]
+    /// The tree of each cluster on the screen as it will be once the value has spread or, if that
+    /// is not known, the tree so far.
+    private let finalTrees: [SpreadTree]
     private let value: ValueID?
     /// The reason why there is no picture; empty if there is a picture.
     private let placeholder: String
@@ -83,10 +83,9 @@ struct SpreadPane: Pane {
     }
 
     private func scale(in area: Rect) -> HopScale {
-        // After a change of topology, the picture marks the depth of the tree in the previous
-        // topology, its `comparedTopology`. The scale must leave room for that mark.
+        // Leave room for the mark at the depth that a flood had in the previous topology.
         let previousDepth = picture?.comparedTopology?.depth ?? 0
-        return HopScale(plans, lines: min(area.rows, maxTreeRows), otherDepth: previousDepth)
+        return HopScale(finalTrees, lines: min(area.rows, maxTreeRows), otherDepth: previousDepth)
     }
 }
 
@@ -97,32 +96,31 @@ extension SpreadPane {
     ///
     /// - Parameters:
     ///   - shown: The value whose trees are drawn, with its arrivals so far in each cluster.
-    ///   - spread: The forecasts of the value's arrivals, from which the plans are made.
+    ///   - spread: The forecasts of the value's arrivals, which give the final trees.
     ///   - context: The keys and the mode, for the hints in a placeholder.
     ///   - map: Returns the map of a cluster, from which the tree takes the appearance of nodes.
     static func panes(
         _ shown: ShownValue, _ spread: SpreadState, in context: ActionContext,
         map: (_ side: Int) -> ClusterPane
     ) -> [SpreadPane] {
-        var pictures: [SpreadPicture?] = shown.arrivalsByCluster.enumerated().map {
-            side, arrivals in
+        let sides = shown.arrivalsByCluster.enumerated()
+        var pictures: [SpreadPicture?] = sides.map { side, arrivals in
             // While a requested value has yet to start, the placeholder announces that value.
             guard let arrivals, shown.cluster.awaitedValue == nil else { return nil }
             let forecast = side < spread.forecasts.count ? spread.forecasts[side] : nil
             return makePicture(of: shown, arrivals: arrivals, forecast: forecast, on: map(side))
         }
 
-        // Pictures beside each other must take the same form, so each gets to know all plans,
-        // including its own.
-        let plans = pictures.compactMap { $0?.finalTree }
-        if plans.count > 1 {
-            for side in pictures.indices { pictures[side]?.comparedFinalTrees = plans }
+        // Pictures beside each other must take the same form, so each is given all final trees.
+        let finalTrees = pictures.compactMap { $0?.finalTree }
+        if finalTrees.count > 1 {
+            for side in pictures.indices { pictures[side]?.comparedFinalTrees = finalTrees }
         }
 
         let value = shown.selection.value
         return pictures.map { picture in
             SpreadPane(
-                picture: picture, plans: plans, value: value,
+                picture: picture, finalTrees: finalTrees, value: value,
                 placeholder: picture == nil ? placeholder(for: value, in: context) : "")
         }
     }
@@ -155,8 +153,8 @@ extension SpreadPane {
     private static func previousTopology(floodedFrom origin: NodeID, in cluster: ClusterState)
         -> (name: String, depth: Int)?
     {
-        guard let comparedTopologies = cluster.comparison?.change.topologies else { return nil }
-        let previous = comparedTopologies.graphs.baseline
+        guard let topologies = cluster.comparison?.change.topologies else { return nil }
+        let previous = topologies.graphs.baseline
         guard let flood = previous.profile.floods.first(where: { $0.origin == origin })
         else { return nil }
         return (previous.overlay.title, flood.hopCount)

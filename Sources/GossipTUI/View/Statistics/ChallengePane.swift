@@ -14,11 +14,8 @@ import Text
 /// ```
 struct ChallengePane: Pane {
     let snapshot: ClusterSnapshot
-    /// The challenges to judge by:
-    ///
-    /// - both 3d and 3e, if the run has their cluster and load, unless the user has chosen a
-    ///   challenge without limits;
-    /// - otherwise the challenge that the user has chosen, if any.
+    /// The challenges to judge by: at most one, or 3d and 3e together. A run with the cluster and
+    /// load of 3d and 3e is never judged by just one of the two.
     let challenges: [BroadcastChallenge]
 
     let title = "challenge"
@@ -49,11 +46,7 @@ struct ChallengePane: Pane {
         canvas.write(text, wrappedIn: area, style: .label)
     }
 
-    /// The explanation. It is about the first of these that applies:
-    ///
-    /// 1. Some nodes lack values that have failed to spread, or that the run has ended without.
-    /// 2. The run exceeds a limit.
-    /// 3. The run cannot be judged, or all is well.
+    /// The explanation: of missing values, or else of excesses, or else of gaps.
     private var text: String {
         if let textOnMissingValues { return textOnMissingValues }
 
@@ -110,52 +103,32 @@ struct ChallengePane: Pane {
     /// The largest group of values that are waiting at nodes to be sent later; nil if there are
     /// none. Values in flight, or in validation, count as moving.
     private var heldBackValues: ValueStates.StateCount? {
-        // The groups are ordered largest first.
+        // The counts are ordered highest first.
         snapshot.valueStates.countsByState.first { $0.state.isUnderWay && !$0.state.isMoving }
     }
 
-    /// Returns the text for a run that exceeds no limit. The first case that applies decides:
-    ///
-    /// 1. `textOnGaps` has a sentence on why the run cannot be judged.
-    /// 2. The challenge has no limits.
-    /// 3. A limited metric has no figure yet, and no value is on its way.
-    /// 4. The run is within the limits so far.
+    /// Returns why a run that exceeds no limit cannot be judged, or else that all is well.
     private func textWithoutExcess(_ verdict: ChallengeVerdict) -> String {
-        if let text = textOnGaps(in: verdict) { return text }
-        guard hasLimits else {
-            return "This challenge has no limits: every node must have every value in the end."
-        }
-
-        // The gap `unmeasured` means that a limited metric has no figure yet. The challenges
-        // measure latency by the clients' reads, so the text tells the user to wait for those.
-        if verdict.gaps.contains(.unmeasured) {
-            return "Client reads will show how fast values spread."
-        }
-        // Only a run with the cluster and load of 3d and 3e gets here: case 1 has said that any
-        // other run is not judged. Such a run is judged by both challenges.
-        return "Everything is below the limits of both challenges."
-    }
-
-    /// Returns a sentence on what keeps the run from being judged; nil if nothing is worth naming.
-    private func textOnGaps(in verdict: ChallengeVerdict) -> String? {
-        // `countsByState` lists the values that have not reached every node, by state, the largest group
-        // first. If there are such values and a limited metric has no figure yet, the code assumes
-        // that the first values are still spreading. That is a guess: the sentence is wrong if some
-        // value has reached every node without yielding a figure.
-        if verdict.gaps.contains(.unmeasured),
-            let largestGroup = snapshot.valueStates.countsByState.first
-        {
-            return "No value has reached every node yet; \(largestGroup.text)."
+        // A figure that is lacking while values are incomplete is taken as the start of the run.
+        let lacksFigure = verdict.gaps.contains(.unmeasured)
+        if lacksFigure, let largestIncompleteGroup = snapshot.valueStates.countsByState.first {
+            return "No value has reached every node yet; \(largestIncompleteGroup.text)."
         }
         if verdict.gaps.contains(.faults) { return "The limits are for runs without faults." }
 
         // Other gaps are named once the run has ended, or at once if the run does not have the
         // cluster and the load for which the limits are meant.
         let hasOtherLoad = hasLimits && !ChallengeLimits.areMeant(for: snapshot.scenario)
-        guard snapshot.phase == .finished || hasOtherLoad else { return nil }
+        if snapshot.phase == .finished || hasOtherLoad, let mainReason = verdict.reasons.first {
+            return "The run is not judged: \(mainReason)."
+        }
 
-        // `reasons` puts the verdict's failures and gaps into words, the most important first.
-        return verdict.reasons.first.map { "The run is not judged: \($0)." }
+        guard hasLimits else {
+            return "This challenge has no limits: every node must have every value in the end."
+        }
+        // The challenges measure latency by the clients' reads.
+        if lacksFigure { return "Client reads will show how fast values spread." }
+        return "Everything is below the limits of both challenges."
     }
 
     private var hasLimits: Bool { challenges.contains { $0.limits != nil } }

@@ -25,26 +25,20 @@ extension RunFigures {
 
 extension LatencyChart.Expectations {
     /// Creates the expectations that keep the axes of a histogram of `measure` steady while it
-    /// fills:
-    ///
-    /// - `expectedLatency`: how far the time axis should reach from the start;
-    /// - `samplesPerValue`: how many samples each value will add;
-    /// - `hopTime`: the time over one link, if it is constant. Latencies are then multiples of it, such
-    ///   as 100, 200 and 300 ms, so the chart aims at one bar for each multiple.
+    /// fills.
     init(of measure: LatencyMeasure, in scenario: Scenario) {
-        // Fly.io's broadcast challenges are standard tests, of which "3d" and "3e" set limits on
-        // the stable latency. In a run with their load, `LatencyPane` has the chart mark those
-        // limits with lines. The time axis then starts out long enough for the lowest line, which
-        // is 3d's limit on the median. It grows when longer latencies come in.
-        let marksLimits = measure == .stable && ChallengeLimits.areMeant(for: scenario)
+        // Fly.io's broadcast challenges 3d and 3e limit the stable latency. Under their load, the
+        // time axis first reaches to the lowest limit, and grows as longer latencies come in.
+        let hasLimits = measure == .stable && ChallengeLimits.areMeant(for: scenario)
+        let lowestLimit = ChallengeLimits.challenge3d.median
         // A value is delivered to each node but its origin. Other measures have one sample for it.
         let samplesPerValue = measure == .delivery ? scenario.nodeCount - 1 : 1
         self.init(
-            expectedLatency: marksLimits
-                ? ChallengeLimits.challenge3d.median : scenario.expectedPropagationTime(),
+            expectedLatency: hasLimits ? lowestLimit : scenario.expectedPropagationTime(),
             samplesPerValue: samplesPerValue)
 
-        // Stable latencies depend on when clients read, so they are not multiples of a hop.
+        // With a constant hop time, the chart aims at a bar for each multiple of it. Stable
+        // latencies depend on when clients read, so they are not such multiples.
         if measure != .stable { hopTime = scenario.constantHopTimeOrZero }
     }
 }

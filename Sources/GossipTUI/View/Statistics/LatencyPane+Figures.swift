@@ -30,12 +30,8 @@ extension LatencyPane {
         return lines
     }
 
-    /// True if the stable latency and another measure are given side by side. That needs:
-    ///
-    /// - a run that is rated by the clients' reads: it has the load of Fly.io's challenges
-    ///   (`isChallengeLoad`), or it tests real programs and has its verdict (`hasVerdict`);
-    /// - the full pane, and not the short one of the map view (`isBrief`);
-    /// - known times of arrival (`areTrueLatenciesKnown`).
+    /// True if the stable latency and another measure are both given. The full pane does that for
+    /// runs that are rated by the clients' reads: Fly.io's challenges, and tests of real programs.
     private var showsTwoMeasures: Bool {
         (isChallengeLoad || hasVerdict) && !isBrief && areTrueLatenciesKnown
     }
@@ -53,57 +49,41 @@ extension LatencyPane {
 
     // MARK: The histogram's own figures
 
-    /// Returns the histogram's quantiles, or `outstandingDeliveriesLine` in their place; nil if the
-    /// warning makes that line redundant.
+    /// Returns the histogram's quantiles or, in their place, the `outstandingDeliveriesLine`; nil
+    /// if that line would be a second warning.
     private func ownLine(width: Int, hasWarning: Bool) -> StyledText? {
         guard measure == .delivery, let outstandingDeliveriesLine else {
             return quantilesAndLateCount(width: width)
         }
-
-        // A line on held-up deliveries says that values are not getting through. So does the
-        // warning, and one such line is enough. The quantiles do not take the free place, because
-        // they would still be too low.
-        let heldUpCount = progressOfFirstValues?.backlog.blocked.deliveries ?? 0
-        let isCoveredByWarning = hasWarning && heldUpCount > 0
-        return isCoveredByWarning ? nil : outstandingDeliveriesLine
+        let blockedCount = progressOfFirstValues?.backlog.blocked.deliveries ?? 0
+        let isSecondWarning = hasWarning && blockedCount > 0
+        return isSecondWarning ? nil : outstandingDeliveriesLine
     }
 
-    /// The line `12 deliveries pending` or, if a fault holds some up, `5 deliveries blocked`; nil
-    /// if neither applies.
+    /// The line `12 deliveries pending` or `5 deliveries blocked`; nil if neither applies.
     ///
     /// It stands in for the quantiles at the start of a run and after a change of the settings.
     /// Only the quickest deliveries have happened then, so quantiles would be too low.
-    ///
-    /// `progressOfFirstValues` describes the values sent under the present settings, and becomes nil once one
-    /// of them has reached every node. Its `backlog` counts the deliveries that are still due.
     var outstandingDeliveriesLine: StyledText? {
-        guard let progressOfFirstValues else { return nil }
-        let pending = progressOfFirstValues.backlog.pending
-        let heldUp = progressOfFirstValues.backlog.blocked
+        guard let progress = progressOfFirstValues else { return nil }
         func words(_ count: Backlog.Count, _ state: String) -> String {
             "\(count.deliveries.grouped("delivery", plural: "deliveries")) \(state)"
         }
 
-        if heldUp.deliveries > 0 {
-            return StyledText(words(heldUp, progressOfFirstValues.blockedDeliveriesWord), .lagging)
+        let blocked = progress.backlog.blocked
+        if blocked.deliveries > 0 {
+            return StyledText(words(blocked, progress.blockedDeliveriesWord), .lagging)
         }
 
-        let isSpreading = pending.deliveries > 0 && !progressOfFirstValues.hasFinishedValue
-        return isSpreading ? .label(words(pending, "pending")) : nil
+        let pending = progress.backlog.pending
+        let isTooEarlyForQuantiles = pending.deliveries > 0 && !progress.hasFinishedValue
+        return isTooEarlyForQuantiles ? .label(words(pending, "pending")) : nil
     }
-
-    /// True if the pane stands beside the text of a lesson. `isNarrated` is the general name for
-    /// that among the traits of the dashboard's modes.
-    private var isInLesson: Bool { isNarrated }
-
-    /// True if the median is that of the deliveries, whereas the lesson beside the pane uses
-    /// "median" for the time to the last node. The user would see two different medians.
-    private var wouldMedianContradictLesson: Bool { isInLesson && measure == .delivery }
 
     /// Returns the quantiles of the histogram, and the number of deliveries that a fault delayed.
     private func quantilesAndLateCount(width: Int) -> StyledText {
-        // A lesson sets `omitsMedian` while a median could pass for the answer to its question.
-        let showsOnlyMaximum = omitsMedian || wouldMedianContradictLesson
+        // A lesson's text speaks of the true median, which that of the deliveries would contradict.
+        let showsOnlyMaximum = omitsMedian || (isInLesson && measure == .delivery)
         let figures =
             showsOnlyMaximum
             ? maximum(of: latencies)
@@ -119,8 +99,7 @@ extension LatencyPane {
     /// Returns the word before the histogram's quantiles; empty if they need none, or lack room.
     private func ownName(width: Int) -> String {
         if showsTwoMeasures && width >= Self.minColumnsForName { return Self.name(of: measure) }
-        // In a lesson's text, "median" means the true median. A stable median without its name
-        // would seem to contradict that text.
+        // Without its name, a stable median would pass for the true median of a lesson's text.
         return isInLesson && measure == .stable ? "stable " : ""
     }
 
@@ -161,10 +140,8 @@ extension LatencyPane {
         let groups = snapshot.missingValues
         guard let largest = groups.first else { return nil }
 
-        // The verdict on real programs already counts the lost values. A second count here could
-        // differ, so this warning has no number. It explains why the two measures may disagree. A
-        // true latency needs an arrival at every node, which a lost value lacks. The stable
-        // latencies go by the clients' reads instead, so they alone can include such a value.
+        // The verdict already counts the lost values, and a second count could differ. So say only
+        // that they have no true latency, although the stable latencies may include them.
         if hasVerdict { return StyledText("lost values are only in stable", .fail) }
 
         let count = groups.reduce(0) { $0 + $1.count }

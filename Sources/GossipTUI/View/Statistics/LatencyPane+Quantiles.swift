@@ -77,8 +77,7 @@ extension LatencyPane {
         }
     }
 
-    /// True if times may be rounded to whole hops, such as 612 ms to 600 ms, which is what
-    /// `nominalTime` does. Stable latencies are estimates from the clients' reads, not multiples
-    /// of a hop. Challenges and verdicts count the jitter, so their times stay as measured too.
+    /// True if times may be rounded to whole hops, such as 612 ms to 600 ms. Stable latencies are
+    /// not multiples of a hop, and challenges and verdicts count the jitter.
     private var removesJitter: Bool { measure != .stable && !isChallengeLoad && !hasVerdict }
 }

@@ -16,38 +16,34 @@ import Text
 /// The histogram shows one `LatencyMeasure`:
 ///
 ///     delivery    the time until one node has a value, with a sample for each node
-///     lastNode    the time until the last node has it: the *true* or *propagation* latency
+///     lastNode    the time until the last node has it: the *true* latency
 ///     stable      an estimate of that time from the clients' reads, as Maelstrom makes it
-///
-/// `LatencyChart` draws the bars, and `figureLines` chooses the lines below them.
-/// `LatencyPane+Summary.swift` has the pane's one-line form.
 struct LatencyPane: Pane {
     let snapshot: ClusterSnapshot
     var scale = LatencyScale.linear
     /// The run as it was before the user rewound and changed it; nil if there is none.
     var earlierRun: EarlierRun?
-    /// True if real nodes (programs under test) have got their verdict. The figures then add a
-    /// second measure, and leave it to the verdict to count the lost values.
-    var hasVerdict = false
     /// The measure that the user has chosen; nil to let the scenario decide.
     var chosenMeasure: LatencyMeasure?
 
-    // The remaining inputs are for the figures below the chart and for the one-line form.
+    // MARK: Inputs of `figureLines` and `summary`
 
+    /// True if real nodes (programs under test) have got their verdict.
+    var hasVerdict = false
     /// True to show only the median and the maximum of the histogram's own measure.
     var isBrief = false
     /// True if the pane stands beside a lesson's text.
-    var isNarrated = false
-    /// True to give only the maximum in the histogram's own line of figures. A lesson sets this
-    /// while its question is open, if the run has no steady load. Such a run has few values, and
-    /// their median could pass for the answer.
+    var isInLesson = false
+    /// True to give only the maximum of the histogram: the median of a lesson's few values could
+    /// pass for the answer to its open question.
     var omitsMedian = false
-    /// True if the statistics count per delivery of a value to a node, and not per client
-    /// operation. The figures of the deliveries then begin with their mean.
+    /// True if the statistics count per delivery, and not per client operation.
     var measuresDeliveries = false
     /// The progress of the values sent under the present settings; nil once one of them has reached
     /// every node.
     var progressOfFirstValues: ComparedValues?
+
+    // MARK: The histogram
 
     /// The measure of the histogram.
     var measure: LatencyMeasure { chosenMeasure ?? .standard(for: snapshot.scenario) }
@@ -58,8 +54,8 @@ struct LatencyPane: Pane {
     /// The samples of the outline; nil if there is no earlier run.
     var earlierLatencies: LatencyHistogram? { earlierRun?.statistics.latencies(measure) }
 
-    /// False if a value of real nodes could not be found in their messages. Only the clients' reads
-    /// then show its arrival, which leaves only the stable latency.
+    /// True unless a value is *hidden*: real nodes passed it on, but it cannot be found in their
+    /// messages. Only the clients' reads then show its arrival, which leaves the stable latency.
     var areTrueLatenciesKnown: Bool { !snapshot.hasHiddenValues }
 
     /// True if the run has the cluster and the load of Fly.io's challenges that limit latency.
@@ -83,39 +79,32 @@ struct LatencyPane: Pane {
 
         let earlierLatencies = earlierLatencies
         let hasSamples = latencies.count > 0 || earlierLatencies != nil
-        // Without samples, a text says that no value has reached every node. That text does not fit
-        // the measure `delivery`, whose first sample needs just one hop. So that measure gets an
-        // empty chart instead.
+        // The placeholder is about complete values, so deliveries get an empty chart instead.
         guard hasSamples || measure == .delivery else {
             return canvas.write(placeholder, wrappedIn: area)
         }
 
         // Without room for the chart and one line below it, show the lines alone.
-        let smallestChart = LatencyChart.minLiveSize
+        let minChartSize = LatencyChart.minLiveSize
         let lines = figureLines(width: area.columns)
-        guard area.rows > smallestChart.rows && area.columns >= smallestChart.columns else {
+        guard area.rows > minChartSize.rows && area.columns >= minChartSize.columns else {
             return canvas.write(lines, in: area)
         }
 
-        let shown = Array(lines.prefix(area.rows - smallestChart.rows))
+        let shownLines = Array(lines.prefix(area.rows - minChartSize.rows))
         var chart = LatencyChart(
             latencies: latencies, hasLimits: isChallengeLoad && measure == .stable, scale: scale,
             comparison: earlierLatencies)
         chart.expectations = LatencyChart.Expectations(of: measure, in: snapshot.scenario)
         chart.sampleNoun = measure == .delivery ? "deliveries" : "values"
-        chart.draw(on: &canvas, in: area.topRows(area.rows - shown.count))
-        canvas.write(shown, in: area.bottomRows(shown.count))
+        chart.draw(on: &canvas, in: area.topRows(area.rows - shownLines.count))
+        canvas.write(shownLines, in: area.bottomRows(shownLines.count))
     }
 
-    /// The text in place of the chart if values are *hidden*: real nodes passed them on, but we
-    /// could not find them in the messages.
+    /// The text in place of the chart if values are hidden. A single one is probably 0, which some
+    /// JSON libraries omit. Several suggest that we look in the wrong fields.
     private var hiddenValuesNotice: String {
-        // The snapshot has no count of hidden values, so a related flag stands in. An *outcome*
-        // says if a message was useful or redundant. Outcomes count as known with one hidden value,
-        // and as unknown with two or more.
-        //
-        // A single hidden value is probably 0, which some JSON libraries omit. Several suggest that
-        // we look in the wrong fields, which the option `--value-keys` corrects.
+        // The outcomes of messages (useful or redundant) count as known up to one hidden value.
         let isSingleValueHidden = snapshot.areOutcomesKnown
         return isSingleValueHidden
             ? "Unknown: one value was not found in the messages. Is a 0 left out?"
@@ -136,9 +125,10 @@ extension LatencyPane {
         let hasNoSteadyLoad = cluster.snapshot.scenario.workload.rate == 0
         self.init(
             snapshot: cluster.snapshot, scale: preferences.latencyScale,
-            earlierRun: cluster.details.earlierRun, hasVerdict: cluster.realNodes?.verdict != nil,
-            chosenMeasure: preferences.measure(of: cluster, in: mode), isBrief: view == .map,
-            isNarrated: mode.traits.isNarrated,
+            earlierRun: cluster.details.earlierRun,
+            chosenMeasure: preferences.measure(of: cluster, in: mode),
+            hasVerdict: cluster.realNodes?.verdict != nil, isBrief: view == .map,
+            isInLesson: mode.traits.isNarrated,
             omitsMedian: mode.traits.withholdsAnswer && hasNoSteadyLoad,
             measuresDeliveries: cluster.measuresDeliveries,
             progressOfFirstValues: cluster.details.firstValues)
