@@ -3,23 +3,12 @@ import Formats
 
 /// The help texts of `maelstrom-broadcast`, a node for the test harness Maelstrom.
 ///
-/// The texts often name two defaults, because the options start from one of two protocols:
+/// The texts often name two defaults, because options are applied to one of two protocols:
 ///
 /// - The *default node* (the preset `default-node`): a hub distributes the values in batches every
 ///   100 ms, and *anti-entropy*, a periodic exchange between nodes, repairs losses.
 /// - A *plain flood*: each node forwards new values to its neighbours at once, with no repair.
-///
-/// Unless a preset or a protocol is named, the first row that matches decides the start:
-///
-///     --gossip-mode vectors                         the default node
-///     another --gossip-mode, or --topology          a flood
-///     a change that a plain flood cannot run,
-///       such as --gossip-interval                   the default node
-///     another change, such as --batch-interval      a flood
-///     no change to the protocol                     the default node
-///
-/// So `--gossip-interval 2s` alone adjusts the default node. Together with `--gossip-mode push`, it
-/// gives a flood with anti-entropy every 2 s.
+///   `--topology`, `--batch-interval` and `--gossip-mode push` each select it.
 ///
 /// `NodeOptions` has the exact rule. "The article" is Lakshya Singh's "Efficient Gossip in
 /// Distributed Systems", which this project implements. The challenges 3a to 3e are Fly.io's
@@ -57,8 +46,8 @@ extension MaelstromBroadcast {
     /// The content of `--help`: example commands, the options to list, and the texts and defaults
     /// that differ from those of the simulator, with which the node shares its options.
     ///
-    /// In "(default: hub; flood with --topology)", the part before the semicolon is the value in
-    /// the default node. The part after it is the value if one of the named options is given.
+    /// "(default: hub; flood with --topology)" means: `hub` in the default node, but `flood` once
+    /// `--topology` is given. Each text lists the *other* options that switch its default.
     static let shortHelp = ShortHelp(
         [
             "maelstrom-broadcast", "maelstrom-broadcast blog-heap-batched",
@@ -85,7 +74,7 @@ extension MaelstromBroadcast {
             The anti-entropy mode, such as push or vectors. (default: vectors; none with \
             --protocol, --topology or --batch-interval)
             """,
-            // A flood normally uses Maelstrom's topology. A challenge brings its own, the grid.
+            // With `--challenge`, the grid takes the place of Maelstrom's topology.
             "challenge": """
             Not needed, because Maelstrom's options select the challenge. It only makes the \
             grid a flood's default topology.

@@ -36,8 +36,7 @@ struct MaelstromBroadcast: DocumentedCommand {
 
     // MARK: Parsing
 
-    /// Runs the command, and exits. `runAndExit` parses the arguments first; `exit(after:)` runs
-    /// its closure without parsing.
+    /// Parses the arguments, runs the command, and exits.
     static func main() {
         let hasOnlyProgramName = CommandLine.arguments.count == 1
         guard hasOnlyProgramName else { runAndExit() }
@@ -49,8 +48,8 @@ struct MaelstromBroadcast: DocumentedCommand {
 
     private var nodeOptions: NodeOptions { NodeOptions(given: options.given, dataFolder: dataDir) }
 
-    /// Turns each word without an option into its option, such as `tree4` into `--topology tree4`,
-    /// and then checks all options.
+    /// Turns each bare word into its option, such as `tree4` into `--topology tree4`, and then
+    /// checks all options.
     mutating func validate() throws {
         let challenges = words.filter(isChallenge)
         for word in words where !challenges.contains(word) { try addOption(for: word) }
@@ -73,8 +72,8 @@ struct MaelstromBroadcast: DocumentedCommand {
                     + "preset, a topology or a protocol.")
         }
 
-        // Two words for one option, such as `grid heap`, are an error. Its text suggests comparing
-        // the two with the command given as `race`.
+        // Two words for one option, such as `grid heap`, are an error. It suggests comparing them
+        // with the `race` command.
         try options.add(option, word, race: "gossip-lab race")
     }
 

@@ -36,12 +36,9 @@ extension NodeOptions {
     /// The error for an option that the chosen protocol has no use for; nil if there is no such
     /// option, or no corrected command to suggest.
     private var refusedOptionError: ValidationError? {
-        // For a protocol file (a protocol written in Python), the original error has its own
-        // advice. Besides, `correction` would start Python for each command line that it tries.
+        // For a protocol written in Python, the original error has its own advice, and
+        // `correction` would start Python for each command line that it tries.
         if namesProtocolFile { return nil }
-        // `skipsRefused` builds the scenario without throwing for refused options.
-        // `refusedSettings` then checks the typed options against that scenario, and lists the
-        // refused ones.
         guard let scenario = try? scenario(skipsRefused: true) else { return nil }
 
         let refused = given.refusedSettings(in: scenario)
@@ -49,13 +46,8 @@ extension NodeOptions {
             return nil
         }
 
-        // The error is about the first refused option, and describes the node by `protocolSummary`:
-        // the protocol and its anti-entropy (the periodic repair of losses).
-        //
-        // `skipsRefused` leaves most refused options out of `scenario`. But the conflict in
-        // `--protocol plumtree --gossip-mode vectors` is found by a check of the finished scenario,
-        // so the mode is already in it. An error about the mode should not list that mode as
-        // running, so it names only the protocol. An error about another option keeps the summary.
+        // The summary names the protocol and its gossip mode. Leave out a mode that is itself
+        // refused, as in `--protocol plumtree --gossip-mode vectors`.
         let isModeRefused = first.name == "gossip-mode"
         let node = isModeRefused ? scenario.protocolName : scenario.protocolSummary
         return ValidationError(
@@ -73,9 +65,7 @@ extension NodeOptions {
 
     // MARK: Warnings
 
-    /// Returns the warnings about options that may not do what was meant. The caller prints each
-    /// after the name of the program. It adds no "warning:", so only a text that has that word
-    /// shows it.
+    /// Returns the warnings about options that may not do what was meant.
     func warnings(in scenario: Scenario) -> [String] {
         var warnings = ignoredOptions(in: scenario).map {
             "'\($0.option)' has no effect here: \($0.reason)"
@@ -88,16 +78,11 @@ extension NodeOptions {
     }
 
     /// Returns the warnings about times without a unit, such as "'--gossip-interval 50' means 50
-    /// ms, where 1 s is usual". They come from `ambiguities`, which the simulator uses too.
+    /// ms, where 1 s is usual".
     private func ambiguousTimeWarnings(in scenario: Scenario) -> [String] {
-        // `ambiguities` needs the usual time, and `scenario` has only the typed one. So it looks
-        // the usual time up in the *preset*, the named set of defaults among the options. But
-        // `--gossip-interval 50` alone runs the preset `default-node` without naming it.
-        // `withDefaultPresetIfImplied` adds the name in such cases.
+        // The usual time is looked up in the preset, so the options must name theirs.
         let options = withDefaultPresetIfImplied.given
-
-        // `ambiguities` would also warn about an ambiguous topology. That is left to
-        // `topologyWarning`, whose advice fits a real node.
+        // An ambiguous topology is left to `topologyWarning`.
         return options.removing(["topology"]).ambiguities(in: [scenario])
     }
 
@@ -105,21 +90,23 @@ extension NodeOptions {
     /// as `3d` is.
     private func topologyWarning(in scenario: Scenario) -> String? {
         guard let name = given.text(of: "topology") else { return nil }
-        // Lazy, because finding a suggestion builds several scenarios.
-        lazy var advice = suggestion(removing(["topology"]).faultTolerantAlternative)
 
         // A user who has also typed `--challenge` has not mistaken the topology for the challenge.
         let hasChallengeOption = given.challenge != nil
         let isChallengeName = BroadcastChallenge.named(name) != nil
         if isChallengeName, !hasChallengeOption {
             return "'\(name)' is the topology \(scenario.overlay.name): for the challenge, leave "
-                + "it out." + advice
+                + "it out." + suggestionWithoutTopology
         }
 
         let isTopologyUnused = scenario.unusedTopologyRemark != nil
         guard isTopologyUnused else { return nil }
         return "warning: the topology has no effect on \(scenario.protocolName), which chooses "
-            + "its own peers, unlike a flood." + advice
+            + "its own peers, unlike a flood." + suggestionWithoutTopology
+    }
+
+    private var suggestionWithoutTopology: String {
+        suggestion(removing(["topology"]).faultTolerantAlternative)
     }
 
     // MARK: The start of the log
@@ -151,7 +138,7 @@ extension NodeOptions {
     // MARK: Suggestions
 
     /// Returns the text that ends a message: " Try: " and the command line of `options`. The text
-    /// is empty if `options` is nil. If the command changes anti-entropy settings that the user has
+    /// is empty if `options` is nil. If the command changes settings of repair that the user has
     /// typed, a sentence before it says so.
     private func suggestion(_ options: NodeOptions?) -> String {
         guard let options else { return "" }

@@ -3,24 +3,22 @@ import Formats
 
 /// The command lines that the node suggests in its errors and warnings, after "Try:".
 ///
-/// The simulator's errors advise adding a single option, such as `--protocol plumtree`. A real node
-/// that followed such advice could still lose values in a partition. So each suggestion here is a
-/// whole command with a *tested repair*. That is anti-entropy (a periodic exchange of values) which
-/// tests have shown to deliver all missed values before the reads that end a Maelstrom test.
-///
-/// There are two tested repairs:
+/// A node that followed advice on a single option could still lose values in a partition. So each
+/// suggestion is a whole command with a *tested repair*: anti-entropy (a periodic exchange of
+/// values) that is tested to deliver all missed values before Maelstrom's final reads. There are
+/// two:
 ///
 /// - The default node (the preset `default-node`), with a batch interval of at most a second.
 /// - The tested push: every second, each node sends all its values to four random peers. These
 ///   pushes alone reach every node in time, so they can be added to the user's *design*, which is
 ///   the preset, protocol or topology that the user has named.
 ///
-/// Options without a design run either the default node or a *flood*, in which each node forwards
-/// values to its neighbours. For example, `--batch-interval 200ms` alone runs a flood.
-/// `--gossip-interval 2s` alone runs the default node, because a plain flood has no gossip.
+/// For example:
 ///
-/// An option is *refused* if the chosen protocol has no use for it, which is an error. It is
-/// *ignored* if the node accepts it but warns that it has no effect.
+///     typed                    suggested
+///     --batch-interval 200ms   the default node with these batches
+///     --batch-interval 2s      a flood with these batches, plus the tested push
+///     --topology heap          a flood on the heap, plus the tested push
 extension NodeOptions {
     /// The names of the settings of anti-entropy.
     static let repairSettings = Setting.all.filter { $0.group == .repair }.map(\.name)
@@ -46,52 +44,32 @@ extension NodeOptions {
     }
 
     /// The same design with a tested repair; nil if it cannot have one.
-    ///
-    /// It first tries to do without the push, and otherwise adds the push:
-    ///
-    ///     typed                    suggested
-    ///     --batch-interval 200ms   default-node --batch-interval 200ms
-    ///     --batch-interval 2s      a flood with these batches, plus the tested push
-    ///     --topology heap          a flood on the heap, plus the tested push
     private var withTestedRepair: NodeOptions? {
-        // These options may be the subject of an error, so look past any that are refused.
+        // These options may be the subject of an error, so skip any that the protocol refuses.
         guard let scenario = try? scenario(skipsRefused: true) else { return nil }
 
-        // A topology that has no effect would only cause a warning, so the suggestion drops it.
-        // `--gossip-peers neighbors` could give it an effect, but that is not a tested repair.
+        // Drop a topology that has no effect. Gossip with neighbours would use it, but may need
+        // too many rounds.
         let isTopologyUnused = scenario.unusedTopologyRemark != nil
         if namesTopology, isTopologyUnused {
             return removing(["topology"]).withTestedRepair
         }
 
-        return withRepairButNoAddedPush ?? withAddedPush
-    }
-
-    /// The first attempt: a tested repair without adding the push; nil if there is none. Options
-    /// that name no design are tried on the default node.
-    private var withRepairButNoAddedPush: NodeOptions? {
-        // `hasSpreadingOrRepairOption` is true if an option is about spreading or repair. Such options may run
-        // a flood now, but without a design, the user has not asked for one. So this attempt is
-        // free to switch to the default node: `withDefaultPreset` adds that preset unconditionally.
+        // First choice: no added push. Without a design, an option such as `--batch-interval`
+        // selects a flood that the user has not asked for, so try it on the default node.
         let leavesDesignOpen = hasSpreadingOrRepairOption && !namesPresetProtocolOrTopology
-        let options = leavesDesignOpen ? withDefaultPreset : self
-        return options.hasTestedRepair ? options : nil
-    }
+        let withoutPush = leavesDesignOpen ? withDefaultPreset : self
+        if withoutPush.hasTestedRepair { return withoutPush }
 
-    /// The second attempt: the protocol that these options run now, plus the tested push; nil if
-    /// the node refuses that, or if it does not count as a tested repair.
-    private var withAddedPush: NodeOptions? {
-        guard let pushing = try? withPush(), pushing.hasTestedRepair else { return nil }
-        return pushing
+        // Second choice: the protocol that runs now, plus the tested push.
+        guard let withPush = try? addingTestedPush(), withPush.hasTestedRepair else { return nil }
+        return withPush
     }
 
     /// Returns these options with the tested push in place of their own anti-entropy.
-    ///
-    /// Unlike the first attempt, this keeps the protocol that runs now. Without a design,
-    /// `--gossip-mode push` would turn the default node into a flood. So `withDefaultPresetIfImplied` adds
-    /// the name `default-node` if the options run that node without naming it. A flood stays a
-    /// flood.
-    private func withPush() throws -> NodeOptions {
+    private func addingTestedPush() throws -> NodeOptions {
+        // `--gossip-mode push` selects a flood unless a preset or protocol is named. To keep the
+        // default node, name it first.
         try withDefaultPresetIfImplied.removing(Self.repairSettings).adding(Self.pushArguments)
     }
 
@@ -123,41 +101,32 @@ extension NodeOptions {
     // MARK: Correcting refused options
 
     /// Returns the options to suggest when the chosen protocol has no use for the `refused`
-    /// settings.
+    /// settings. They are the first of these that works with a tested repair:
     ///
-    /// The aim is a command with a tested repair in which the `refused` settings cause no
-    /// complaint. The first of these that achieves it is suggested:
-    ///
-    /// 1. The user's own design.
+    /// 1. The user's own design. The tested push may replace the refused settings: for
+    ///    `--topology heap --gossip-interval 2s`, the suggestion is the heap with that push.
     /// 2. Each built-in protocol in turn, unless the user has named a protocol.
     /// 3. The options without the `refused` settings.
-    ///
-    /// Step 1 can succeed because the tested push replaces the user's settings of anti-entropy. For
-    /// example, the heap refuses `--gossip-interval 2s`, as it has no gossip. The suggestion is the
-    /// heap with the tested push, whose interval is 1 s.
     func correction(for refused: [GivenSetting]) -> NodeOptions? {
         let otherProtocols = namesProtocol ? [] : BareWord.protocolNames
         let designs = [self] + otherProtocols.compactMap { try? adding(["--protocol", $0]) }
 
         for design in designs {
-            // Some settings, such as `--send-empty-batches`, need batches. So each design is tried
-            // as it is, and then with a batch interval.
-            let candidates = [design, try? design.adding(["--batch-interval", "50ms"])]
-            let working = candidates.compactMap { $0?.withTestedRepair }
-            if let options = working.first(where: { $0.runsWithoutIgnoring(refused) }) {
+            // Some settings, such as `--send-empty-batches`, need batches.
+            let withBatches = try? design.adding(["--batch-interval", "50ms"])
+            let candidates = [design, withBatches].compactMap { $0?.withTestedRepair }
+            if let options = candidates.first(where: { $0.runsWithoutIgnoring(refused) }) {
                 return options
             }
         }
         return removing(refused.map(\.name)).faultTolerantAlternative
     }
 
-    /// Returns true if the node accepts these options, and warns about none of `settings` as
-    /// ignored. A setting that these options no longer have causes no such warning.
+    /// Returns true if the node accepts these options, and does not warn that one of `settings`
+    /// has no effect.
     private func runsWithoutIgnoring(_ settings: [GivenSetting]) -> Bool {
         guard let scenario = try? scenario() else { return false }
-        // `arguments` spells a setting as on the command line: `--latency`, `100ms`. Only the name
-        // can match an ignored `option`, so the value among the words does no harm.
-        let words = settings.flatMap(\.arguments)
-        return !ignoredOptions(in: scenario).contains { words.contains($0.option) }
+        let typedWords = settings.flatMap(\.arguments)
+        return !ignoredOptions(in: scenario).contains { typedWords.contains($0.option) }
     }
 }

@@ -16,11 +16,12 @@ import Maelstrom
 /// | a preset or a protocol | that preset or protocol |
 /// | `--gossip-mode vectors`, which a flood cannot use | the default node |
 /// | another `--gossip-mode`, or a topology | a flood |
-/// | nothing that changes the protocol | the default node |
-/// | a change that a plain flood refuses, such as `--gossip-interval` | the default node |
-/// | any other change, such as `--batch-interval` | a flood |
+/// | no option for spreading or repair | the default node |
+/// | one that a plain flood refuses, such as `--gossip-interval` | the default node |
+/// | only ones that it accepts, such as `--batch-interval` | a flood |
 ///
-/// The last row exists for compatibility: released versions run a flood with those options.
+/// A protocol *refuses* an option that it has no use for. The last row exists for compatibility:
+/// released versions run a flood with those options.
 struct NodeOptions {
     /// The options of the scenario, as the user typed them.
     var given = GivenSettings()
@@ -30,9 +31,7 @@ struct NodeOptions {
     /// Returns the scenario whose protocol the node runs. A scenario is the simulator's set of
     /// all settings.
     ///
-    /// Throws a `ValidationError` if an option is wrong. An option that the protocol has no use for
-    /// is *refused*, which is an error too. If `skipsRefused` is true, such options cause no error.
-    /// The simulator's code calls them "inactive".
+    /// Throws a `ValidationError` if an option is wrong or, unless `skipsRefused`, refused.
     func scenario(skipsRefused: Bool = false) throws -> Scenario {
         // The size of the cluster is not known until Maelstrom's `init` request.
         try withDefaultPresetIfImplied.given.scenario(
@@ -76,42 +75,51 @@ struct NodeOptions {
 
     var namesTopology: Bool { given.contains("topology") }
 
-    /// True if the options name a design: a preset, a protocol or a topology.
     var namesPresetProtocolOrTopology: Bool { namesPreset || namesProtocol || namesTopology }
 
     /// True if an option is about how values spread, or how losses are repaired.
-    var hasSpreadingOrRepairOption: Bool { Self.protocolSettings.contains(where: given.contains) }
-
-    /// These options, with the preset of the default node if they imply it.
-    var withDefaultPresetIfImplied: NodeOptions { impliesDefaultNode ? withDefaultPreset : self }
-
-    /// True if the preset `default-node` must be added to the options. False if they need no
-    /// addition: they name their own preset or protocol, or else they get the simulator's flood.
-    private var impliesDefaultNode: Bool {
-        // Row 1 of the table at the top of this file.
-        if namesPreset || namesProtocol { return false }
-        // Rows 2 and 3.
-        if let mode = given.text(of: "gossip-mode") { return mode == AntiEntropyMode.vectorsName }
-        if namesTopology { return false }
-        // Row 4 (no change) or row 5 (a refused change). If neither holds, row 6 gives a flood.
-        return !hasSpreadingOrRepairOption || hasOptionThatFloodRefuses
+    var hasSpreadingOrRepairOption: Bool {
+        Self.spreadingAndRepairSettings.contains(where: given.contains)
     }
 
-    /// True if a plain flood refuses one of the options that change the protocol. False if the
+    /// The names of the settings for spreading and repair, and of the alias `--fanout`.
+    private static let spreadingAndRepairSettings: [String] = (Setting.all + [.fanout])
+        .filter { [.spreading, .repair].contains($0.group) }.map(\.name)
+
+    /// These options, with the preset `default-node` written out if they start from it.
+    var withDefaultPresetIfImplied: NodeOptions {
+        switch startingPoint {
+        case .defaultNode: withDefaultPreset
+        case .namedPresetOrProtocol, .flood: self
+        }
+    }
+
+    /// The protocol to which the options are applied.
+    private enum StartingPoint {
+        case namedPresetOrProtocol
+        case defaultNode
+        case flood
+    }
+
+    /// The starting point by the table at the top of this file.
+    private var startingPoint: StartingPoint {
+        if namesPreset || namesProtocol { return .namedPresetOrProtocol }
+        if given.text(of: "gossip-mode") == AntiEntropyMode.vectorsName { return .defaultNode }
+        if given.text(of: "gossip-mode") != nil || namesTopology { return .flood }
+        if !hasSpreadingOrRepairOption { return .defaultNode }
+        return hasOptionThatFloodRefuses ? .defaultNode : .flood
+    }
+
+    /// True if a plain flood refuses one of the options for spreading or repair. False if the
     /// options are wrong for another reason.
     private var hasOptionThatFloodRefuses: Bool {
-        // Without a preset, `given` describes a flood, because that is the simulator's default.
-        // Build that flood without the refused options, and then ask which options those were.
+        // Without a preset, `given` describes a flood. Build it from the options that it accepts.
         guard let flood = try? given.scenario(knowsNodeCount: false, skipsInactive: true) else {
             return false
         }
-        return given.refusedSettings(in: flood).contains { Self.protocolSettings.contains($0.name) }
+        let refused = given.refusedSettings(in: flood)
+        return refused.contains { Self.spreadingAndRepairSettings.contains($0.name) }
     }
-
-    /// The names of the settings that change a protocol. `Setting.all` lacks `--fanout`, because it
-    /// is an alias: it stands for the chosen protocol's own setting for the number of peers.
-    private static let protocolSettings: [String] = (Setting.all + [.fanout])
-        .filter { [.spreading, .repair].contains($0.group) }.map(\.name)
 
     // MARK: Other command lines
 

@@ -4,19 +4,17 @@ import Engine
 ///
 ///     {"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0","n1","n2"]}
 extension BroadcastService {
-    /// The time after `init` at which a restarted node acts without being asked: it starts if it
-    /// has stored values, and it announces its restart if its protocol does that. Restarted nodes
-    /// in the simulation wait just as long.
+    /// The time after `init` at which a restarted node acts without being asked: it spreads its
+    /// stored values, and announces its restart. Simulated nodes wait just as long.
     private static let dormancy = TimeSpan.seconds(2)
 
     /// Creates the protocol's node, as the node called `name` in the cluster of `names`.
     mutating func initialize(
         _ name: String, among names: [String], at now: Instant
     ) throws(RequestError) {
-        // `host.identity`, the node's name and cluster, is set by the first `init`.
-        if let member = host.identity {
+        if let identity = host.identity {
             throw .malformed(
-                "init: the node is already \(member.name); init must be sent only once")
+                "init: the node is already \(identity.name); init must be sent only once")
         }
         guard let nodeNames = NodeNames(names) else {
             throw .malformed("init: node_ids must not name a node twice")
@@ -45,18 +43,17 @@ extension BroadcastService {
         }
     }
 
-    /// Returns the neighbours of node `id` before any `topology` message.
+    /// Returns the neighbours of node `id` before any `topology` request.
     private func firstNeighbors(
         of id: NodeID, among names: NodeNames
     ) throws(RequestError) -> [NodeID] {
-        // If the settings name no topology (`overlay`), the node sends to all nodes until Maelstrom
-        // tells it its neighbours. A restarted node is never told, and if it sent to nobody, the
-        // nodes that depend on it would miss values.
-        let overlay = settings.overlay ?? .total
+        // The default is all nodes rather than none, because Maelstrom sends no `topology` request
+        // to a restarted node. If it sent to nobody, its neighbours would miss values.
+        let topology = settings.overlay ?? .total
 
         // A topology such as a grid or a tree is built for a cluster of any size.
-        guard let fixedCount = overlay.fixedNodeCount else {
-            return overlay.neighbors(of: id.index, nodeCount: names.count)
+        guard let fixedCount = topology.fixedNodeCount else {
+            return topology.neighbors(of: id.index, nodeCount: names.count)
         }
 
         // This topology is a graph with a fixed number of nodes, such as a graph from a file.
@@ -68,12 +65,12 @@ extension BroadcastService {
 
         // Match the graph's nodes with the cluster's: by name if the cluster has all the graph's
         // names, and otherwise in order. `clusterIDs[i]` is the cluster's node for graph node i.
-        let matchedByName = overlay.names.compactMap(names.number(of:))
+        let matchedByName = topology.names.compactMap(names.number(of:))
         let doAllNamesMatch = matchedByName.count == fixedCount
         let clusterIDs = doAllNamesMatch ? matchedByName : (0..<fixedCount).map(NodeID.init)
 
         let indexInGraph = clusterIDs.firstIndex(of: id) ?? id.index
-        return overlay.neighbors(of: indexInGraph, nodeCount: fixedCount)
+        return topology.neighbors(of: indexInGraph, nodeCount: fixedCount)
             .map { clusterIDs[$0.index] }
     }
 

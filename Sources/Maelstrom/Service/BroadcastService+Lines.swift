@@ -30,11 +30,11 @@ extension BroadcastService {
     /// Returns false, and changes nothing, if the request needs the general path.
     private mutating func serveIfPossible(
         _ request: FastPathRequest, lineLength: Int, at now: Instant
-    )
-        -> Bool
-    {
+    ) -> Bool {
         // The general path reports a missing `init`, and checks the values of a very long line.
-        guard let member = host.identity, lineLength <= member.valueSizeLimit else { return false }
+        guard let identity = host.identity, lineLength <= identity.valueSizeLimit else {
+            return false
+        }
 
         switch request.content {
         case .broadcast(let integer):
@@ -44,12 +44,12 @@ extension BroadcastService {
             read(for: request.sender, at: now)
         case .gossip(let integers, let isRepair):
             // Gossip from outside the cluster needs the general path.
-            guard let source = member.names.number(of: request.source) else { return false }
+            guard let source = identity.names.number(of: request.source) else { return false }
             let values = integers.map { host.interner.number(of: $0) }
             let message = Message.Content(
                 kind: isRepair ? .repair : .dissemination, payload: .batch(values))
             deliver(message, from: source, at: now)
-            host.reply(.gossipOK, to: request.sender, after: member.lineStart)
+            host.reply(.gossipOK, to: request.sender, after: identity.lineStart)
         }
         return true
     }
@@ -85,13 +85,12 @@ extension BroadcastService {
 
     /// Sends `error` to the sender of `packet`, or logs it if the sender expects no reply.
     private mutating func refuse(_ packet: Packet, with error: RequestError) {
-        let expectsReply = packet.messageID != nil
-        if !expectsReply {
+        if packet.messageID == nil {
             let source = JSONValue.string(packet.source).summary
             host.output.report("request from \(source) skipped: \(error)")
+        } else {
+            host.reply(.error(error), to: packet)
         }
-        // This sends nothing unless a reply is expected.
-        host.reply(.error(error), to: packet)
     }
 
     /// Carries out the request in `packet`, whose line has `lineLength` bytes. If it throws,
@@ -108,8 +107,8 @@ extension BroadcastService {
             try initialize(name, among: names, at: now)
             return .initializeOK
         case .topology(let lists):
-            let member = try admit(request, lineLength: lineLength)
-            let neighbors = try member.neighbors(in: lists)
+            let identity = try admit(request, lineLength: lineLength)
+            let neighbors = try identity.neighbors(in: lists)
             // A topology in the node's own settings overrides Maelstrom's suggestion.
             let hasOwnTopology = settings.overlay != nil
             if !hasOwnTopology { host.neighbors = neighbors[...] }
@@ -117,9 +116,9 @@ extension BroadcastService {
             restartAnnouncementTime = nil
             advanceAndStartIfNeeded(to: now)
             return .topologyOK
-        case .broadcast(let message):
+        case .broadcast(let json):
             try admit(request, lineLength: lineLength)
-            let value = host.interner.number(of: message)
+            let value = host.interner.number(of: json)
             broadcast(value, for: packet.sender, at: now)
             return nil
         case .read:
@@ -139,17 +138,17 @@ extension BroadcastService {
     private mutating func admit(_ request: Request, lineLength: Int) throws(RequestError)
         -> NodeIdentity
     {
-        guard let member = host.identity else {
+        guard let identity = host.identity else {
             throw RequestError(
                 code: .temporarilyUnavailable,
                 text: "the node is not initialized yet: send init first, then try again")
         }
 
         // No value is longer than the line that it came in, so only long lines need the check.
-        if lineLength > member.valueSizeLimit {
-            try request.checkValues(sizeLimit: member.valueSizeLimit)
+        if lineLength > identity.valueSizeLimit {
+            try request.checkValues(sizeLimit: identity.valueSizeLimit)
         }
-        return member
+        return identity
     }
 
     // MARK: Messages from other nodes

@@ -23,7 +23,7 @@ public struct BroadcastService: Sendable {
     var startDeadline: Instant?
     /// The time at which the node tells the others that it has restarted; nil if no announcement is
     /// pending. Maelstrom sends a `topology` request only at the start of a test, so a node that
-    /// gets none by this time concludes that it was restarted. That request clears the deadline.
+    /// gets none by this time concludes that it was restarted.
     var restartAnnouncementTime: Instant?
     /// For each other node, the pieces received so far of the lines that were too long to be sent
     /// whole.
@@ -44,7 +44,7 @@ public struct BroadcastService: Sendable {
         self.settings = settings
         // A protocol with version vectors needs each stored value's sequence number as well.
         let valueStore = storage.map {
-            ValueStore($0, numbersValues: settings.broadcastProtocol.usesVectors)
+            ValueStore($0, needsSequenceNumbers: settings.broadcastProtocol.usesVectors)
         }
         host = ServiceHost(output: output, valueStore: valueStore)
     }
@@ -122,9 +122,7 @@ public struct BroadcastService: Sendable {
 
     // MARK: Requests
 
-    // In these methods, `client` is nil if no reply is expected, as for a request without `msg_id`.
-    // `host.register` turns the client into the request ID to which the reply is addressed. For a
-    // nil client, the host discards the reply.
+    // In these methods, `client` is nil if the request has no `msg_id`, and so gets no reply.
 
     /// Gives the node a value from `client`. The node sends the reply.
     mutating func broadcast(_ value: ValueID, for client: Packet.Sender?, at now: Instant) {

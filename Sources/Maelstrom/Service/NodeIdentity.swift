@@ -17,12 +17,9 @@ final class NodeIdentity: Sendable {
     let lineStart: [UInt8]
     /// `gossipStarts[i]` follows `lineStart` in all gossip to node i, up to the first value.
     let gossipStarts: [[UInt8]]
-    /// The maximum length of a broadcast value (which Maelstrom calls a message), in bytes of JSON.
-    /// Gossip with one such value still fits in `Packet.lineLimit`, unless a protocol adds fields
-    /// of its own.
-    ///
-    /// Only our nodes refuse longer lines; Maelstrom reads lines of any length. So a reply to a
-    /// client may be longer: the reply to a read holds all values, and cannot be split.
+    /// The maximum length of a broadcast value, in bytes of JSON. Gossip with one such value still
+    /// fits in `Packet.lineLimit`, unless a protocol adds fields of its own. (Replies to clients
+    /// may exceed that limit: Maelstrom reads lines of any length.)
     let valueSizeLimit: Int
 
     init(name: String, names: NodeNames) {

@@ -43,7 +43,7 @@ struct ServiceHost: Sendable {
 
     // MARK: The state of the output
 
-    /// The number of the latest line that was sent in fragments (see `Fragment.line`).
+    /// The `Fragment.lineNumber` of the latest line that was sent in fragments.
     private var fragmentedLineNumber = 0
     /// The bytes of the complete lines that have not been written yet.
     private var lines: [UInt8] = []
@@ -107,9 +107,8 @@ struct ServiceHost: Sendable {
     ///
     ///     {"src":"n0","dest":"n1","body":{"type":"gossip","messages":[7,8]}}
     ///
-    /// A list of values is halved until the parts fit, and each part is ordinary gossip. A control
-    /// message (a protocol's own message, such as Plumtree's `graft`) cannot be halved, because
-    /// only its protocol knows what its fields mean. Its line is cut into `Fragment`s instead.
+    /// A list of values is halved until the parts fit, and each part is ordinary gossip. If the
+    /// message cannot be halved, the text of its line is cut into `Fragment`s instead.
     mutating func send(_ message: Message.Content, to destination: NodeID) {
         guard failure == nil, let identity else { return }
 
@@ -237,5 +236,4 @@ extension ServiceHost: NodeHost {
     }
 
     mutating func log(_ line: NodeLogLine) { output.report(line.text) }
-
 }

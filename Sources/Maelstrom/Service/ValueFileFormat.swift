@@ -8,8 +8,8 @@
 ///     be7f3b4a "three"
 ///
 /// The file begins with `header`. Each value has a line: the CRC-32 of its JSON text in eight
-/// hexadecimal digits, a space, and the text. Blank lines divide the values into groups, called
-/// segments, which `ValueStore` uses to tell the values of different runs of the node apart.
+/// hexadecimal digits, a space, and the text. The header and blank lines are *separators*: each
+/// begins a *segment*, a group of values. `ValueStore` uses segments to mark a node's restarts.
 ///
 /// A crash may leave the last line incomplete. Such a torn write is dropped. A damaged line
 /// anywhere else is an error, because a client may have been told that its value is stored.
@@ -43,9 +43,8 @@ enum ValueFileFormat {
 
     /// The values in a file, and the state needed to append to it.
     struct Contents {
-        /// The values, by segment. The list starts with one empty segment, so that `add` always has
-        /// a last one. Each separator line adds another, and the header is such a line. Empty
-        /// segments are harmless. The example at the top gives `[[], [1, 2], ["three"]]`.
+        /// The values, by segment, after an empty segment that stands for the start of the file.
+        /// The example at the top gives `[[], [1, 2], ["three"]]`.
         var segments: [[JSONValue]] = [[]]
         /// The length of the valid part, in bytes. Anything after it is a torn write.
         var validLength: Int
@@ -58,7 +57,7 @@ enum ValueFileFormat {
             Contents(validLength: 0, missingBytes: Array("\(header)\n".utf8))
         }
 
-        /// Adds the value of a line or, if the line has none, begins a new segment.
+        /// Adds a value to the last segment, or begins a new segment at a separator.
         fileprivate mutating func add(_ line: Line) {
             switch line {
             case .value(let value): segments[segments.count - 1].append(value)
@@ -70,8 +69,7 @@ enum ValueFileFormat {
     /// An intact line.
     fileprivate enum Line {
         case value(JSONValue)
-        /// A blank line or a header line, either of which begins a new segment. A header may occur
-        /// in the middle of a file that was made by concatenating two files.
+        /// A blank line or a header. Two files that were concatenated have a second header.
         case separator
     }
 
@@ -146,28 +144,24 @@ enum ValueFileFormat {
         return text[...last].drop { blanks.contains($0) }
     }
 
-    /// Returns true if `tail`, which is not an intact line, is a possible prefix of a line, such as
+    /// Returns true if `tail`, which is not an intact line, may be the beginning of one, such as
     /// `be7f` or `be7f3b4a "thr`.
     private static func isTornWrite(_ tail: ArraySlice<UInt8>) -> Bool {
-        beginsWithChecksum(tail) && !hasDamagedLineBreak(tail)
-            && mayBeCutOff(tail.dropFirst(textOffset))
+        guard beginsWithChecksum(tail) else { return false }
+
+        // An intact line plus one byte, such as `83dcefb7 1x`, was written in full, and then its
+        // line break was damaged. Its value may have been acknowledged, and must not be dropped.
+        if case .value? = parse(tail.dropLast()) { return false }
+
+        return mayBeCutOff(tail.dropFirst(textOffset))
     }
 
     /// Returns true if `tail`, as far as it goes, has the digits of a checksum and then a space.
     private static func beginsWithChecksum(_ tail: ArraySlice<UInt8>) -> Bool {
         let digits = tail.prefix(checksumLength)
         guard digits.allSatisfy({ Character(Unicode.Scalar($0)).isHexDigit }) else { return false }
-        guard let separator = tail.dropFirst(checksumLength).first else { return true }
-        return separator == UInt8(ascii: " ")
-    }
-
-    /// Returns true if `tail` is a value's intact line, plus one byte in place of its line break.
-    ///
-    /// In `83dcefb7 1x`, the text `1x` is not JSON, so `mayBeCutOff` would take it for a torn
-    /// write. But the line was written in full, and a client may have been told that its value is
-    /// stored. So it must be reported as damage, and not be dropped.
-    private static func hasDamagedLineBreak(_ tail: ArraySlice<UInt8>) -> Bool {
-        if case .value? = parse(tail.dropLast()) { true } else { false }
+        guard let next = tail.dropFirst(checksumLength).first else { return true }
+        return next == UInt8(ascii: " ")
     }
 
     /// Returns true if `text` may be an incomplete value. Valid JSON is complete, unless it is a

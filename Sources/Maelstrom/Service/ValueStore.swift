@@ -45,10 +45,9 @@ struct ValueStore: Sendable {
         let description: String
     }
 
-    /// Creates a store, which computes sequence numbers if `numbersValues` is true.
-    init(_ storage: any ServiceStorage, numbersValues: Bool) {
+    init(_ storage: any ServiceStorage, needsSequenceNumbers: Bool) {
         self.storage = storage
-        needsSequenceNumbers = numbersValues
+        self.needsSequenceNumbers = needsSequenceNumbers
     }
 
     /// Returns the sequence number of a value from before the restart; nil for any other value.

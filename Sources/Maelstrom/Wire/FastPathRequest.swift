@@ -5,9 +5,6 @@
 ///     {"id":5,"src":"c1","dest":"n0","body":{"type":"read","msg_id":2}}
 ///     {"id":6,"src":"n1","dest":"n0","body":{"type":"gossip","messages":[7,8],"repair":true}}
 ///
-/// The work is done by three types: `PlainFields` below knows the keys, `FastPathReader` reads the
-/// tokens, and `PlainName` makes the comparison of a key cheap.
-///
 /// The fast path gives up at anything unusual, such as an unknown key, an escape in a string, or a
 /// syntax error. The general path (`Packet` and `Request`) then reads the line, and it alone
 /// decides whether the line is valid. `FastPathRequestTests` checks that the two paths agree.
@@ -27,13 +24,13 @@ struct FastPathRequest {
 
     /// Reads a request from a line; nil if the line needs the general path.
     init?(parsing line: ArraySlice<UInt8>) {
-        var fields = PlainFields(line)
+        var parser = PacketParser(line)
         // The receiver's name is not used, but a packet without it is invalid.
-        guard fields.readPacket(), let source = fields.source, fields.destination != nil,
-            let content = fields.content
+        guard parser.readPacket(), let source = parser.source, parser.destination != nil,
+            let content = parser.content
         else { return nil }
         self.source = String(decoding: line[source], as: UTF8.self)
-        self.messageID = fields.messageID
+        self.messageID = parser.messageID
         self.content = content
     }
 
@@ -41,7 +38,7 @@ struct FastPathRequest {
     var sender: Packet.Sender? { messageID.map { Packet.Sender(name: source, messageID: $0) } }
 }
 
-/// The keys and the request types that the fast path knows.
+/// The keys and the request types that the fast path knows, packed for quick comparison.
 extension PackedName {
     fileprivate static let id = PackedName("id")
     fileprivate static let source = PackedName("src")
@@ -60,7 +57,7 @@ extension PackedName {
 /// A parser for a packet and its body, with a field for each key that it has read.
 ///
 /// Each method that returns a Boolean returns false at anything unusual.
-private struct PlainFields {
+private struct PacketParser {
     private var reader: FastPathReader
     /// The ranges of the sender's and the receiver's names in the line.
     private(set) var source: Range<Int>?

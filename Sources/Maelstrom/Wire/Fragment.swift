@@ -56,7 +56,7 @@ struct Fragment: Hashable, Sendable {
 extension Fragment {
     /// Reads a fragment from the body of a packet.
     init(body: JSONObject) throws(RequestError) {
-        guard let line = body["line"]?.integer, let index = body["index"]?.integer,
+        guard let lineNumber = body["line"]?.integer, let index = body["index"]?.integer,
             let count = body["count"]?.integer, index >= 0, index < count,
             case .string(let text) = body["text"]
         else {
@@ -64,7 +64,7 @@ extension Fragment {
                 "fragment: text must be a string, and line, index and count whole numbers, "
                     + "with index from 0 to count - 1")
         }
-        self.init(lineNumber: line, index: index, count: count, text: text)
+        self.init(lineNumber: lineNumber, index: index, count: count, text: text)
     }
 }
 
@@ -76,12 +76,12 @@ struct ReassemblyBuffer: Sendable {
 
     /// Each unfinished line's number, with the texts received so far, keyed by `Fragment.index`.
     /// The line that has waited longest for its next fragment comes first.
-    private var unfinished: [(line: Int, texts: [Int: String])] = []
+    private var unfinished: [(lineNumber: Int, texts: [Int: String])] = []
 
     /// Adds a fragment. Returns the text of its line if that is now complete.
     mutating func add(_ fragment: Fragment) -> [UInt8]? {
         var texts: [Int: String] = [:]
-        if let position = unfinished.firstIndex(where: { $0.line == fragment.lineNumber }) {
+        if let position = unfinished.firstIndex(where: { $0.lineNumber == fragment.lineNumber }) {
             texts = unfinished.remove(at: position).texts
         }
         texts[fragment.index] = fragment.text

@@ -33,8 +33,7 @@ extension Gossip {
         case .digest: break
         }
 
-        // The members are the body's keys after `messages`, such as `repair` and `digest`, with
-        // their values. If there are none, one append closes the list, the body and the packet.
+        // The body's further keys, such as `repair` and `digest`, with their values.
         let members = message.members
         if members.isEmpty {
             line += "]}}\n".utf8

@@ -10,15 +10,15 @@ public import Engine
 ///
 ///     texts    70,"a",[1],
 ///     bounds   0  3   7   11
-///
-/// The number of a value is found in one of three tables, depending on the kind of the value:
-/// `smallIntegers`, `otherIntegers` or `numbersByHash`.
 public struct MessageInterner: Sendable {
     /// The JSON texts of all values in the order of their numbers, each followed by a comma. A list
     /// of values with consecutive numbers, such as the usual reply to a read, is thus one slice.
     private var texts: [UInt8] = []
     /// The text of value i, with its comma, is in `bounds[i]..<bounds[i + 1]`.
     private var bounds = [0]
+
+    // Three tables find the number of a value: for small integers, other integers, and the rest.
+
     /// `smallIntegers[i]` is the number of the integer i, or `absent`. Maelstrom's values are
     /// 0, 1, 2 …, and an array finds them several times as fast as a dictionary.
     private var smallIntegers: [Int32] = []
