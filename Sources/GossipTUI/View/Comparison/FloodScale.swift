@@ -36,8 +36,7 @@ struct FloodScale {
         }
     }
 
-    /// Returns the hops or the microseconds of `flood`. Its own `length` is its microseconds, or
-    /// its hops if it takes no time.
+    /// Returns the length of `flood`: its hops if the scale counts hops, or else its microseconds.
     func length(of flood: FloodProfile.Flood) -> Int64 {
         countsHops ? Int64(flood.hopCount) : flood.timeOrHopCount
     }

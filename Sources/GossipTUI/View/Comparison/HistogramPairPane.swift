@@ -6,16 +6,11 @@ import Text
 /// above the `changed` side in colour. `ComparisonHeading` words the line above each histogram, and
 /// `HistogramPair` draws them.
 ///
-/// If a setting has changed, the baseline may come from a *control run*, which repeats the same
-/// values with the old setting. `comparison.controlResult` is the raw result of that run, from
-/// which the pane's `sides` were made.
+/// After a change of setting, the baseline may come from a *control run*, which repeats the same
+/// values with the old setting. For a partition, the sides are the values before and since the cut.
 ///
-/// For a partition, the sides are the values before the cut and since the cut.
-///
-/// A side first selects its values. The side before a cut shows a healthy network, so it *omits*
-/// the values that have met a fault. The side since the cut keeps them. Of the selected values, the
-/// bars count the *timely* samples, which arrived without being delayed by a fault. An extra column
-/// counts the *held up* samples, which are late or have failed to arrive.
+/// The bars count the *timely* samples, which no fault has delayed. An extra column counts the
+/// *held up* samples, which are late or have failed to arrive.
 struct HistogramPairPane: Pane {
     private let comparison: Comparison
     private let sides: Pair<ComparedValues>
@@ -25,14 +20,12 @@ struct HistogramPairPane: Pane {
     /// The percentiles beside each maximum, as far as there is room.
     private let percents: [Int]
 
-    /// Creates the pane; nil if there is no fair comparison, or if the user has rewound the run and
-    /// then cut or healed links. The screen then shows a `LatencyPane` instead.
+    /// Creates the pane; nil if there is no fair comparison.
     init?(_ cluster: ClusterState, _ mode: Mode, _ preferences: Preferences, in view: ViewKind) {
         guard let comparison = cluster.comparison, let sides = comparison.sides else { return nil }
 
-        // After a rewind and a change, the run as it went before the rewind is a second possible
-        // baseline, which `LatencyPane` can show. For a changed setting, this pane keeps its own
-        // baseline. A cut or a healing has no control run, and there the earlier run is shown.
+        // A cut or a healing that the user makes after a rewind is compared with the run before the
+        // rewind. `LatencyPane` shows that comparison.
         let hasRunBeforeRewind = cluster.details.earlierRun != nil
         if hasRunBeforeRewind && comparison.change.isCutOrHealing { return nil }
 
@@ -50,11 +43,9 @@ struct HistogramPairPane: Pane {
     private static func percents(for measure: LatencyMeasure, isBrief: Bool) -> [Int] {
         guard isBrief else { return [50, 95, 99] }
 
-        // A brief heading shows only the maximum, which decides which side is faster. The side with
-        // the lower maximum may have the higher median, and showing both would blur the result.
-        //
-        // The exception is the stable latency, the time until no client's read misses a value. The
-        // *challenges*, the exercises of the Maelstrom test bench, limit its median too.
+        // A brief heading shows only the maximum, which decides which side is faster. The stable
+        // latency (until no client's read misses a value) keeps its median, which the challenges of
+        // the Maelstrom test bench limit too.
         return measure == .stable ? [50] : []
     }
 
@@ -65,20 +56,18 @@ struct HistogramPairPane: Pane {
         return measure.title(within: columns - note.columns) + note
     }
 
-    /// True if the title must end in ", with gossip". Gossip (anti-entropy) can take a *shortcut*:
-    /// it brings a node a value before ordinary forwarding does. That lowers the latencies, so the
-    /// title mentions it, unless the screen has another place for such remarks.
+    /// True if the title must end in ", with gossip": gossip has brought some node a value before
+    /// ordinary forwarding did, and no other text on the screen says so.
     private var needsGossipNote: Bool {
-        // Some changes, such as a new topology, have a summary: a pane that explains them in words.
         let change = comparison.change
-        if change.hasSummary { return false }
+        let isExplainedInSummaryPane = change.hasSummary
+        if isExplainedInSummaryPane { return false }
 
-        // If gossip is itself a setting that has changed, the headings name it.
+        // The headings name the settings in which the sides differ.
         let differInGossip = change.difference.scenarios.differs {
             $0.broadcastProtocol.antiEntropy
         }
         guard !differInGossip, let controlResult = comparison.controlResult else { return false }
-        // Shortcuts are recorded by the control run, in its own figures for each of the two sides.
         return controlResult.sides.both.contains(where: \.hasGossipShortcut)
     }
 
@@ -103,41 +92,36 @@ struct HistogramPairPane: Pane {
         }
 
         let histograms = Pair { histogram(of: $0, columns: area.columns) }
-        var chart = HistogramPair(histograms, scale: scale, growth: axisGrowth)
+        var chart = HistogramPair(histograms, scale: scale, growth: axisExpectations)
         chart.lateOrMissingLabel = heldUpLabel
-
         chart.hasLimits = marksChallengeLimits
         chart.draw(on: &canvas, in: area)
     }
 
-    /// True if the chart marks the limits of the challenges. They are limits on the stable latency,
-    /// for a certain cluster and load. They are not marked once a fault has held samples up.
+    /// True if the chart marks the limits that Maelstrom's challenges set on the stable latency.
     private var marksChallengeLimits: Bool {
         measure == .stable && ChallengeLimits.areMeant(for: snapshot.scenario)
             && !sides.changed.hasDisturbedDeliveries
     }
 
-    /// The initial layout of the latency axis. It reaches to `expectedLatency`, and grows if longer
-    /// latencies arrive. Its bars are aligned with the multiples of `hopTime`, the time over one link.
-    private var axisGrowth: LatencyChart.Expectations {
-        // Expect the latencies of a run without batches, so that the axis starts the same whichever
-        // batch interval the user chooses.
+    /// The initial layout of the latency axis. It reaches to `expectedLatency`, and its bars are
+    /// aligned with the multiples of `hopTime`, the time over one link.
+    private var axisExpectations: LatencyChart.Expectations {
+        // Expect a run without batches, so that the axis starts the same for every batch interval.
         var unbatched = snapshot.scenario
         unbatched.broadcastProtocol.batching = .eager
-        var growth = LatencyChart.Expectations(of: measure, in: unbatched)
+        var expectations = LatencyChart.Expectations(of: measure, in: unbatched)
 
         // Sides with different networks may have different hop times. Zero switches alignment off.
-        if sides.baseline.scenario.network != unbatched.network { growth.hopTime = .zero }
+        if sides.baseline.scenario.network != unbatched.network { expectations.hopTime = .zero }
 
-        // After a change of topology, the dashboard broadcasts a value from the worst origin of the
-        // slower graph. So the axis must cover the larger diameter. `stepCount` is a number of
-        // hops.
+        // After a change of topology, the axis must cover the longest path in either graph.
         if let graphs = comparison.change.topologies?.graphs {
-            let hopCount = graphs.both.compactMap(\.profile.diameter).reduce(0, max)
-            growth.expectedLatency = max(
-                growth.expectedLatency, unbatched.expectedPropagationTime(stepCount: hopCount))
+            let diameter = graphs.both.compactMap(\.profile.diameter).reduce(0, max)
+            let longestPathTime = unbatched.expectedPropagationTime(stepCount: diameter)
+            expectations.expectedLatency = max(expectations.expectedLatency, longestPathTime)
         }
-        return growth
+        return expectations
     }
 
     private func heading(of side: ComparisonSide) -> ComparisonHeading {
@@ -149,9 +133,8 @@ struct HistogramPairPane: Pane {
     private func histogram(of side: ComparisonSide, columns: Int) -> HistogramPair.Histogram {
         let compared = sides[side]
 
-        // A bar shows its share of the side's total number of samples. That total is the number of
-        // samples so far, or `expectedCount` if that is larger. For deliveries it is known in
-        // advance: each value goes to all nodes but its origin. The other measures pass 0.
+        // A bar shows its share of all samples, or of `expectedCount` if that is larger. Only the
+        // number of deliveries is known in advance: each value goes to all nodes but its origin.
         let deliveryCount = compared.valueCount * (compared.scenario.nodeCount - 1)
         var histogram = HistogramPair.Histogram(
             heading: heading(of: side).line(within: columns),
@@ -169,12 +152,10 @@ struct HistogramPairPane: Pane {
         // given once, in the upper histogram.
         if let result = comparison.controlResult {
             guard side == .baseline else { return "" }
-            let isControlRunCatchingUp = result.isStillSimulating
-            return isControlRunCatchingUp ? "Simulating…" : "Waiting for a value."
+            return result.isStillSimulating ? "Simulating…" : "Waiting for a value."
         }
 
-        // The side is empty although values were broadcast, if it has omitted them all. That can
-        // happen to the side before a cut, if each of its values has met a fault.
+        // The side before a cut stands for a healthy network, and omits values that met a fault.
         let hasOnlyOmittedValues = sides[side].omittedCount > 0
         if hasOnlyOmittedValues { return "No value had finished undisturbed." }
 

@@ -58,7 +58,6 @@ struct OriginPlot {
         let nameLimit = max(Self.minNameLimit, columns / 3)
         let names = winnerAndLoser.map { $0.overlay.title.shortened(to: nameLimit) }
 
-        // `origin` is a node of both topologies at which a value can start now, if there is one.
         let hasCommonOrigin = comparison.origin != nil
         guard hasCommonOrigin,
             let axis = Axis(

@@ -20,7 +20,7 @@ struct PartitionSides {
     /// The two groups; if there are two sides, in the order of `ClusterSnapshot.sides`.
     let both: [Side]
     /// The index in `both` of the origin's group.
-    private let homeIndex: Int
+    private let originGroupIndex: Int
     /// The place of the first group on the map; nil if the groups are not called left and right.
     private var placeOfFirst: Place?
 
@@ -45,7 +45,7 @@ struct PartitionSides {
 
         // Two sides keep their order. Otherwise, the origin's side is the first group.
         let sideOfFirstGroup = sideCount == 2 ? 0 : sideOfOrigin
-        homeIndex = sideCount == 2 ? sideOfOrigin : 0
+        originGroupIndex = sideCount == 2 ? sideOfOrigin : 0
         let firstMembers = sideOfNode.indices.filter { sideOfNode[$0] == sideOfFirstGroup }
         let secondMembers = sideOfNode.indices.filter { sideOfNode[$0] != sideOfFirstGroup }
         var first = Self.side(of: firstMembers.map(NodeID.init), in: snapshot)
@@ -72,8 +72,8 @@ struct PartitionSides {
     var inReadingOrder: [Side] { placeOfFirst == .right ? both.reversed() : both }
 
     /// The side of the origin, and the other group.
-    var originSide: Side { both[homeIndex] }
-    var farSide: Side { both[1 - homeIndex] }
+    var originSide: Side { both[originGroupIndex] }
+    var farSide: Side { both[1 - originGroupIndex] }
 
     private static func side(of members: [NodeID], in snapshot: ClusterSnapshot) -> Side {
         let live = members.filter { snapshot.nodeStates[$0.index] != .down }

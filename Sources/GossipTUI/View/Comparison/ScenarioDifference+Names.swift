@@ -6,7 +6,6 @@ import Text
 /// The labels of the two sides of a comparison, `baseline` and `changed`, such as `grid, tcp off`
 /// and `heap, tcp on`. A label is a `SideLabel`, joined from *parts*. It lists the topology, the
 /// *rule* by which nodes forward values, and the other settings, each if the sides differ in it.
-/// Each label has a long form, and a short form for narrow places.
 ///
 /// One choice by the user can make several settings differ. Switching gossip on also gives it an
 /// interval. A setting that differs as part of such a larger choice is a *detail*. To stay short, a
@@ -17,8 +16,7 @@ extension ScenarioDifference {
     /// rule, and `protocol` a file with the user's own rule.
     private static let settingsThatSelectRule = ["dissemination", "protocol"]
 
-    /// The labels of the two sides. Both also carry the flag `differsInSeveralSettings`. It does
-    /// not affect their text, but tells other panes that no single choice explains the result.
+    /// The labels of the two sides.
     var sideLabels: Pair<SideLabel> {
         Self.cache.value(for: self) {
             let differing = settings
@@ -37,21 +35,19 @@ extension ScenarioDifference {
         }
     }
 
-    /// True if the baseline's rule is not the same as the changed side's rule.
-    private var hasOtherRule: Bool { scenarios.differs { $0.broadcastProtocol.rule.name } }
+    /// True if the two sides forward values by different rules.
+    private var changesRule: Bool { scenarios.differs { $0.broadcastProtocol.rule.name } }
 
-    /// Returns true if `setting` is a detail: a setting of the protocol that belongs to one of the
-    /// three larger choices below.
+    /// Returns true if `setting` is a setting of the protocol that differs as part of a larger
+    /// choice.
     private func isDetail(_ setting: Setting, among differing: [Setting]) -> Bool {
         guard setting.isOfProtocol else { return false }
 
-        // The choice of a different rule. The whole protocol then counts as that one choice.
-        if hasOtherRule { return true }
-        // The choice to switch a feature on or off. The interval of gossip, for example, is active
-        // only on the side with gossip.
+        // A change of rule counts as one choice, which covers all settings of the protocol.
+        if changesRule { return true }
+        // The setting belongs to a feature, such as gossip, that is on for only one side.
         if scenarios.differs(in: setting.isActive) { return true }
-        // The choice of a `leader`: a setting that determines this setting's default. In the
-        // protocol GossipSub, setting the number of peers `d` also sets its lower bound `d-low`.
+        // Its `leader` differs: the setting that determines its default.
         return differing.contains { $0.name == setting.leader }
     }
 
@@ -59,7 +55,7 @@ extension ScenarioDifference {
     /// differ, and one for each setting that is not a detail.
     private func choiceCount(among differing: [Setting]) -> Int {
         let settingCount = differing.count { !isDetail($0, among: differing) }
-        return settingCount + (hasOtherRule ? 1 : 0)
+        return settingCount + (changesRule ? 1 : 0)
     }
 
     /// Returns the parts of the label of `side`: its topology, its protocol, and its values of the
@@ -68,13 +64,11 @@ extension ScenarioDifference {
         let scenario = scenarios[side]
         var parts: [SideLabel] = []
         var alreadyNamed = ["topology"]
-        if changesTopology { parts.append(topologyName(on: side)) }
+        if changesTopology { parts.append(topologyPart(on: side)) }
 
-        // If the rules differ, every setting of the protocol is a detail, and `settingsWorthNaming`
-        // drops those at their defaults. But the label should show batches and gossip even at their
-        // defaults. So they are added here, right after the rule.
-        if hasOtherRule {
-            // Nodes that only gossip have a rule that sends nothing, which is not worth naming.
+        // A rule is followed by its batches and its gossip, even if they have their defaults:
+        // `flood, 50 ms batches, push gossip`.
+        if changesRule {
             let rule = scenario.broadcastProtocol.rule
             if !rule.sendsNothing { parts.append(SideLabel(rule.name)) }
             alreadyNamed += Self.settingsThatSelectRule
@@ -87,23 +81,17 @@ extension ScenarioDifference {
         }
 
         let others = settingsWorthNaming(among: differing, on: side, except: alreadyNamed)
+        let isSingleSetting = others.count == 1 && !changesTopology && !changesRule
+        if isSingleSetting { return [SideLabel(of: others[0], in: scenario, isOnlyPart: true)] }
 
-        // If one setting is the whole label, it is named even without a value: `no bandwidth
-        // limit`. With `isOnlyPart`, the short form may omit the setting's name: `on` for `tcp on`.
-        let namesSingleSetting = others.count == 1 && !changesTopology && !hasOtherRule
-        if namesSingleSetting {
-            return [SideLabel(of: others[0], in: scenario, isOnlyPart: true)]
-        }
-
-        // A list of several parts stays shorter by leaving out the settings without a value
-        // (`.absent`), such as an unlimited bandwidth.
+        // A list leaves out the settings that have no value, such as an unlimited bandwidth.
         let withValues = others.filter { $0.value(scenario) != .absent }
         return parts + withValues.map { SideLabel(of: $0, in: scenario, isOnlyPart: false) }
     }
 
     /// Returns the title of a side's topology or, if both have the same title, `old links` or
     /// `new links`.
-    private func topologyName(on side: ComparisonSide) -> SideLabel {
+    private func topologyPart(on side: ComparisonSide) -> SideLabel {
         guard scenarios.differs(in: \.overlay.title) else {
             return SideLabel("\(side.oldOrNew) links", article: "the ")
         }
@@ -112,8 +100,8 @@ extension ScenarioDifference {
             long: overlay.title, short: overlay.title, phrase: "on \(overlay.nameInSentence)")
     }
 
-    /// Returns the names of the settings that follow the rule in a label, as in `flood, 50 ms
-    /// batches, push gossip`. Each is listed if this side uses it, and the other side differs.
+    /// Returns the names of the settings for batches and for gossip, each if `side` uses the
+    /// feature and differs in it from the other side.
     private func batchAndGossipSettings(on side: ComparisonSide) -> [String] {
         let protocols = scenarios.map(\.broadcastProtocol)
         let own = protocols[side]
@@ -140,7 +128,6 @@ extension ScenarioDifference {
         among differing: [Setting], on side: ComparisonSide, except alreadyNamed: [String]
     ) -> [Setting] {
         let scenario = scenarios[side]
-        // `impliedSettings` are all settings of the protocol that have their defaults.
         let namesAtDefault = scenario.impliedSettings.map(\.name)
         return differing.filter { setting in
             let affectsOnlyOtherSide =

@@ -6,8 +6,8 @@ import Text
 /// The label of one side of a comparison. It names that side's value of each setting in which the
 /// two sides differ, such as `heap, tcp on`.
 ///
-/// A label is joined from *parts*, here `heap` and `tcp on`, each of which is a `SettingName` too.
-/// `ScenarioDifference.names` creates the labels of both sides.
+/// A label is joined from *parts*, here `heap` and `tcp on`, each of which is a `SideLabel` too.
+/// `ScenarioDifference.sideLabels` creates the labels of both sides.
 struct SideLabel: Hashable {
     /// The full form: `50 ms batches`.
     let long: String
@@ -21,7 +21,7 @@ struct SideLabel: Hashable {
 }
 
 extension SideLabel {
-    /// Creates a name whose phrase is "with", the `article` and the name: `with the old links`.
+    /// Creates a label whose phrase is "with", the `article` and `name`: `with the old links`.
     /// Without a `short` form, the name serves as that too.
     init(_ name: String, short: String? = nil, article: String = "") {
         self.init(long: name, short: short ?? name, phrase: "with \(article)\(name)")
@@ -35,7 +35,7 @@ extension SideLabel {
             differsInSeveralSettings: differsInSeveralSettings)
     }
 
-    /// Creates the name of the value of `setting` in `scenario`. `isOnlyPart` is true if the label
+    /// Creates the part for the value of `setting` in `scenario`. `isOnlyPart` is true if the label
     /// has no other part. The short form can then be a bare `on` or a bare number.
     init(of setting: Setting, in scenario: Scenario, isOnlyPart: Bool) {
         let title = Parameter(setting).label

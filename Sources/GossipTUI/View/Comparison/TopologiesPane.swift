@@ -18,8 +18,8 @@ import Text
 struct TopologiesPane: Pane {
     let table: TopologyTable
     let snapshot: ClusterSnapshot
-    /// The previous and the present topology; nil unless the user's latest change included the
-    /// topology.
+    /// The previous and the present topology, ranked; nil unless the user's latest change included
+    /// the topology.
     let ranking: TopologyComparison?
 
     init(_ table: TopologyTable, of cluster: ClusterState) {
@@ -63,7 +63,7 @@ struct TopologiesPane: Pane {
                 "Figures for a flood.",
             ]
         }
-        return ranking.map { TopologyVerdict(comparison: $0, snapshot: snapshot).texts } ?? []
+        return ranking.map { TopologyVerdict(ranking: $0, snapshot: snapshot).texts } ?? []
     }
 
     /// Returns the rows for the heading, the table and the verdict; 0 if there is no table.
@@ -153,5 +153,4 @@ struct TopologiesPane: Pane {
         let count = max(1, Int((Double(columns) * times[index] / longest).rounded()))
         return .sign("■", index == table.currentRowIndex ? .bar : .comparison, count: count)
     }
-
 }

@@ -49,8 +49,7 @@ extension TopologyExplanation {
             return ["On both topologies, some nodes lack values.", "Some nodes lack values."]
         }
 
-        // Count whole values, and not their deliveries to single nodes. The measure `.lastNode`,
-        // the time to the last node, does so because it has one sample for each value.
+        // The measure `.lastNode` counts whole values, and not their deliveries to single nodes.
         let count = values[side].lateBlockedOrMissingCount(.lastNode)
         let fact = "\(count.grouped("value has", plural: "values have")) not reached every node."
         return ["On \(names[side]), \(fact)", "Some nodes lack values."]
@@ -58,8 +57,7 @@ extension TopologyExplanation {
 
     /// The reason why some nodes lack values; empty if it is not known.
     var causeOfMisses: [String] {
-        // A disconnected graph, which has no diameter, is reason enough. `TopologyVerdict` has the
-        // sentence for it: "In …, some nodes cannot reach each other."
+        // A disconnected graph, which has no diameter, is reason enough, and the verdict says so.
         let areBothConnected = graphs.both.allSatisfy { $0.profile.diameter != nil }
         guard areBothConnected else { return graphVerdict.mainSentence }
 

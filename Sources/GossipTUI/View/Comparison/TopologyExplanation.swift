@@ -8,21 +8,20 @@ import Text
 /// (`changed`). These sentences explain the bars:
 ///
 /// ```
-/// From n0, the grid needs 8 hops and the heap 4.       distances
-/// The heap's reach can double with each hop.           consequence
+/// From n0, the grid needs 8 hops and the heap 4.       first sentence: the distances
+/// The heap's reach can double with each hop.           second sentence: a consequence
 /// ```
 ///
 /// Each sentence is a list of wordings, longest first, which is empty if the sentence does not
 /// apply. Those about gossip and faults are in extensions.
 ///
 /// An *origin* is the node at which a value starts. In a *flood*, each node forwards the value to
-/// its neighbours. The sentences combine theory, the `ranking` of computed floods, with
-/// measurement, the `comparison` behind the bars.
+/// its neighbours.
 struct TopologyExplanation {
-    /// The theory: the two `graphs`, ordered by their computed floods. Its `winner` has the shorter
-    /// paths, whatever the bars show.
+    /// The theory: the two graphs, ranked by floods that are computed and not simulated. Its
+    /// `winner` has the shorter paths, whatever the bars show.
     private let ranking: TopologyComparison
-    /// The measurement: the user's `change`, and the times of the values on its two `sides`.
+    /// The measurement behind the bars: the user's change, and the times on both topologies.
     let comparison: Comparison
     @Indirect var snapshot: ClusterSnapshot
 
@@ -34,13 +33,12 @@ struct TopologyExplanation {
 
     var scenario: Scenario { snapshot.scenario }
     var graphs: Pair<TopologyTable.Row> { ranking.graphs }
-    /// The `ranking` in words, from which some sentences are borrowed. The argument label
-    /// `comparison:` has nothing to do with the property of that name.
-    var graphVerdict: TopologyVerdict { TopologyVerdict(comparison: ranking, snapshot: snapshot) }
+    /// The `ranking` in words, from which some sentences are borrowed.
+    var graphVerdict: TopologyVerdict { TopologyVerdict(ranking: ranking, snapshot: snapshot) }
     /// True if all links have the same latency, so that fewer hops mean less time.
     var hasEqualLinks: Bool { graphVerdict.hasEqualLinks }
     /// True if the nodes really flood, as the ranking assumes.
-    private var nodesFlood: Bool { graphVerdict.protocolFloods }
+    private var protocolFloods: Bool { graphVerdict.protocolFloods }
 
     /// The names within a sentence: `the grid`.
     var names: Pair<String> { graphs.map(\.overlay.nameInSentence) }
@@ -49,28 +47,30 @@ struct TopologyExplanation {
 
     /// True if the sides differ in more than their links.
     private var hasOtherSettings: Bool {
-        // `difference.names` are the labels of the two sides. Both labels carry the same flag, so
-        // either will do.
         let labels = comparison.change.difference.sideLabels
         return labels.changed.differsInSeveralSettings
     }
 
     /// True if both sides flood and differ only in their links, so that the graphs predict
     /// which side is faster.
-    var graphsPredictResult: Bool { nodesFlood && !hasOtherSettings }
+    var graphsPredictResult: Bool { protocolFloods && !hasOtherSettings }
 
     // MARK: The first sentence
 
-    /// The first sentence. It gives the `hopsFromOrigin` if those apply, and otherwise the
-    /// `longestDistances`.
+    /// The first sentence: the hops from the measured values' origin, or else the longest distance
+    /// in each graph.
     var distanceWordings: [String] {
         guard let (origin, hops) = hopsFromOrigin else { return longestDistances }
+        return distances(from: origin, hops: hops)
+    }
+
+    /// Returns the sentence that gives the `hops` from `origin` to the last node in each graph.
+    private func distances(from origin: String, hops: Pair<Int>) -> [String] {
         let start = "From \(origin), \(names.baseline) needs \(hops.baseline.grouped("hop"))"
         let end = "and \(names.changed) \(hops.changed.grouped)"
         let counts = Pair { "\(titles[$0]) \(hops[$0])" }
 
-        // If other origins need more hops, say so. The reader might otherwise take the hops from
-        // this origin for the worst case.
+        // This origin must not be taken for the worst case, so say if others need more hops.
         let worstCases = Pair<String> { side in
             let profile = graphs[side].profile
             guard profile.isExact, let worst = profile.diameter, worst > hops[side] else {
@@ -88,17 +88,17 @@ struct TopologyExplanation {
     /// The only origin of the measured values, and the hops from there in each graph; nil if there
     /// is no single origin, or if those hops do not explain the times.
     private var hopsFromOrigin: (name: String, hops: Pair<Int>)? {
-        guard let origin = comparison.sides?.changed.origin else { return nil }
+        guard let onlyOrigin = comparison.sides?.changed.origin else { return nil }
 
         // An undisturbed flood takes the fastest paths, and over equal links those have the fewest
         // hops.
-        let takesFewestHops = hasEqualLinks && nodesFlood && !hasFault
+        let takesFewestHops = hasEqualLinks && protocolFloods && !hasFault
         guard takesFewestHops else { return nil }
 
-        // All measured values began at `origin`, so `slowestFlood` can only choose the flood from
-        // there.
-        guard let hops = graphs.mapBoth({ slowestFlood(in: $0)?.hopCount }) else { return nil }
-        return (snapshot.names[origin], hops)
+        guard let hops = graphs.mapBoth({ floodFromMeasuredOrigins(in: $0)?.hopCount }) else {
+            return nil
+        }
+        return (snapshot.names[onlyOrigin], hops)
     }
 
     /// The sentence about the longest distance in each graph, which is usually counted in hops.
@@ -143,8 +143,8 @@ struct TopologyExplanation {
         ]
         guard snapshot.isLargeTree else { return sentences }
 
-        // A large tree has longer numbers. It gets a third, shorter wording, so that the next
-        // sentence, `heapDoubling`, still fits on a screen of 80 columns.
+        // A large tree has longer numbers. A third, shorter wording leaves room for the second
+        // sentence on a screen of 80 columns.
         let counts = Pair { "\(titles[$0]) \(hops[$0].grouped)" }
         return sentences + ["Max hops: \(counts.baseline), \(counts.changed)."]
     }
@@ -152,20 +152,17 @@ struct TopologyExplanation {
     // MARK: The second sentence
 
     /// The second sentence: the first of these facts that applies.
-    ///
-    /// `farthestPairHint` is for a user who has added or removed links by hand, without making the
-    /// graph faster. It names the two nodes that are farthest apart.
     var consequenceWordings: [String] {
         let facts = [
-            graphVerdict.farthestPairHint,  // Where to add a link, if edits did not help.
-            detourWarning,  // A node is down, so values may need a detour.
-            otherSettings, luckyOrigin, extraMessages, heapDoubling,
+            graphVerdict.farthestPairHint,  // The user has edited links, and gained no speed.
+            detourWarning,  // A node is down.
+            otherSettingsWarning, luckyOriginWarning, extraMessages, heapDoubling,
         ]
         return facts.first { !$0.isEmpty } ?? []
     }
 
     /// A warning if the shorter paths may lose, because the sides differ in more than their links.
-    private var otherSettings: [String] {
+    private var otherSettingsWarning: [String] {
         guard hasOtherSettings else { return [] }
         return [
             "Other settings differ too, so the paths alone do not decide.",
@@ -175,7 +172,7 @@ struct TopologyExplanation {
 
     /// A warning if the values started at a node from which the loser needs no more hops than the
     /// winner. The bars then do not show that the loser has longer paths from other nodes.
-    private var luckyOrigin: [String] {
+    private var luckyOriginWarning: [String] {
         guard !ranking.isTie, let hops = hopsFromOrigin?.hops else { return [] }
         let loser = ranking.winningSide.opposite
         guard hops[loser] <= hops[loser.opposite], let worst = graphs[loser].profile.diameter else {
@@ -205,15 +202,13 @@ struct TopologyExplanation {
         ]
     }
 
+    /// True if the graphs have the same nodes, both are connected, and a value can start at a node
+    /// whose flood was computed.
+    private var areGraphsComparable: Bool { ranking.origin != nil }
+
     /// The reason for the heap's short paths.
     private var heapDoubling: [String] {
         let heapWins = ranking.winner.overlay == .heap && !ranking.isTie
-
-        // The heap's shape deserves no credit if the heap wins by having fewer nodes, or because
-        // the other graph is disconnected. `ranking.origin` serves as the test. It is the loser's
-        // worst origin, and is nil if the node counts differ, or the loser is disconnected. It is
-        // also nil if none of the computed origins can start a value now.
-        let areGraphsComparable = ranking.origin != nil
         guard heapWins, areGraphsComparable, hasEqualLinks else { return [] }
 
         // The map of a large heap already shows how the reach doubles, so the sentence compares the
@@ -233,12 +228,10 @@ struct TopologyExplanation {
         ]
     }
 
-    /// Returns the slowest flood in `graph` from the origins of the measured values; nil if none is
-    /// known. In a large graph, floods are computed from only some origins.
-    ///
-    /// The origins come from `controlResult`, the record of simulating the same values on both
-    /// topologies.
-    func slowestFlood(in graph: TopologyTable.Row) -> FloodProfile.Flood? {
+    /// Returns the computed flood in `graph` from the measured values' origin, or the slowest flood
+    /// if they have several origins. Nil if none is known: in a large graph, floods are computed
+    /// from only some origins.
+    func floodFromMeasuredOrigins(in graph: TopologyTable.Row) -> FloodProfile.Flood? {
         guard let origins = comparison.controlResult?.origins else { return nil }
         let floods = graph.profile.floods.filter { origins.contains($0.origin) }
         return floods.max { $0.timeOrHopCount < $1.timeOrHopCount }

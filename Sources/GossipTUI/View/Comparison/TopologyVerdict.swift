@@ -5,19 +5,18 @@ import Text
 
 /// The verdict on two topologies, from their graphs alone: `heap beats grid: no node is more than 5
 /// hops from another, against 8.` `TopologiesPane` shows it, and `TopologyExplanation` borrows from
-/// it. Each text comes in several lengths, longest first, and is empty if it does not apply.
+/// it. Each text is a list of wordings, longest first, and is empty if it does not apply.
 ///
 /// In a *flood*, every node forwards a value to its neighbours, starting at the value's *origin*.
 /// The winner is the topology in which a flood from the worst origin is faster. A graph's `profile`
 /// is *exact* if floods from all origins were computed; in a large graph, only a sample is.
-/// The `timeOrHopCount` of a flood is its time, or its hops if links take no time.
 struct TopologyVerdict: Equatable {
     let ranking: TopologyComparison
     let scenario: Scenario
     let names: NodeNames
 
-    init(comparison: TopologyComparison, snapshot: ClusterSnapshot) {
-        self.ranking = comparison
+    init(ranking: TopologyComparison, snapshot: ClusterSnapshot) {
+        self.ranking = ranking
         scenario = snapshot.scenario
         names = snapshot.names
     }
@@ -79,7 +78,7 @@ struct TopologyVerdict: Equatable {
             ]
         }
 
-        guard !ranking.isTie else { return tie(hops: hops) }
+        guard !ranking.isTie else { return tieWordings(hops: hops) }
         guard hasEqualLinks else {
             let times = "\(time.wholeMilliseconds) ms, not \(loserTime.wholeMilliseconds)"
             return ["\(opening): its slowest path takes \(times).", "\(shortOpening): \(times)."]
@@ -98,9 +97,9 @@ struct TopologyVerdict: Equatable {
         ]
     }
 
-    /// Returns the texts for topologies that are equally fast at worst. They name the topology
+    /// Returns the wordings for topologies that are equally fast at worst. They name the topology
     /// whose flood takes fewer messages, if there is one.
-    private func tie(hops: Int) -> [String] {
+    private func tieWordings(hops: Int) -> [String] {
         // Both graphs are connected here, so both have a count.
         func messageCount(of topology: TopologyTable.Row) -> Int {
             topology.profile.messageCount ?? 0
@@ -145,9 +144,10 @@ struct TopologyVerdict: Equatable {
     /// The sentence about the origins from which the loser is faster than the winner. Its example
     /// is the origin with the loser's shortest flood.
     private var loserAdvantage: [String] {
-        // Each exception has two floods from one origin. The loser's is called `own`.
-        let exceptions = ranking.floodsWhereLoserIsFaster()
-        let shortest = exceptions.min { $0.own.timeOrHopCount < $1.own.timeOrHopCount }
+        let exceptions = ranking.floodsWhereLoserIsFaster().map {
+            (loser: $0.own, winner: $0.other)
+        }
+        let shortest = exceptions.min { $0.loser.timeOrHopCount < $1.loser.timeOrHopCount }
         guard let (loserFlood, winnerFlood) = shortest else { return [] }
 
         // A topology may come with its own names for the nodes.
@@ -160,9 +160,9 @@ struct TopologyVerdict: Equatable {
             ? "\(loserFlood.hopCount.grouped("hop")) against \(winnerFlood.hopCount.grouped)"
             : "\(loserFlood.time.wholeMilliseconds) ms against \(winnerFlood.time.wholeMilliseconds)"
 
-        guard areAllFromMiddle(exceptions.map(\.own)) else {
+        guard areAllFromMiddle(exceptions.map(\.loser)) else {
             let share =
-                "\(loserName) wins from \(exceptions.count.grouped) of \(originCount(of: loser))"
+                "\(loserName) wins from \(exceptions.count.grouped) of \(loserOriginCount)"
             return ["\(share), \(example): \(margin).", "\(share)."]
         }
         let middle = "\(loserName) wins only from its middle"
@@ -186,8 +186,9 @@ struct TopologyVerdict: Equatable {
             && 2 * middleCount < allFloods.count
     }
 
-    private func originCount(of side: TopologyTable.Row) -> String {
-        side.profile.floods.count.grouped(side.profile.isExact ? "origin" : "sampled origin")
+    /// `25 origins`, or `8 sampled origins`.
+    private var loserOriginCount: String {
+        loser.profile.floods.count.grouped(loser.profile.isExact ? "origin" : "sampled origin")
     }
 }
 

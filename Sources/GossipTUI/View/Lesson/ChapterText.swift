@@ -13,7 +13,7 @@ import Text
 /// answered            the user's choice if it was wrong, the right choice, and the explanation
 /// ```
 ///
-/// The texts of a chapter can have placeholders, which `chapterState.readings` fills with values that were
+/// A chapter's texts can have placeholders, which are filled with its `readings`: values that were
 /// measured in the chapter's run.
 struct ChapterText {
     /// The chapter on the screen.

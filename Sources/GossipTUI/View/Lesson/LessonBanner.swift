@@ -13,10 +13,12 @@ struct LessonBanner {
 
     private static let maxLineCount = 2
 
+    private var chapter: Chapter { chapterState.chapter }
+
     /// The height of the banner, which is enough for the title and for each choice of the question.
     /// So the height stays the same within a chapter, and does not hint at the right choice.
     var rows: Int {
-        let choices = chapterState.chapter.question?.choices.indices ?? 0..<0
+        let choices = chapter.question?.choices.indices ?? 0..<0
         let mostChoiceLines = choices.map { lines(ofChoice: $0).count }.max() ?? 0
         let lineCount = max(title.count, mostChoiceLines)
         return lineCount * LargeText.rows
@@ -35,7 +37,7 @@ struct LessonBanner {
     }
 
     private var title: [LargeText] {
-        lines(of: chapterState.chapter.title, or: "Chapter \(chapterState.step.index + 1)")
+        lines(of: chapter.title, or: "Chapter \(chapterState.step.index + 1)")
     }
 
     /// Returns the right answer, or the word for a solved puzzle; nil until then.
@@ -43,8 +45,7 @@ struct LessonBanner {
         let isSolvedPuzzle = chapterState.attempts?.current.isSolved ?? false
         if isSolvedPuzzle { return [LargeText("SOLVED")] }
 
-        guard chapterState.stage(at: now) == .answered, let question = chapterState.chapter.question
-        else {
+        guard chapterState.stage(at: now) == .answered, let question = chapter.question else {
             return nil
         }
         // The lesson's file says which choice is right, but the run may fail to show that result.
@@ -55,7 +56,7 @@ struct LessonBanner {
 
     /// Returns a choice of the question, with the run's `readings` in place of its placeholders.
     private func lines(ofChoice index: Int) -> [LargeText] {
-        let text = chapterState.chapter.question?.choices[index].text.text(chapterState.readings)
+        let text = chapter.question?.choices[index].text.text(chapterState.readings)
         return lines(of: text ?? "", or: "Answer \(index + 1)")
     }
 

@@ -16,8 +16,8 @@ struct LessonHelp {
     /// True if all four arrows select the puzzle's nodes.
     let selectsWithArrows: Bool
 
-    /// The keys of a chapter that is no puzzle. A *frame* is a point at which the chapter waits for
-    /// the user, such as its question.
+    /// The keys of a chapter that is not a puzzle. A *frame* is a point at which the chapter waits
+    /// for the user, such as its question.
     private static let chapterEntries: [Entry] = [
         ("→", "go on to the question, the answer, the next chapter"),
         ("←", "go back by one of these frames"),

@@ -35,13 +35,13 @@ struct LessonLayout: Hashable {
     /// The rows of the gap and of an ordinary text.
     private static let gapAndTextRows = 1 + Chapter.textRows
 
-    init(_ state: DashboardState, _ shown: ChapterState) {
+    init(_ state: DashboardState, _ chapterState: ChapterState) {
         let columns = state.columns
         let rows = state.rows
 
         // A puzzle's goal is a list of conditions. They get a pane on a large screen, and join the
         // text on a small screen.
-        let conditionCount = shown.puzzle?.goal.count ?? 0
+        let conditionCount = chapterState.puzzle?.goal.count ?? 0
         let hasGoal = conditionCount > 0
         let isLargeScreen =
             columns >= Self.minScreenWithGoalPane.columns && rows >= Self.minScreenWithGoalPane.rows
@@ -67,7 +67,7 @@ struct LessonLayout: Hashable {
             row: Self.topRows, columns: columns, rows: max(0, bodyEndRow - Self.topRows))
         banner =
             LargeText.isOn(in: state)
-            ? body.topRows(LessonBanner(chapterState: shown, columns: columns).rows) : nil
+            ? body.topRows(LessonBanner(chapterState: chapterState, columns: columns).rows) : nil
         let belowBanner = body.droppingRows(banner?.rows ?? 0)
         picture = hasGoalPane ? belowBanner.leftColumns(columns - Self.goalColumns) : belowBanner
         goal = hasGoalPane ? belowBanner.droppingColumns(columns - Self.goalColumns) : nil
