@@ -34,8 +34,8 @@ struct MessageBox {
         in layout: ScreenLayout
     ) {
         // The rows of the sequence diagram are fetched only while the diagram is open.
-        let showsDiagram = !cluster.details.messageWindow.rows.isEmpty
-        guard !showsDiagram, let details = MessageDetails(of: record, in: cluster, glyphs: glyphs),
+        let isDiagramOpen = !cluster.details.messageWindow.rows.isEmpty
+        guard !isDiagramOpen, let details = MessageDetails(of: record, in: cluster, glyphs: glyphs),
             let map = layout.frame(of: .cluster), map.columns >= Self.smallest.columns
         else { return nil }
         self.details = details
@@ -73,7 +73,7 @@ struct MessageBox {
             return pane
         }
 
-        // The whole column will do if it holds the text, or else a smallest box with a part of it.
+        // The whole column will do even if it holds only a part of the text, in a smallest box.
         let column = withoutLowerEdge(wholeColumn)
         return column.rows >= min(neededRows, smallest.rows) ? column : nil
     }

@@ -4,8 +4,7 @@ import Engine
 import Text
 
 /// The text about the selected message: its times, its *fate* (in flight, delivered or lost), its
-/// new values and its JSON.
-/// `MessagesPane` shows it below the sequence diagram, and `MessageBox` beside the map.
+/// new values and its JSON. It is shown below the sequence diagram, or in a box beside the map.
 ///
 /// ```
 /// message 17  n1 → n4  sent at 0.100 s, arrived after 100 ms
@@ -22,8 +21,7 @@ struct MessageDetails {
     /// if that is unknown, or if the message does not disseminate values. The usual cause is that
     /// the sender collects values, to send them together as a *batch*.
     var batchWait: TimeSpan?
-    /// True if the nodes are real programs. Their JSON is shown only as it was recorded, whereas
-    /// that of simulated nodes is made up from the message's content.
+    /// True if the nodes are real programs, and not simulated.
     var hasRealNodes = false
 
     /// Returns at most `rows` lines: the heading, the facts in prose, and the JSON in the rest.
@@ -79,16 +77,15 @@ struct MessageDetails {
 
     private var timesAndFate: String {
         let sent = "sent at \(record.sentAt.timestamp) s"
-        let took = Self.text(endOrNow - record.sentAt)
+        let took = Self.inMilliseconds(endOrNow - record.sentAt)
         switch record.fate {
         // This record stands for a reply that never came, and is dated at the time-out.
         case .timedOut: return "the client timed out at \(record.sentAt.timestamp) s"
         case .delivered: return isBetweenNodes ? "\(sent), arrived after \(took)" : sent
         case .dropped(.cut): return "\(sent), lost: the link is cut"
         case .dropped(.down): return "\(sent), lost: \(receiverName) was down"
-        case .dropped(.lost):
-            return
-                "\(sent), \(record.isDroppedByCommand ? "dropped by you" : "lost by the network")"
+        case .dropped(.lost) where record.isDroppedByCommand: return "\(sent), dropped by you"
+        case .dropped(.lost): return "\(sent), lost by the network"
         case .inFlight: return "\(sent), \(outlook)"
         }
     }
@@ -101,7 +98,8 @@ struct MessageDetails {
         case .lost: "in flight, but \(receiverName) is down"
         // The message has reached its receiver, which is paused.
         case .waits where forecast.arrivesAt <= snapshot.now: "blocked"
-        case .waits, .arrives: "due in \(Self.text(max(.zero, forecast.arrivesAt - snapshot.now)))"
+        case .waits, .arrives:
+            "due in \(Self.inMilliseconds(max(.zero, forecast.arrivesAt - snapshot.now)))"
         }
     }
 
@@ -115,9 +113,8 @@ struct MessageDetails {
             facts.append(controlDetails)
         }
 
-        // Some protocols compute a result, such as an average. Their messages are sent for the
-        // computation's state, and carry broadcast values only in passing. Such a message is not
-        // redundant if the receiver had the values, so they are mentioned only if one was new.
+        // In a protocol that computes a result, such as an average, broadcast values only ride
+        // along. They do not make the message redundant, so they are mentioned only if one was new.
         let rule = snapshot.scenario.broadcastProtocol.rule
         let isForComputation = record.content.purpose(under: rule) == .computation
         if record.wasUseful || !isForComputation { facts += valueFacts(setColumns: setColumns) }
@@ -125,18 +122,23 @@ struct MessageDetails {
         if let batchWaitFact { facts.append(batchWaitFact) }
         facts += transmissionFacts
         if let since = record.waitingSince {
-            let span = Self.text(endOrNow - since)
+            let span = Self.inMilliseconds(endOrNow - since)
             facts.append("waited \(span) while \(receiverName) was paused")
         }
+        return facts + alterationFacts
+    }
 
+    /// The clauses that say whether the message was delayed or duplicated.
+    private var alterationFacts: [String] {
+        var facts: [String] = []
         if record.commandedDelay > .zero {
-            facts.append("delayed by \(Self.text(record.commandedDelay))")
+            facts.append("delayed by \(Self.inMilliseconds(record.commandedDelay))")
         }
         if record.duplicateCount > 0 {
-            let isCopyOnItsWay = record.fate == .delivered && record.copiesInFlight > 0
+            let isCopyInFlight = record.fate == .delivered && record.copiesInFlight > 0
             facts.append(
                 "duplicated \(Int(record.duplicateCount).times)"
-                    + (isCopyOnItsWay ? ", a copy is in flight" : ""))
+                    + (isCopyInFlight ? ", a copy is in flight" : ""))
         }
         return facts
     }
@@ -183,19 +185,18 @@ struct MessageDetails {
         let broadcastProtocol = snapshot.scenario.broadcastProtocol
         let hasSeveralValues = record.content.valueCount > 1
 
-        // Real nodes, protocols that gossip in rounds, and protocols from a user's file may send a
-        // value again, or name it in an acknowledgement. Such a message has not waited for a batch,
-        // so the clause only says when the sender got the value.
+        // A message that may repeat or acknowledge a value need not have waited at all, so its
+        // clause only says when the sender got the value.
         let gossipsInRounds = broadcastProtocol.rule.roundInterval != nil
         let mayRepeatValues = hasRealNodes || gossipsInRounds || snapshot.runsProtocolFile
         if mayRepeatValues {
             let value = hasSeveralValues ? "the first value" : "the value"
-            return "\(senderName) got \(value) \(Self.text(batchWait)) before sending"
+            return "\(senderName) got \(value) \(Self.inMilliseconds(batchWait)) before sending"
         }
 
         let subject = hasSeveralValues ? "its first value waited" : "waited"
         let place = snapshot.sendsBatches ? "for its batch" : "at \(senderName)"
-        return "\(subject) \(Self.text(batchWait)) \(place)"
+        return "\(subject) \(Self.inMilliseconds(batchWait)) \(place)"
     }
 
     /// The parts of the message's journey under a bandwidth limit: `queue`, the wait in the
@@ -206,10 +207,13 @@ struct MessageDetails {
         let upload = record.transmission.upload
         guard queue + upload >= .microseconds(500) else { return [] }
 
-        var parts = ["queue \(Self.text(queue))", "upload \(Self.text(upload))"]
+        var parts = [
+            "queue \(Self.inMilliseconds(queue))", "upload \(Self.inMilliseconds(upload))",
+        ]
         // The flight ends at the receiver, even if the message then waits there during a pause.
         if record.fate == .delivered, let end = record.waitingSince ?? record.endedAt {
-            parts.append("flight \(Self.text(max(.zero, end - record.sentAt - queue - upload)))")
+            parts.append(
+                "flight \(Self.inMilliseconds(max(.zero, end - record.sentAt - queue - upload)))")
         }
         let times = parts.joined(separator: ", ")
 
@@ -217,7 +221,9 @@ struct MessageDetails {
         return isQueued ? ["waits in the uplink of \(senderName)", times] : [times]
     }
 
-    private static func text(_ span: TimeSpan) -> String { "\(span.wholeMilliseconds) ms" }
+    private static func inMilliseconds(_ span: TimeSpan) -> String {
+        "\(span.wholeMilliseconds) ms"
+    }
 }
 
 extension MessageDetails {

@@ -13,11 +13,8 @@ import Text
 /// 0.100   │     ├······{1}······▷   n0→n2 {1} in 31 ms       ▰▰▱
 /// ```
 ///
-/// The vertical line of a node, or of the clients, is its *lifeline*.
-///
-/// The model has already fetched the messages that fit, as a `MessageWindow`. This pane divides its
-/// area into `Parts`, has a `SequenceChart` draw the diagram, and writes the `MessageDetails` of
-/// the selected message, or else a legend.
+/// The vertical line of a node, or of the clients, is its *lifeline*. The messages that fit in the
+/// pane have already been fetched, as a `MessageWindow`.
 struct MessagesPane: Pane {
     /// The areas of the pane, from top to bottom.
     struct Parts {
@@ -58,8 +55,6 @@ struct MessagesPane: Pane {
     /// Returns the parts of the pane. They do not depend on the messages, so that rows stay in
     /// place.
     static func parts(of area: Rect, in mode: Mode) -> Parts {
-        // The taller the pane, the more rows it spares for the details and the names. The rest is
-        // for the arrows.
         let detailRowsIfShown =
             switch area.rows {
             case 28...: 7
@@ -107,23 +102,26 @@ struct MessagesPane: Pane {
 
     /// The reason why there are no rows, and the way to get some.
     private var emptyDiagramText: String {
-        // The run keeps only its newer messages. Rewinding brings back those of an old value.
-        if case .value(let value) = window.filter, window.hasForgottenMessages,
-            let acceptedAt = cluster.snapshot.spread(of: value)?.acceptedAt
-        {
-            // Suggest a whole second, one to two seconds after the broadcast: 5 for 3.4 s.
-            let secondOfBroadcast = acceptedAt.microseconds / 1_000_000
-            let suggestedSecond = secondOfBroadcast + 2
-            let isInThePast = Instant.zero + .seconds(suggestedSecond) < cluster.now
-            if isInThePast {
-                return "The messages of value \(value) are too old to be kept. "
-                    + "Rewind with :seek \(suggestedSecond)."
-            }
-        }
+        if let rewindAdvice { return rewindAdvice }
 
         // The key that filters the log also filters the diagram.
         let key = preferences.keys.label(for: .view(.filterLog(nil)))
         return "No such messages at this moment. \(key) changes the filter."
+    }
+
+    /// The advice to rewind to the messages of the filter's value, which the run no longer keeps;
+    /// nil if the filter is not a value, if no message is forgotten, or if the value is recent.
+    private var rewindAdvice: String? {
+        guard case .value(let value) = window.filter, window.hasForgottenMessages,
+            let acceptedAt = cluster.snapshot.spread(of: value)?.acceptedAt
+        else { return nil }
+
+        // Suggest a whole second, one to two seconds after the broadcast: 5 for 3.4 s.
+        let secondOfBroadcast = acceptedAt.microseconds / 1_000_000
+        let suggestedSecond = secondOfBroadcast + 2
+        guard Instant.zero + .seconds(suggestedSecond) < cluster.now else { return nil }
+        return "The messages of value \(value) are too old to be kept. "
+            + "Rewind with :seek \(suggestedSecond)."
     }
 
     /// The lifelines that are drawn even if no visible message touches them. Otherwise lifelines

@@ -4,8 +4,8 @@ import Engine
 /// Carries out a `MessageAction` as far as the state of the screen allows. Only `DashboardModel`
 /// has the messages of the run, so most actions end in an effect (`.perform`) for the model.
 ///
-/// A message has two identifiers. Its *event* is the number of the event that sent it, and orders
-/// all messages. Its *number* counts only the messages between nodes; those of clients have none.
+/// A message has two identifiers. Its `eventNumber` is that of the event that sent it, and orders
+/// all messages. Its `number` counts only the messages between nodes; those of clients have none.
 extension MessagesView {
     /// Returns the area of the diagram's pane; nil if it is not on the screen.
     static func area(in state: DashboardState) -> Rect? {
@@ -23,15 +23,8 @@ extension MessagesView {
     /// Applies `action` to `state`, and returns the effect or the notice that follows from it.
     static func apply(_ action: MessageAction, in state: inout DashboardState) -> ActionResult {
         switch action {
-        case .filter(let requestedScope):
-            let scope = requestedScope ?? nextScope(in: state.run)
-            state.run.views.mainPane = .messages
-            state.run.views.messages = MessageBrowser(scope: scope)
-
-            let lacksValue = scope == .followedValue && state.run.selection.value == nil
-            return .perform(
-                .message(.fetch),
-                notice: lacksValue ? "no value is followed, so all messages are shown" : nil)
+        case .filter(let scope):
+            return showMessages(of: scope ?? nextScope(in: state.run), in: &state)
         case .move(let step):
             guard showsDiagram(in: state) else { return selectOnMap(step, in: state.run) }
             return .perform(.message(.move(step)))
@@ -40,15 +33,7 @@ extension MessagesView {
             let rowsPerPage = max(1, rowCount(in: state) - 1)
             return apply(.move(count * rowsPerPage), in: &state)
         case .alter(let alteration, nil):
-            // An alteration, such as a drop or a delay, without a target is for the selection.
-            guard let selected = state.run.selectedMessage else {
-                let key = state.keys.label(for: .message(.move(1)))
-                return .notice("no message is selected: press \(key), or click one")
-            }
-            guard let number = selected.number else {
-                return .notice("this works on messages between nodes, not on those of clients")
-            }
-            return .perform(.message(.alter(MessageCommand(alteration, .number(number)))))
+            return alterSelectedMessage(by: alteration, in: state)
         case .alter(let alteration, let target?):
             return .perform(.message(.alter(MessageCommand(alteration, target))))
         case .selectEvent(let event): return .perform(.message(.selectEvent(event)))
@@ -57,10 +42,37 @@ extension MessagesView {
         }
     }
 
-    /// Returns the next *scope*, which is the user's choice of a filter. The cycle is:
-    /// the messages of the value that the map follows, all messages, those of the selected node,
-    /// those in flight. If the workload broadcasts no values, the first scope already shows all
-    /// messages, so the second is skipped.
+    /// Opens the diagram with the messages of `scope`, which is the user's choice of a filter.
+    private static func showMessages(
+        of scope: MessageBrowser.Scope, in state: inout DashboardState
+    ) -> ActionResult {
+        state.run.views.mainPane = .messages
+        state.run.views.messages = MessageBrowser(scope: scope)
+
+        let lacksValue = scope == .followedValue && state.run.selection.value == nil
+        return .perform(
+            .message(.fetch),
+            notice: lacksValue ? "no value is followed, so all messages are shown" : nil)
+    }
+
+    /// Returns the effect that alters the selected message, such as by a drop or a delay, or else
+    /// a notice that says why it cannot be altered.
+    private static func alterSelectedMessage(
+        by alteration: MessageCommand.Effect, in state: DashboardState
+    ) -> ActionResult {
+        guard let selected = state.run.selectedMessage else {
+            let key = state.keys.label(for: .message(.move(1)))
+            return .notice("no message is selected: press \(key), or click one")
+        }
+        guard let number = selected.number else {
+            return .notice("this works on messages between nodes, not on those of clients")
+        }
+        return .perform(.message(.alter(MessageCommand(alteration, .number(number)))))
+    }
+
+    /// Returns the next scope in the cycle: the messages of the followed value, all messages, those
+    /// of the selected node, those in flight. If the workload broadcasts no values, the first scope
+    /// already shows all messages, so the second is skipped.
     private static func nextScope(in run: RunState) -> MessageBrowser.Scope {
         let broadcastsValues = run.cluster.snapshot.hasSpreadingWorkload
         return switch run.views.messages.scope {

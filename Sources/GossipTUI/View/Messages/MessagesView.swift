@@ -48,8 +48,7 @@ enum MessagesView: DashboardView {
     /// Applies a general action, such as an arrow key or a click, to the diagram. Returns nil if
     /// the action has no meaning there, or if the diagram is not on the screen.
     static func respond(to action: Action, in state: inout DashboardState) -> ActionResult? {
-        // A nil argument means that the user has only pressed the key. So the key that filters the
-        // log in other views becomes `.filter(nil)`, which chooses the diagram's next filter.
+        // A nil argument stands for a bare key press. `.filter(nil)` chooses the next filter.
         let messageAction: MessageAction? =
             switch action {
             case .selection(.move(.up)): .move(-1)

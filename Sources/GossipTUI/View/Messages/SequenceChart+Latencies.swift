@@ -33,16 +33,14 @@ extension SequenceChart {
 
     /// Draws a bar for each latency, hollow for the time that is left, and the scale above `area`.
     func drawBars(of latencies: MessageLatencies, in area: Rect, on canvas: inout Canvas) {
-        guard area.columns > 0 else { return }
-
-        guard let cellMicroseconds = Self.microsecondsPerCell(of: latencies, in: area.columns)
+        guard area.columns > 0,
+            let cellMicroseconds = Self.microsecondsPerCell(of: latencies, in: area.columns)
         else { return }
         drawScale(cellTime: .microseconds(cellMicroseconds), above: area, on: &canvas)
 
-        let cellCount = { (span: TimeSpan) in
-            // Jitter must not make equal latencies look different, so a time that would tie with
-            // the median in a race (within 5 %) is drawn as the median. It is then rounded to the
-            // nearest cell.
+        func cellCount(_ span: TimeSpan) -> Int {
+            // Jitter must not make equal latencies look different, so a time within 5 % of the
+            // median is drawn as the median. The length is rounded to the nearest cell.
             let isNearMedian = RaceCourse.areTied(span, latencies.median)
             let drawnSpan = isNearMedian ? latencies.median : span
             return Int((drawnSpan.microseconds + cellMicroseconds / 2) / cellMicroseconds)

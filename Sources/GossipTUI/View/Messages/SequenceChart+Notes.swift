@@ -78,9 +78,8 @@ extension SequenceChart {
         }
     }
 
-    /// Returns true if the label tells nothing new. That is so if it only names the value to which
-    /// the diagram is limited. It is also so if the protocol computes a result, such as an average,
-    /// and the message is part of that computation, whose messages are all alike.
+    /// Returns true if the label tells nothing new: the message belongs to a computation, such as
+    /// that of an average, whose messages are all alike, or the label only names `filterValue`.
     private func isObvious(_ label: String, of record: MessageRecord) -> Bool {
         let rule = snapshot.scenario.broadcastProtocol.rule
         if record.content.purpose(under: rule) == .computation { return true }

@@ -14,20 +14,10 @@ import Text
 /// times   lifelines and arrows      notes                    bars
 /// ```
 ///
-/// The arrow of an unusually slow message turns at its receiver's lifeline, and *descends* past the
-/// messages that were sent while it was on its way:
-///
-/// ```
-///   ├─────╮     │     │   a slow message
-///   │     ║     ├─────▶   a message that was sent in the meantime
-///   │     ▼     │     │   the slow message has arrived
-/// ```
-///
 /// This file places the lifelines and draws the rows. The names above the lifelines, the notes and
 /// the latencies each have an extension.
 struct SequenceChart {
-    /// The value to whose messages the diagram is limited; nil for other filters. A note that is
-    /// short of room need not repeat this value.
+    /// The value to whose messages the diagram is limited; nil for other filters.
     var filterValue: ValueID?
 
     /// The messages and the participants: the clients, the nodes and any services.
@@ -45,7 +35,7 @@ struct SequenceChart {
     private static let margin = 2
     /// The least width of the notes, which suffices for `n12→n13 {0} lost`.
     private static let minNoteColumns = 16
-    /// The least width of *wide* notes, which otherwise take a third of the chart.
+    /// The least width of *wide* notes, which take a third of the chart if that is more.
     private static let minWideNoteColumns = 36
 
     /// The least `spacing` that must be possible for idle participants to get lifelines.
@@ -108,22 +98,21 @@ struct SequenceChart {
     // MARK: Drawing
 
     /// Draws the chart on a canvas of its own, whose first `nameRows` rows are for the names.
-    /// `selection` is the event that sent the selected message.
+    /// `selection` is the event number of the selected message.
     func draw(on canvas: inout Canvas, nameRows: Int, selection: Int?) {
         drawLifelines(on: &canvas, firstRow: nameRows)
         let selected = diagram.records.first { $0.eventNumber == selection }
         drawNames(on: &canvas, rows: nameRows, selected: selected)
 
-        // A forecast says when a message in flight will arrive, and of what use it will be.
         let forecasts = Forecasts(for: diagram.records, in: snapshot)
         let latencies = latencies(with: forecasts)
         let noteColumn = column(ofLifeline: diagram.participants.count - 1) + Self.margin
-        let bars = barArea(on: canvas, after: noteColumn).droppingRows(nameRows)
-        drawBars(of: latencies, in: bars, on: &canvas)
+        let barArea = barArea(on: canvas, after: noteColumn).droppingRows(nameRows)
+        drawBars(of: latencies, in: barArea, on: &canvas)
         drawTimes(on: &canvas, firstRow: nameRows)
 
         // Draw each row's arrow and note. Every sender and receiver has a lifeline.
-        let lifelineIndices = diagram.lifelineIndices
+        let lifelineIndices = diagram.columns
         for (offset, record) in diagram.records.enumerated() {
             let row = nameRows + offset
             let forecast = forecasts[record]
@@ -138,16 +127,16 @@ struct SequenceChart {
 
             // In a row without a latency, the note may also take the columns of the bars.
             let latency = latencies.values[offset]
-            let keepsBarColumns = bars.columns > 0 && latency != nil
-            let noteEnd = keepsBarColumns ? bars.column - 1 : canvas.columns
+            let keepsBarColumns = barArea.columns > 0 && latency != nil
+            let noteEnd = keepsBarColumns ? barArea.column - 1 : canvas.columns
             let slowLatency = latencies.isSlow[offset] ? latency : nil
             let note = note(
                 on: record, forecast, slowLatency: slowLatency, within: noteEnd - noteColumn)
             canvas.write(note, column: noteColumn, row: row, style: look.style)
         }
 
-        // A descent looks at the canvas, and skips each cell that has another arrow's tail, head or
-        // label. So the descents come last, when all of those are there to be seen.
+        // The arrow of a slow message continues down its receiver's lifeline. These *descents* come
+        // last, because they leave out the cells that hold the tails, heads and labels of arrows.
         drawDescents(
             of: latencies, lifelineIndices: lifelineIndices, firstRow: nameRows, on: &canvas)
     }
@@ -230,9 +219,4 @@ struct SequenceChart {
             record.number.flatMap { byNumber[$0] }
         }
     }
-}
-
-extension SequenceDiagram {
-    /// The index of each participant's lifeline, counted from the left.
-    fileprivate var lifelineIndices: [Participant: Int] { columns }
 }

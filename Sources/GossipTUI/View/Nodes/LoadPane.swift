@@ -19,13 +19,13 @@ struct LoadPane: Pane {
     /// Entry i is the load of node i.
     let loads: [NodeLoad]
 
-    /// The least height for the bars. A lower pane has only its headline.
+    /// The least height for the bars. A shorter pane has only its headline.
     private static let minRowsForBars = 4
     /// The least height at which the legend may take a row of its own.
     private static let minRowsForLegendRow = 6
     /// The greatest width of a bar, with the gap after it.
     private static let maxBarColumns = 4
-    /// The style of received messages. It only borrows the colour of redundant messages.
+    /// The style of received messages.
     private static let receivedStyle = Style.redundant
 
     /// If a change has reset the statistics, the title ends in a note such as `, since 1:12`.
@@ -38,8 +38,8 @@ struct LoadPane: Pane {
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard area.rows > 0, area.columns > 0 else { return }
         guard let headline else {
-            let promise = "This tab will show how many each node sends and receives."
-            return canvas.write("No messages yet. \(promise)", wrappedIn: area)
+            let text = "No messages yet. This tab will show how many each node sends and receives."
+            return canvas.write(text, wrappedIn: area)
         }
         canvas.writeLine(headline, in: area)
         guard area.rows >= Self.minRowsForBars else { return }

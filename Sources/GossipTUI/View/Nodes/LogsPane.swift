@@ -6,7 +6,7 @@ import Text
 /// key, and *poll* (read) them. A message's position in its log is its *offset*.
 ///
 /// Each key has a row, with a cell per offset (newest last), and then each node's *last offset*:
-/// the highest that the node has returned to a client. A log keeps a *place* for each offset.
+/// the highest that the node has returned to a client.
 ///
 /// ```
 ///  key                                n0   n1
@@ -42,10 +42,11 @@ struct LogsPane: Pane {
 
     func summary(within columns: Int) -> StyledText {
         guard let newest = logs.last else { return .faint("no messages yet") }
+        // A log has an entry in `places` for each offset.
         let contestedCount = logs.reduce(0) { $0 + $1.places.count(where: \.isContested) }
         let warning = contestedCount == 0 ? "" : "\(contestedCount.grouped) offsets assigned twice"
-        let start = StyledText.label("key \(newest.key): ") + lastOffsetsText(of: newest)
-        return .joining([start, StyledText(warning, .fail)], within: columns)
+        let newestLog = StyledText.label("key \(newest.key): ") + lastOffsetsText(of: newest)
+        return .joining([newestLog, StyledText(warning, .fail)], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {

@@ -17,7 +17,7 @@ struct MembershipPane: Pane {
     let matrix: MembershipMatrix
     let snapshot: ClusterSnapshot
     let glyphs: GlyphSet
-    /// The node that the matrix marks; nil for none.
+    /// The node that the matrix highlights; nil for none.
     var selectedNode: NodeID?
 
     /// The least width at which the sentence gets one row instead of two.
@@ -48,10 +48,9 @@ struct MembershipPane: Pane {
     /// The nodes, grouped by *side*: the part of a divided cluster to which they belong. Each side
     /// is then a block of the matrix. The groups are in the order of their first nodes.
     private var nodesBySide: [[NodeID]] {
-        // `snapshot.sides` has each node's side in a partition of the network. `matrix.sides` lists
-        // the groups of a split brain, which have declared each other dead, and takes priority.
+        // Start from the sides of the network's partition. The groups of a split brain, which have
+        // declared each other dead, override those under new numbers.
         var sideOfNode = snapshot.sides
-        // A node that is down is in no such group, so the groups need numbers of their own.
         let firstUnusedSide = sideOfNode.count
         for (group, nodes) in matrix.splitBrainSides.enumerated() {
             for node in nodes { sideOfNode[node.index] = firstUnusedSide + group }
@@ -63,8 +62,7 @@ struct MembershipPane: Pane {
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        // The rows for the sentence depend on the pane's width, and not on the sentence's length.
-        // So the matrix keeps its size when the sentence changes.
+        // These rows are reserved, so that the matrix keeps its size when the sentence changes.
         let sentenceRows = area.columns >= Self.minColumnsForOneSentenceRow ? 1 : 2
         let hasLegend = canSpareRow(ofChartRows: area.rows - sentenceRows)
         let chartRows = area.rows - sentenceRows - (hasLegend ? 1 : 0)

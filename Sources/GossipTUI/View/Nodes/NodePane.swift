@@ -30,9 +30,9 @@ struct NodePane: Pane {
 
     /// The width that the summary sets aside for the node's name and state.
     private static let nameAndStateColumns = 14
-    /// The width that the holdings in the summary, and the names of the mesh, get in any case.
+    /// The least width to which a text is shortened or wrapped.
     private static let minTextColumns = 8
-    /// The least room in which the set of the lacking values is written.
+    /// The least room in which the set of the missing values is written.
     private static let minSetColumns = 5
 
     private var name: String { snapshot.names[node] }
@@ -47,11 +47,11 @@ struct NodePane: Pane {
     func draw(on canvas: inout Canvas, in area: Rect) {
         let columns = area.columns
         let statusLine = state + .label("  ") + holdings(within: columns - state.columns - 2)
-        let linkLines = meshLines(within: columns) ?? [neighborLine(within: columns)]
+        let peerLines = meshLines(within: columns) ?? [neighborLine(within: columns)]
 
         // Each `append` writes at the top of `rest`, and removes those rows from it.
         var rest = area
-        canvas.append([statusLine] + linkLines, to: &rest)
+        canvas.append([statusLine] + peerLines, to: &rest)
         canvas.append(fieldLines(within: columns), to: &rest)
         canvas.append(
             membershipLines(within: columns) + realNodeLines(within: columns) + [.empty], to: &rest)
@@ -77,7 +77,6 @@ struct NodePane: Pane {
     /// Returns how many values the node holds, and which values it lacks. For real nodes that
     /// broadcast no values, returns the number of the node's replies instead.
     private func holdings(within columns: Int) -> StyledText {
-        // A snapshot has `answers` only if its nodes are real and broadcast no values.
         if let answers = snapshot.answers {
             return .label(answers.counts[node.index].grouped("reply", plural: "replies"))
         }
@@ -89,20 +88,18 @@ struct NodePane: Pane {
         // Only values that some node has accepted count. A node that is down is shown with none.
         let total = snapshot.valueStates.acceptedCount
         let isDown = snapshot.nodeStates[node.index] == .down
-        let lacked = isDown ? [] : snapshot.valueStates.values(missingAt: node)
-        let heldCount = isDown ? 0 : total - lacked.count
+        let missing = isDown ? [] : snapshot.valueStates.values(missingAt: node)
+        let heldCount = isDown ? 0 : total - missing.count
 
-        let start = heldText(heldCount, of: total)
-
+        let held = heldText(heldCount, of: total)
         let lacks = StyledText.label(", lacks ")
-        let room = columns - start.columns - lacks.columns
-        guard !lacked.isEmpty, room >= Self.minSetColumns else { return start }
+        let room = columns - held.columns - lacks.columns
+        guard !missing.isEmpty, room >= Self.minSetColumns else { return held }
 
-        // It is normal to lack values that are still on their way. The set is highlighted only if
-        // one of them has stopped spreading, is blocked or waits for a repair, or the run is over.
+        // It is normal to lack a value that is still on its way, but not one that is stranded.
         let lacksStrandedValue = snapshot.outdatedNodes.contains(node)
         let style: Style = lacksStrandedValue ? .missing : .label
-        return start + lacks + StyledText(lacked.setNotation(within: room), style)
+        return held + lacks + StyledText(missing.setNotation(within: room), style)
     }
 
     /// Returns `has 58 of 60 values`, `has all 60 values` or, for a single value, `has all values`.
@@ -147,7 +144,6 @@ struct NodePane: Pane {
         // Peers that the node has chosen itself take priority over the topology.
         let chosenPeers = report?.links
         if chosenPeers == nil {
-            // The snapshot lists no neighbours for a very large complete graph.
             let isHugeCompleteGraph = snapshot.hasImplicitLinks
             let isRandom = snapshot.scenario.broadcastProtocol.routing == .random
             if isRandom || isHugeCompleteGraph { return .label("sends to random nodes") }
@@ -162,8 +158,7 @@ struct NodePane: Pane {
     }
 
     private var neighborHeading: String {
-        // A protocol from a user's file may send to any node, so "sends to" could be false. The
-        // peers are called links if the file's nodes have chosen them.
+        // A protocol from a user's file may send to any node, so "sends to" could be false.
         if snapshot.runsProtocolFile { return snapshot.hasChosenLinks ? "links " : "neighbours " }
         let isRunning = snapshot.nodeStates[node.index] == .running
         return isRunning ? "sends to " : "would send to "
@@ -173,17 +168,16 @@ struct NodePane: Pane {
 
     /// Returns the protocol's fields, as many in each line as fit.
     private func fieldLines(within columns: Int) -> [StyledText] {
-        // If the nodes of a user's protocol file choose their peers, the line above the fields
-        // lists those peers. Fields that are lists of nodes are then left out.
+        // A list of nodes is left out if `neighborLine` already shows the node's chosen peers.
         let omitsNodeLists = snapshot.hasChosenLinks
 
         var lines: [StyledText] = []
         for field in report?.fields ?? [] {
             if omitsNodeLists, case .nodes = field.value { continue }
 
-            let name = StyledText.label("\(field.name) ")
-            let room = max(0, columns - name.columns)
-            let text = name + .metric(field.text(names: snapshot.names).shortened(to: room))
+            let label = StyledText.label("\(field.name) ")
+            let room = max(0, columns - label.columns)
+            let text = label + .metric(field.text(names: snapshot.names).shortened(to: room))
             if let last = lines.last, last.columns + 2 + text.columns <= columns {
                 lines[lines.count - 1] = .joining([last, text])
             } else {
@@ -236,13 +230,13 @@ struct NodePane: Pane {
     private func realNodeLines(within columns: Int) -> [StyledText] {
         guard let realNodes else { return [] }
         var mistakes: [StyledText] = []
-        for mistake in realNodes.mistakes where mistake.node == snapshot.names[node] {
+        for mistake in realNodes.mistakes where mistake.node == name {
             mistakes += mistake.brief.wrapped(to: columns, style: .fail)
             if !mistake.evidenceLine.isEmpty { mistakes.append(.metric(mistake.evidenceLine)) }
             mistakes += mistake.adviceLine.wrapped(to: columns, style: .label)
         }
-        let errors = realNodes.errors.map { StyledText.label("stderr: ") + .metric($0) }
-        return mistakes + errors
+        let stderrLines = realNodes.errors.map { StyledText.label("stderr: ") + .metric($0) }
+        return mistakes + stderrLines
     }
 }
 

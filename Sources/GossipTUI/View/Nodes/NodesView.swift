@@ -3,8 +3,8 @@ import Engine
 
 /// The view `nodes`: the value sets, member lists and load of all nodes, and the selected node.
 enum NodesView: DashboardView {
-    /// The data that the nodes store, which decides the pane in the place of `PaneKind.values`.
-    /// Only real nodes (programs under test) run workloads other than `values`.
+    /// The data that the nodes store, which decides what the pane `.values` shows. Simulated nodes
+    /// always store values; real nodes (programs under test) may run other workloads.
     private enum StoredData {
         /// Values that clients broadcast.
         case values
@@ -12,20 +12,17 @@ enum NodesView: DashboardView {
         case registers(NewestOperations)
         /// Logs under keys.
         case logs([KeyLogs.Log])
-        /// Neither values nor keys.
+        /// Neither values nor keys, as in the workload of a counter.
         case nothing
 
         init(in snapshot: ClusterSnapshot) {
-            // `answers` sums up the nodes' replies to clients. The snapshot has it only for the
-            // workloads that broadcast no values.
+            // Only a workload without broadcast values has `answers`, the replies to clients.
             guard let answers = snapshot.answers else {
                 self = .values
                 return
             }
 
-            // The snapshot says that the nodes have keys, but not what they keep under them. The
-            // first successful operation on a register or a list settles that. Until then, even a
-            // workload of registers shows the pane of logs, which is empty.
+            // Keys count as logs until an operation on a register or a list has succeeded.
             if !answers.haveKeys {
                 self = .nothing
             } else if answers.operations.count > 0 {
@@ -50,15 +47,10 @@ enum NodesView: DashboardView {
 
     static func layOut(_ layout: inout ScreenLayout) {
         let content = layout.content
-        // In a workload that broadcasts no values, the screen counts the nodes' replies to clients
-        // instead. `replyPaneRows` is the room for those counts, and is nil in a broadcast workload.
-        let broadcastsValues = content.replyPaneRows == nil
-        // Without values or keys, the pane of values would repeat the selected node.
-        let hasValuesOrKeys = broadcastsValues || content.hasKeyedData
 
-        // Each pane claims its least number of rows, and gets spare rows by its weight. A pane that
-        // the run does not have claims 0 rows, and `layOutColumns` leaves it out.
-        let values = PaneClaim(.values, rows: hasValuesOrKeys ? 7 : 0, weight: 4)
+        // A claim has the pane's least number of rows, and its weight in sharing the spare rows.
+        // A pane that claims 0 rows is left out.
+        let values = PaneClaim(.values, rows: content.hasValuesOrKeys ? 7 : 0, weight: 4)
         let node = PaneClaim(.node, rows: 5, weight: 1)
         let load = PaneClaim(.load, rows: 5, weight: 2)
         let matrix = PaneClaim(.membership, rows: content.hasMembership ? 9 : 0, weight: 4)
@@ -73,7 +65,7 @@ enum NodesView: DashboardView {
         if content.hasMembership {
             leftColumn = [matrix, uplink]
             others = [node, values, load]
-        } else if hasValuesOrKeys {
+        } else if content.hasValuesOrKeys {
             leftColumn = [values, uplink]
             others = [node, load]
         } else {
@@ -101,16 +93,13 @@ enum NodesView: DashboardView {
         }
     }
 
-    /// Returns the pane in the place of `PaneKind.values`. The map view borrows this pane, and
-    /// shows it beside the map.
+    /// Returns the pane `.values`, for this view or for the side of the map view.
     private static func valuesPane(of state: DashboardState, in layout: ScreenLayout) -> any Pane {
         switch StoredData(in: state.run.cluster.snapshot) {
         case .values:
-            // While the map shows the failure detector instead of a value (`suspicionView`), the
-            // membership matrix takes priority beside it.
-            let isBesideDetectorMap =
-                state.run.views.current == .map && state.run.suspicionView != nil
-            if isBesideDetectorMap, let pane = membershipPane(of: state) { return pane }
+            // Beside a map that shows the failure detector, the membership matrix takes priority.
+            let mapShowsDetector = state.run.views.current == .map && state.run.suspicionView != nil
+            if mapShowsDetector, let pane = membershipPane(of: state) { return pane }
             return valueSetsPane(of: state, in: layout)
         case .registers(let operations):
             return RegistersPane(
@@ -118,32 +107,27 @@ enum NodesView: DashboardView {
                 isMoving: state.run.clock.playback == .playing && !state.run.cluster.isOver)
         case .logs(let logs):
             return LogsPane(snapshot: state.run.cluster.snapshot, logs: logs, glyphs: state.glyphs)
-        // A fallback to complete the switch: in this case, neither `layOut` nor the map view gives
-        // the pane any rows.
-        case .nothing: return nodePane(of: state)
+        case .nothing:
+            return nodePane(of: state)
         }
     }
 
-    /// Returns the pane of the value sets. `ScreenGeometry` also uses it, to find a clicked value.
+    /// Returns the pane that shows which values each node holds.
     static func valueSetsPane(of state: DashboardState, in layout: ScreenLayout) -> ValuesPane {
         let selection = state.run.selection
         let snapshot = state.run.cluster.snapshot
-        // Some node is always selected, but the map marks it only once the user has chosen it or
-        // acted on it. Beside the map, the pane agrees with the map.
+        let valueChosenByUser = selection.followedValue
+        let valueChosenAutomatically = selection.focus
+        // Beside the map, the selected node is highlighted only if the map highlights it too.
         let node = state.run.views.current == .map ? selection.highlightedNode : selection.node
 
-        // The pane highlights one value: the user's choice (`followedValue`) or, without one, the
-        // dashboard's choice (`focus`).
         var pane = ValuesPane(
             snapshot: snapshot, glyphs: state.glyphs, ranges: state.run.cluster.details.heldRanges,
-            scrollEnd: state.run.views.values.end, selected: selection.followedValue, node: node,
-            automaticValue: selection.focus,
+            scrollEnd: state.run.views.values.end, selected: valueChosenByUser, node: node,
+            automaticValue: valueChosenAutomatically,
             area: layout.frame(of: .values).map(PaneFrame.contentArea))
         if !snapshot.blockedLinks.isEmpty {
-            // Cut links may split the cluster into *sides*. With three or more sides,
-            // `PartitionSides` sets the side of `origin` against all the others. But `ValuesPane`
-            // ignores a partition unless it has exactly two sides, and then any `origin` gives the
-            // same two groups.
+            // The pane groups the values by the sides of a partition. It makes no use of `origin`.
             let anyNode = NodeID(0)
             pane.sides = PartitionSides(snapshot, map: layout.mapFrame, origin: anyNode)
         }
@@ -156,6 +140,16 @@ enum NodesView: DashboardView {
 
     private static func membershipPane(of state: DashboardState) -> (any Pane)? {
         MembershipPane(state.run.cluster, state.run.selection, glyphs: state.glyphs)
+    }
+}
+
+extension ScreenLayout.Content {
+    /// True if the nodes store values or keys. Otherwise the pane `.values` would only repeat the
+    /// selected node.
+    fileprivate var hasValuesOrKeys: Bool {
+        // Every workload has either broadcast values or a pane that counts the replies to clients.
+        let broadcastsValues = replyPaneRows == nil
+        return broadcastsValues || hasKeyedData
     }
 }
 

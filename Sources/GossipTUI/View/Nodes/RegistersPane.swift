@@ -34,7 +34,7 @@ struct RegistersPane: Pane {
     private static let minRowsForLegend = 7
     /// The blanks between two columns.
     private static let gap = 2
-    /// The style of writes and appends. It only borrows the colour of useful messages.
+    /// The style of writes and appends.
     private static let writeStyle = Style.useful
 
     /// The operations to show, oldest first. `atLatestSecond` is a copy of `latest` that is
