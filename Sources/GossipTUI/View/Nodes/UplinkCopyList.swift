@@ -4,13 +4,12 @@ import Engine
 import Formats
 import Text
 
-/// The list in `UplinkPane`. A node's *uplink* sends its queued messages one after another. A
-/// *copy* is such a message with values. The list has the copies of the uplink's latest unbroken
-/// period of sending. So a copy stays listed after it has left or arrived, until a new period
+/// The list in `UplinkPane`: the messages with values, called *copies*, that a node has queued in
+/// its latest unbroken period of sending. A copy stays listed after it has left, until a new period
 /// begins.
 ///
 /// A line has the receiver, the share of the bytes that have left, and the copy's use to the
-/// receiver. A copy's `start` and `end` are the times at which its first and its last byte leave.
+/// receiver.
 ///
 /// ```
 ///  n1  ▰▰▰▰▰▰▰▰ in flight, new
@@ -33,17 +32,19 @@ struct UplinkCopyList {
     private static let minBarCells = 3
     private static let maxBarCells = 12
 
-    /// The queue. Of a long queue, it lists only some `copies`, and counts those after them in
-    /// `laterCount`.
+    /// The node's outgoing queue.
     let uplink: Uplink
     @Indirect var snapshot: ClusterSnapshot
+
+    /// The number of listed copies, and of the later ones that a long queue only counts.
+    private var copyCount: Int { uplink.copies.count + uplink.laterCount }
 
     /// Returns a line for each copy that fits, and a last line that counts the later copies.
     func lines(in area: Rect) -> [StyledText] {
         let first = firstShownIndex(rows: area.rows)
 
         // If the copies from `first` on do not fit, the last row counts the hidden ones.
-        let remainingCount = uplink.copies.count - first + uplink.laterCount
+        let remainingCount = copyCount - first
         let needsCountRow = remainingCount > area.rows
         let copyRows = needsCountRow ? max(0, area.rows - 1) : area.rows
 
@@ -60,12 +61,10 @@ struct UplinkCopyList {
             return 0
         }
 
-        // Scroll the copies that have left out of sight, except for the last of them. But stop once
-        // the rest of the queue fits. With 10 copies and 4 rows, stop at index 6: the copies 6 to 9
-        // then fill the rows, and no row is needed to count hidden copies.
+        // Scroll down to the last copy that has left, but not past the end of the list.
         let lastSentIndex = sendingIndex - 1
-        let indexThatShowsEnd = uplink.copies.count + uplink.laterCount - rows
-        return max(0, min(lastSentIndex, indexThatShowsEnd))
+        let lastPageIndex = copyCount - rows
+        return max(0, min(lastSentIndex, lastPageIndex))
     }
 
     /// Returns the line of each copy, with the bars aligned.
@@ -107,6 +106,7 @@ struct UplinkCopyList {
         return 1 + Int(elapsed) * otherCells / Int(uploadMicroseconds)
     }
 
+    /// Returns the place of a copy, whose bytes leave from its `start` to its `end`.
     private func phase(of copy: Uplink.Copy) -> Phase {
         if copy.end <= snapshot.now { return .inFlight }
         // Rounding may leave a microsecond between one copy and the next.
@@ -115,12 +115,6 @@ struct UplinkCopyList {
     }
 
     // MARK: The status
-    //
-    // Unless a copy is lost, its `status` is one of these:
-    //
-    //                                   before arrival   after arrival
-    //   the receiver lacks the values   new              useful
-    //   the receiver has them           useless          duplicate
 
     /// Returns the status of a copy in ever shorter forms.
     private func statusForms(of copy: Uplink.Copy) -> [String] {
@@ -144,8 +138,7 @@ struct UplinkCopyList {
 
     /// Returns the forms for a copy that its receiver has tried to decline with a notice.
     ///
-    /// A notice can keep a copy from being queued, but this copy was queued before it. So the
-    /// notice is late by its `delay`, the time from queueing the copy until the notice came in.
+    /// A notice is in time only before the copy is queued. Its `delay` counts from then.
     private func lateNoticeForms(long: String, brief: String, with notice: Uplink.DeclineNotice)
         -> [String]
     {

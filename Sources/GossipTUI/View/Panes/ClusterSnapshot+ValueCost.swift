@@ -7,11 +7,10 @@ import Text
 /// The *outcome* of a message says what it achieved: it was useful (it brought a new value),
 /// redundant, an empty batch, a control message, or undelivered (lost, or still in flight).
 extension ClusterSnapshot {
-    /// Returns the messages per value by their outcomes; nil before a value has spread. A flood in
-    /// the grid of 25 nodes has 24 useful and 32 redundant messages. The counts are multiplied by
-    /// `scale`, so a scale of 10 gives tenths of a message.
+    /// Estimates the messages per value by their outcomes; nil before a value has spread. A flood
+    /// in the grid of 25 nodes has 24 useful and 32 redundant messages. The counts are multiplied
+    /// by `scale`, so a scale of 10 gives tenths of a message.
     func outcomesPerValue(scale: Int = 1) -> OutcomeCounts? {
-        // `cost` estimates two means per value: all messages, and the useful messages.
         guard let cost = statistics.valueCost else { return nil }
         let total = Int((cost.messageCount * Double(scale)).rounded())
         let usefulCount = Int((cost.usefulCount * Double(scale)).rounded())
@@ -28,9 +27,8 @@ extension ClusterSnapshot {
             return counts
         }
 
-        // Every message that has ended was useful, so the rest is put down as in flight. But `rest`
-        // comes from estimates, and may exceed the messages that really are in flight. The excess
-        // gets no outcome, and the counts then add up to less than `total`.
+        // No message has ended with another outcome yet, so the rest is in flight. Being an
+        // estimate, it is limited to the messages that really are.
         let inFlightCount = statistics.traffic.outcomes[.undelivered] * scale
         counts.add(min(rest, inFlightCount), to: .undelivered)
         return counts
@@ -39,17 +37,15 @@ extension ClusterSnapshot {
     /// Returns the number of messages with this outcome that have arrived or were lost.
     private func endedCount(of outcome: MessageOutcome) -> Int {
         let count = statistics.traffic.outcomes[outcome]
-        // `undelivered` counts both lost messages and messages in flight, and only the lost ones
-        // have ended. `droppedCount` counts those separately. `min` keeps that part within the
-        // whole.
-        return outcome == .undelivered ? min(count, statistics.traffic.droppedCount) : count
+        guard outcome == .undelivered else { return count }
+        // Of the undelivered messages, only the dropped ones have ended.
+        return min(count, statistics.traffic.droppedCount)
     }
 
     /// The redundant copies per node and value: `4.87 duplicates per node`.
     ///
     /// A new value has caused few duplicates yet, and would pull the mean down. So if values are
-    /// sent one at a time, only the *settled* values count: older ones that have finished
-    /// spreading.
+    /// sent one at a time, only older values count, which have *settled*: finished spreading.
     var duplicatesText: StyledText { duplicatesText(by: .settledDuplicates) }
 
     /// Returns the value of `metric`, a measure of duplicates, followed by the metric's title.

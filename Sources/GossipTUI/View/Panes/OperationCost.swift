@@ -8,10 +8,9 @@ import Text
 /// A run's statistics restart when a setting is changed, so the cost is usually that since the
 /// latest change. `init(ofWhole:)` gives that of the whole run.
 struct OperationCost {
-    /// The messages per operation.
     let messagesPerOperation: Double
 
-    /// The cost is shown once this many values have finished spreading, or clients have made this
+    /// The cost is shown once this many values have settled, or clients have made this
     /// many operations, or the run has finished.
     private static let minSettledValues = 3
     private static let minOperations = 50
@@ -24,9 +23,9 @@ struct OperationCost {
         let hasEnoughSamples =
             settledCount >= Self.minSettledValues || traffic.operationCount >= Self.minOperations
 
-        guard let total = traffic.messagesPerOperation, run.phase == .finished || hasEnoughSamples
+        guard let mean = traffic.messagesPerOperation, run.phase == .finished || hasEnoughSamples
         else { return nil }
-        self.messagesPerOperation = total
+        messagesPerOperation = mean
     }
 
     /// Creates the cost of the whole run, as lessons measure it. Unlike `init(_:)`, it includes the
@@ -38,25 +37,19 @@ struct OperationCost {
         messagesPerOperation = Double(totals.messageCount) / Double(totals.operationCount)
     }
 
-    /// Returns an estimate of the number of *settled* values since the latest change: those that
-    /// have reached every node, and those that are missing somewhere.
+    /// Estimates the number of values since the latest change that have *settled*: they have
+    /// reached every node, or are missing at some node and no longer spread.
     private static func settledValueCount(in run: ClusterSnapshot) -> Int {
         let completeCount = run.statistics.propagation.count
 
-        // A value that a live node lacks is *incomplete*. It is also *missing* if it has got stuck,
-        // or if the run has ended. We want the missing values since the latest change, but have
-        // only two counts that may each be too high:
-        //
-        //     missingInWholeRun   includes values from before the change
-        //     incompleteCount     begins at the change, but includes values still on their way
-        //
-        // The smaller count serves as the estimate.
+        // The missing values since the change are not counted, so take the smaller of two upper
+        // bounds. The first includes older values, and the second includes those still spreading.
         let missingInWholeRun = run.missingValues.reduce(0) { sum, group in sum + group.count }
-        let missingCount = min(missingInWholeRun, run.statistics.incompleteCount)
-        return completeCount + missingCount
+        let incompleteSinceChange = run.statistics.incompleteCount
+        return completeCount + min(missingInWholeRun, incompleteSinceChange)
     }
 
-    /// The total: `27.8`, `1,944`.
+    /// The cost as text: `27.8`, `1,944`.
     var text: String {
         messagesPerOperation < 100
             ? messagesPerOperation.withOneDecimal : messagesPerOperation.whole

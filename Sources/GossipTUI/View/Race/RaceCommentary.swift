@@ -10,8 +10,8 @@ import Text
 /// each. A *side* is the index of a cluster.
 struct RaceCommentary {
     private let names: [String]
-    /// The word for all clusters together: `both` or `all`.
-    private let everyone: String
+    /// The word for the clusters together.
+    private let bothOrAll: String
     private let clusters: [ClusterSnapshot]
     private let course: RaceCourse
     private let now: Instant
@@ -23,7 +23,7 @@ struct RaceCommentary {
 
     init(race: Race, in state: ClusterState) {
         clusters = state.snapshots
-        everyone = race.bothOrAll
+        bothOrAll = race.bothOrAll
         course = race.course
         now = state.now
         names = race.names.map(\.quotedIfSeveralWords)
@@ -59,11 +59,11 @@ struct RaceCommentary {
 
     // MARK: The sentence
 
-    /// The forms of the commentary, longest first.
+    /// The wordings of the commentary, longest first.
     var wordings: [String] {
         guard let heat = heats.last else {
             // `abridgments` gives both sentences, and then the first alone.
-            return ["it is about to start in \(everyone).", "Which will finish first?"].abridgments
+            return ["it is about to start in \(bothOrAll).", "Which will finish first?"].abridgments
         }
 
         // The origin is the node at which the value starts. It is the same in all clusters.
@@ -75,7 +75,7 @@ struct RaceCommentary {
                 "interrupted by a fault, and not counted. \(again)", "not counted.",
             ]
         }
-        if let texts = textsIfStranded(heat) { return texts }
+        if let stranded = wordingsIfStranded(heat) { return stranded }
 
         // The ways to name the origin, longest first: `n12, in the middle of the grid`, and `n12`.
         var places = [origin]
@@ -93,20 +93,19 @@ struct RaceCommentary {
             + ["\(verdict) From \(origin): \(comparison).", verdict]
     }
 
-    /// Returns the forms of the commentary, longest first, if the value is stranded in every
-    /// cluster that it has not finished: it has stopped, is blocked, or waits for a repair.
-    /// Otherwise returns nil.
-    private func textsIfStranded(_ heat: RaceCourse.Heat) -> [String]? {
+    /// Returns the wordings for a value that is *stranded*: it has stopped, is blocked, or waits
+    /// for a repair. Returns nil unless that is so in all the unfinished clusters.
+    private func wordingsIfStranded(_ heat: RaceCourse.Heat) -> [String]? {
         // A run has a `time` only once the value has reached all its nodes.
         let unfinished = clusters.indices.filter { heat.runs[$0].time == nil }
         let states = unfinished.map { clusters[$0].valueStates.state(of: heat.value) }
         guard let firstState = states.first, states.allSatisfy(\.isStranded) else { return nil }
 
-        // The state's `verbPhrase` is a phrase such as "is blocked by the cut". If the states
-        // differ, that of `.unknown` fits them all: "has not reached all nodes".
+        // If the states differ, the phrase of `.unknown` fits them all: "has not reached all
+        // nodes".
         let commonState = states.allSatisfy { $0 == firstState } ? firstState : .unknown
         let place =
-            unfinished.count == names.count ? everyone : unfinished.map { names[$0] }.joinedWithAnd
+            unfinished.count == names.count ? bothOrAll : unfinished.map { names[$0] }.joinedWithAnd
         let fate = "it \(commonState.verbPhrase()) in \(place)."
 
         let isRepairable = unfinished.contains { clusters[$0].needsGossip }
@@ -152,12 +151,10 @@ struct RaceCommentary {
         let sides = runnerUp.map { [leaders[0], $0] } ?? leaders
         let runs = sides.map { heat.runs[$0] }
 
-        // A run's `result` is its rounds or its time to the last node. `estimatedGossipTime` is zero unless
-        // values spread only in rounds.
         let gossipsInRounds = sides.contains { clusters[$0].scenario.estimatedGossipTime > .zero }
         let figures: [String] =
             if gossipsInRounds {
-                // Hops explain little if values wait for the next round of gossip.
+                // Hops explain little if values wait for the next round. Give the rounds or times.
                 runs.compactMap(\.result)
             } else if let runnerUp {
                 Self.decisiveFigures(of: heat.runs[leaders[0]], and: heat.runs[runnerUp])

@@ -20,10 +20,10 @@ struct RaceCurves {
     /// The curve of each cluster.
     var curves: [CurveChart.Curve] {
         let roundLength = clusters.commonRoundLength
-        return zip(names, zip(clusters, arrivalsByCluster)).map { name, clusterAndPath in
-            let (cluster, path) = clusterAndPath
+        return zip(names, zip(clusters, arrivalsByCluster)).map { name, clusterAndArrivals in
+            let (cluster, arrivals) = clusterAndArrivals
             let points =
-                path.map { Self.points(of: $0, in: cluster, roundLength: roundLength) } ?? []
+                arrivals.map { Self.points(of: $0, in: cluster, roundLength: roundLength) } ?? []
             return CurveChart.Curve(name: name, points: points, nodeCount: cluster.liveCount)
         }
     }
@@ -54,7 +54,6 @@ struct RaceCurves {
     /// The least extent of the horizontal axis, and its unit. The axis covers the time that the
     /// slowest gossiping cluster is expected to need, and `CurveChart` extends it if necessary.
     private var leastAxis: (end: Double, unit: String) {
-        // `estimatedGossipTime` is zero for a cluster whose values do not spread in rounds.
         let milliseconds = clusters.map(\.scenario.estimatedGossipTime).reduce(.zero, max)
             .inMilliseconds
         guard let roundLength = clusters.commonRoundLength else { return (milliseconds, "ms") }
@@ -70,14 +69,13 @@ struct RaceCurves {
     /// Returns the share of live nodes after each round or, without rounds, after each arrival.
     /// `roundLength` is nil if the axis counts milliseconds.
     private static func points(
-        of path: ValueArrivals, in cluster: ClusterSnapshot, roundLength: TimeSpan?
+        of value: ValueArrivals, in cluster: ClusterSnapshot, roundLength: TimeSpan?
     ) -> [CurveChart.Point] {
         let position = { (instant: Instant) -> Double in
             guard let roundLength else {
-                // The nominal time is the time without the network's jitter.
-                return cluster.scenario.timeWithoutJitter(instant - path.acceptedAt).inMilliseconds
+                return cluster.scenario.timeWithoutJitter(instant - value.acceptedAt).inMilliseconds
             }
-            return Double(path.round(at: instant, length: roundLength))
+            return Double(value.round(at: instant, length: roundLength))
         }
         // The distance before an arrival at which the curve starts to rise. In milliseconds, the
         // curve rises in vertical steps. In rounds, it slopes up from the previous round.
@@ -88,7 +86,7 @@ struct RaceCurves {
         var reachedCount = 0.0
         // A node counts with its first arrival, unless it is down now.
         var isReached = [Bool](repeating: false, count: cluster.nodeStates.count)
-        for arrival in path.arrivals {
+        for arrival in value.arrivals {
             let node = arrival.node.index
             if isReached[node] || cluster.nodeStates[node] == .down { continue }
             isReached[node] = true

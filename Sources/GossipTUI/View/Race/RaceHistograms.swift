@@ -6,25 +6,23 @@ import Text
 /// histogram of the times that the values took to reach its last node. All share one axis.
 ///
 /// ```
-/// ├ all 9 values ── time to the last node ── max 500 ms ┤   the *divider*: title and *result*
+/// ├ all 9 values ── time to the last node ── max 500 ms ┤   the divider: a title and a summary
 /// │                  2    ███                           │
 /// │                 ███   ███                           │
 /// ╰ 0      200      400      600      800            ms ╯
 /// ```
 ///
-/// A cluster's frame on the screen is its *lane*, and the index of that lane is its *side*. A lane
-/// with few rows has no divider. It shows the word `all` to the left of the bars instead.
+/// A histogram is drawn in its cluster's frame, the *lane*. A lane with few rows has no divider,
+/// and shows the word `all` to the left of the bars instead.
 ///
-/// The samples come from *heats*. A heat is the race of one value, and has one *run* per cluster.
-///
-/// A heat counts here once it is *scored*: its value has finished or stopped in every cluster. A
-/// heat that a fault has interrupted is not scored.
+/// A *heat* is the race of one value, with a run in each cluster. It counts here once it is scored:
+/// the value has finished or stopped in every cluster, and no fault has interrupted it.
 struct RaceHistograms {
     let race: Race
     /// The length of the rounds that the axis counts; nil for milliseconds.
     let roundLength: TimeSpan?
 
-    /// The start of a histogram that has no title.
+    /// The start of a histogram that has no divider.
     private static let prefix = StyledText("all ", .title)
 
     func draw(on canvas: inout Canvas, in lanes: [RaceLayout.Lane]) {
@@ -35,22 +33,23 @@ struct RaceHistograms {
         let columns = lanes.map(\.histogram.columns).reduce(.max, min) - indent
         let chart = TallyChart(
             samples: lanes.indices.map { side in heats.compactMap { sample(of: $0.runs[side]) } },
-            scale: scale, columns: columns)
+            scale: axis, columns: columns)
         // The chart highlights the current value, once that is scored.
         var newest: RaceCourse.Heat?
         if let current = race.course.heats.last, current.isScored { newest = current }
 
         for (side, lane) in lanes.enumerated() {
-            let result = result(of: side, in: heats)
+            let summary = summary(of: side, in: heats)
             if let divider = lane.divider {
-                drawDivider(valueCount: heats.count, result: result.text, on: &canvas, in: divider)
+                drawDivider(
+                    valueCount: heats.count, summary: summary.text, on: &canvas, in: divider)
             } else {
                 canvas.writeLine(Self.prefix, in: lane.histogram)
             }
             chart.draw(
                 side, newest: newest.flatMap { sample(of: $0.runs[side]) }, on: &canvas,
                 in: lane.histogram.droppingColumns(indent).leftColumns(columns))
-            if !hasDividers { write(result, besideBarsIn: lane.histogram, on: &canvas) }
+            if !hasDividers { write(summary, besideBarsIn: lane.histogram, on: &canvas) }
         }
     }
 
@@ -63,17 +62,10 @@ struct RaceHistograms {
         return run.roundCount.map { Self.axisValue(rounds: Int64($0)) }
     }
 
-    /// The axis. It covers at least the `expected` time. `step` is the usual spacing of samples.
-    private var scale: TallyChart.TimeAxis {
+    /// The shared axis, which covers at least the time that a value is expected to take.
+    private var axis: TallyChart.TimeAxis {
         guard let roundLength else {
-            // If each hop in a cluster takes 100 ms (`constantHopTimeOrZero`), its samples are 100, 200, 300
-            // ms and so on. The shared axis has one step, so it takes the finest of the clusters,
-            // even if the samples of another cluster fall between its multiples. A step of zero
-            // means that any time can occur. That is so with gossip, and if a cluster's hops vary,
-            // which makes its `constantHopTimeOrZero` zero.
-            let shortestHop = race.loadTestScenarios.map(\.constantHopTimeOrZero).min() ?? .zero
-            let step: TimeSpan = race.hasGossip ? .zero : shortestHop
-            return TallyChart.TimeAxis(expected: race.expectedTime, step: step, unit: "ms")
+            return TallyChart.TimeAxis(expected: race.expectedTime, step: timeStep, unit: "ms")
         }
         let expectedRounds = race.expectedTime.microseconds / roundLength.microseconds
         return TallyChart.TimeAxis(
@@ -81,13 +73,20 @@ struct RaceHistograms {
             unit: "rounds")
     }
 
+    /// The usual spacing of the times, which is the shortest hop of any cluster: hops of 100 ms
+    /// give 100, 200 and 300 ms. Zero if any time can occur, as with gossip or with hops that vary.
+    private var timeStep: TimeSpan {
+        if race.hasGossip { return .zero }
+        return race.loadTestScenarios.map(\.constantHopTimeOrZero).min() ?? .zero
+    }
+
     /// Converts rounds for `TallyChart`, which takes only times: a round becomes a millisecond.
     private static func axisValue(rounds: Int64) -> TimeSpan { .milliseconds(rounds) }
 
-    // MARK: The title and the result
+    // MARK: The title and the summary
 
     /// The summary of one cluster's histogram.
-    private enum LaneResult {
+    private enum Summary {
         /// The longest time, or the most rounds, that a value took.
         case slowest(String)
         /// The number of values that have missed a node.
@@ -103,39 +102,40 @@ struct RaceHistograms {
         }
     }
 
-    private func result(of side: Int, in heats: [RaceCourse.Heat]) -> LaneResult {
+    /// Returns the summary of the cluster with the index `side`.
+    private func summary(of side: Int, in heats: [RaceCourse.Heat]) -> Summary {
         // `slowestRun` is nil before the first scored heat, and if some value has missed a node.
         if let slowest = race.course.slowestRun(of: side)?.result { return .slowest(slowest) }
         let count = heats.count { $0.runs[side].time == nil }
         return count > 0 ? .incomplete(count: count) : .notYetKnown
     }
 
-    /// Writes `result` into a histogram without a divider, whose bars are already on the canvas.
-    private func write(_ result: LaneResult, besideBarsIn area: Rect, on canvas: inout Canvas) {
+    /// Writes `summary` into a histogram without a divider, whose bars are already on the canvas.
+    private func write(_ summary: Summary, besideBarsIn area: Rect, on canvas: inout Canvas) {
         // The text begins and ends with a blank, so it may reach into the margin at each side.
-        let text = result.text
+        let text = summary.text
         let withMargins = area.inset(columns: -1)
 
-        // Prefer an end of the top row that no bar reaches. `top` begins one column before the
-        // prefix. So at `afterPrefix`, the text's first blank falls on the prefix's last blank, and
-        // one blank separates the two: `all max 500 ms`.
+        // Prefer an end of the top row that no bar reaches. At the left end, the text shares a
+        // blank with the prefix: `all max 500 ms`.
         let top = withMargins.line(0)
         let rightEnd = top.droppingColumns(max(0, top.columns - text.columns))
-        let afterPrefix = top.droppingColumns(Self.prefix.columns).leftColumns(text.columns)
-        let freePlace = [rightEnd, afterPrefix].first { place in
+        let leftEnd = top.droppingColumns(Self.prefix.columns).leftColumns(text.columns)
+        let freePlace = [rightEnd, leftEnd].first { place in
             (place.column..<place.endColumn).allSatisfy { canvas[$0, place.row].glyph == " " }
         }
         if let freePlace { return canvas.writeLine(text, in: freePlace) }
 
         // Otherwise a slowest time is left out, but a warning replaces the labels of the axis.
-        guard case .incomplete = result else { return }
+        guard case .incomplete = summary else { return }
         canvas.fill(withMargins.bottomRows(1), with: Cell(glyph: "─", style: .frame))
         canvas.writeLine(text, in: area.bottomRows(1))
     }
 
-    /// Draws the line across the frame: the longest title that fits, and the `result` at the right.
+    /// Draws the line across the frame: the longest title that fits, and the `summary` at the
+    /// right.
     private func drawDivider(
-        valueCount: Int, result: StyledText, on canvas: inout Canvas, in line: Rect
+        valueCount: Int, summary: StyledText, on canvas: inout Canvas, in line: Rect
     ) {
         let edge = line.inset(columns: 1)
         canvas.fill(edge, with: Cell(glyph: "─", style: .frame))
@@ -149,11 +149,11 @@ struct RaceHistograms {
             name + StyledText("── ", .frame) + .label("\($0) ")
         }
         titles += [name, StyledText(" \(all) ", .title)]
-        guard let title = titles.first(where: { $0.columns + result.columns <= edge.columns })
+        guard let title = titles.first(where: { $0.columns + summary.columns <= edge.columns })
         else {
             return canvas.writeLine(name, in: edge)
         }
         canvas.writeLine(title, in: edge)
-        canvas.writeLine(result, in: edge.droppingColumns(edge.columns - result.columns))
+        canvas.writeLine(summary, in: edge.droppingColumns(edge.columns - summary.columns))
     }
 }

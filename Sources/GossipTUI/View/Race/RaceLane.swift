@@ -17,16 +17,13 @@ struct RaceLane {
     let now: Instant
 
     /// The width of a title below which the status is brief: `+300 ms` for `300 ms later`.
-    private static let minColumnsForLongStatus = 40
+    private static let minColumnsForLongStatus = 37
     /// The narrowest title in which a name may be shortened to make room for the status.
-    private static let minColumnsForShortenedName = 30
-    /// The columns of the title's edge that the text cannot use: two corners, and a dash.
-    private static let edgeMargin = 3
+    private static let minColumnsForShortenedName = 27
 
     private var name: String { race.names[side] }
 
-    /// The spread of the current value (the latest *heat*) through this cluster; nil before the
-    /// first value.
+    /// The spread of the current value through this cluster; nil before the first value.
     private var run: RaceCourse.Run? { race.course.heats.last?.runs[side] }
 
     /// True if the cluster was first with the current value, alone or in a tie.
@@ -49,21 +46,18 @@ struct RaceLane {
         }
 
         let columns = lane.title.columns
-        // The picture's legend goes into the upper edge if the lane has no other place for it. The
-        // status is then brief, to leave it room.
-        let sharesEdgeWithLegend = lane.legend == nil
-        let status = commentary.status(
-            of: side, isBrief: sharesEdgeWithLegend || columns < Self.minColumnsForLongStatus)
+        let isBrief = lane.legend.isInUpperEdge || columns < Self.minColumnsForLongStatus
+        let status = commentary.status(of: side, isBrief: isBrief)
         canvas.writeLine(
             title(status: status, columns: columns, hasWon: hasWon, edgeStyle: style),
-            in: lane.title.droppingColumns(1).leftColumns(columns - Self.edgeMargin))
+            in: lane.title)
     }
 
-    /// Returns ` name ── status ` for an edge of `columns`. If both do not fit, the status is left
-    /// out, unless the name has several words and the edge is wide enough to shorten the name.
+    /// Returns ` name ── status ` within `columns`. If both do not fit, the status is left
+    /// out, unless the name has several words and there are enough columns to shorten it.
     private func title(status: String, columns: Int, hasWon: Bool, edgeStyle: Style) -> StyledText {
         let blanksAroundName = 2
-        let nameRoom = columns - Self.edgeMargin - blanksAroundName
+        let nameRoom = columns - blanksAroundName
         let nameRoomBesideStatus = nameRoom - " ── \(status) ".columns
 
         let fitsWhole = name.columns <= nameRoomBesideStatus

@@ -15,17 +15,12 @@ extension RaceLayout {
     /// ```
     struct Lane {
         let frame: Rect
-        /// The part of the upper edge in which the name and the status are written, from the left.
+        /// The part of the upper edge for the cluster's name and status.
         let title: Rect
-        /// The cluster's map, or its *spread*: the tree along which the current value travelled.
+        /// The cluster's map, or the tree along which the current value travelled.
         let picture: Rect
-        /// The area for the picture's legend. Nil means that the legend goes into the upper edge,
-        /// to the right of the status. An area without rows means that no legend is drawn.
-        ///
-        ///     tall          the row above the progress
-        ///     medium, low   nil
-        ///     very low      any spare rows below the picture; not nil, as the edge is taken
-        let legend: Rect?
+        /// The place of the picture's legend.
+        let legend: LegendPlace
         /// The line about the current value.
         let progress: Rect
         /// The line across the frame, with the histogram's title; nil if there is no room for it.
@@ -33,75 +28,76 @@ extension RaceLayout {
         /// The histogram of all values.
         let histogram: Rect
 
+        enum LegendPlace {
+            /// In the upper edge, to the right of the status.
+            case upperEdge
+            /// In an area below the picture, which may be empty.
+            case belowPicture(Rect)
+
+            var isInUpperEdge: Bool { if case .upperEdge = self { true } else { false } }
+        }
+
         private enum Form {
             case tall, medium, low, veryLow
 
             init(rows: Int, columns: Int) {
-                if rows >= 25 {
-                    self = .tall
-                } else if rows >= 11 {
-                    self = .medium
-                } else if rows >= 10 {
+                // A picture of fewer than six rows loses its links. Below 10 rows, a lane gains a
+                // row for it by moving the progress into the upper edge, if that is wide enough.
+                if rows < 10, columns >= 40 {
+                    self = .veryLow
+                } else if rows < 11 {
                     self = .low
+                } else if rows < 25 {
+                    self = .medium
                 } else {
-                    // Below 10 rows, the low form leaves the picture fewer than 6, too few to draw
-                    // its links. The very low form gains a row by moving the progress into the
-                    // upper edge. That takes 40 columns, so a narrower lane stays low despite its
-                    // small picture.
-                    self = columns >= 40 ? .veryLow : .low
+                    self = .tall
                 }
             }
         }
 
         /// The width of the progress in the upper edge.
         private static let progressColumnsInEdge = 17
-        /// The columns at the right end of an edge that stay free of text: a dash and the corner.
-        private static let edgeEndColumns = 2
 
         /// Divides `frame` from the bottom up.
         ///
-        /// The frames of a race may differ in height, but their lanes should look alike. So all get
-        /// the same `plannedRows`, which is at most the height of the lowest frame. It decides the
-        /// form and the height of the histogram.
+        /// `plannedRows` decides the form and the height of the histogram. It is the same for all
+        /// lanes of a race, so that they look alike. The frame has at least that many rows.
         init(in frame: Rect, plannedRows: Int) {
             let form = Form(rows: plannedRows, columns: frame.columns)
-            let isTall = form == .tall
             let hasDivider = form == .tall || form == .medium
 
             self.frame = frame
             histogram =
-                isTall
+                form == .tall
                 ? Self.tallHistogram(in: frame, plannedRows: plannedRows)
                 : Self.smallHistogram(in: frame, plannedRows: plannedRows, hasDivider: hasDivider)
             let histogramOffset = histogram.row - frame.row
             divider = hasDivider ? frame.line(histogramOffset - 1) : nil
 
-            let upperEdge = frame.line(0)
-            let upperPart = frame.insideBorder.topRows(
-                (divider ?? histogram).row - frame.insideBorder.row)
-            if form == .veryLow {
-                let progressEnd = frame.columns - Self.edgeEndColumns
-                let progressStart = progressEnd - Self.progressColumnsInEdge
-                progress = upperEdge.leftColumns(progressEnd).droppingColumns(progressStart)
+            // The other parts share the upper edge, between `╭` and `─╮`, and the rows below it.
+            let edge = frame.line(0).leftColumns(frame.columns - 2).droppingColumns(1)
+            let inside = frame.insideBorder
+            let body = inside.topRows((divider ?? histogram).row - inside.row)
 
-                // A title's area normally ends at the corner, so the last `edgeEndColumns` of the
-                // area get no text. Here those blank columns overlap the progress. In a frame of 40
-                // columns, the progress follows the first 21. The title gets 23, and its text stays
-                // within the 21.
-                title = upperEdge.leftColumns(progressStart + Self.edgeEndColumns)
-
-                // The edge has one row, and the histogram has two. The picture takes the rest of
-                // `plannedRows`. If the frame has more rows than planned, the legend gets the
-                // surplus.
-                let rowsOfUpperEdgeAndHistogram = 1 + 2
-                picture = upperPart.topRows(plannedRows - rowsOfUpperEdgeAndHistogram)
-                legend = upperPart.droppingRows(picture.rows).inset(columns: 1)
-            } else {
-                title = upperEdge
-                progress = upperPart.bottomRows(1).inset(columns: 1)
+            switch form {
+            case .tall:
+                title = edge
+                progress = body.bottomRows(1).inset(columns: 1)
                 let lineAboveProgress = progress.line(-1)
-                legend = isTall ? lineAboveProgress : nil
-                picture = upperPart.topRows((legend ?? progress).row - upperPart.row)
+                legend = .belowPicture(lineAboveProgress)
+                picture = body.topRows(lineAboveProgress.row - body.row)
+            case .medium, .low:
+                title = edge
+                progress = body.bottomRows(1).inset(columns: 1)
+                legend = .upperEdge
+                picture = body.topRows(progress.row - body.row)
+            case .veryLow:
+                title = edge.leftColumns(edge.columns - Self.progressColumnsInEdge)
+                progress = edge.droppingColumns(title.columns)
+                let edgeAndHistogramRows = 1 + 2
+                picture = body.topRows(plannedRows - edgeAndHistogramRows)
+                // The edge is full, so there is a legend only if the frame is taller than planned.
+                legend = .belowPicture(body.droppingRows(picture.rows).inset(columns: 1))
             }
         }
 

@@ -37,11 +37,13 @@ struct RaceLegends {
         }
     }
 
-    /// Returns the lane's area for the legend or, if it has none, its upper edge after the name and
-    /// the status.
+    /// Returns the area for the legend in the lane of the cluster called `name`.
     private static func area(in lane: RaceLayout.Lane, name: String) -> Rect {
-        let upperEdge = lane.frame.line(0).inset(columns: 2)
-        return lane.legend ?? upperEdge.droppingColumns(name.columns + statusColumns)
+        switch lane.legend {
+        case .belowPicture(let area): area
+        case .upperEdge:
+            lane.frame.line(0).inset(columns: 2).droppingColumns(name.columns + statusColumns)
+        }
     }
 
     private func legend(of side: Int, within columns: Int) -> StyledText {
@@ -58,8 +60,7 @@ struct RaceLegends {
         let text = legend(of: side, within: area.columns)
         guard text.columns > 0 else { return }
 
-        let isInUpperEdge = lanes[side].legend == nil
-        let indent = isInUpperEdge ? area.columns - text.columns : 0
+        let indent = lanes[side].legend.isInUpperEdge ? area.columns - text.columns : 0
         // The negative inset adds a column on each side, for the spaces around the text.
         let place = area.droppingColumns(indent).inset(columns: -1)
         canvas.writeLine(.label(" ") + text + .label(" "), in: place)

@@ -30,7 +30,7 @@ struct RaceMetrics {
     /// The columns of a frame's upper edge that are not available for the title.
     private static let titleMargin = 6
     /// The least width of the screen for each cluster's histogram.
-    private static let minChartColumns = 30
+    private static let minHistogramColumns = 30
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         // The load tests run only once this screen is open, so at first there are no results.
@@ -45,7 +45,7 @@ struct RaceMetrics {
 
         // If the histograms would be too narrow, or would leave the table too few rows, the screen
         // has only the table, without a frame.
-        let isWideEnough = area.columns >= Self.minChartColumns * clusterCount
+        let isWideEnough = area.columns >= Self.minHistogramColumns * clusterCount
         guard isWideEnough, tableRoom >= Self.minTableRows else {
             return table.draw(on: &canvas, in: area)
         }
@@ -58,7 +58,7 @@ struct RaceMetrics {
     }
 
     private func drawHistograms(on canvas: inout Canvas, in area: Rect) {
-        let frames = chartFrames(in: area)
+        let frames = histogramFrames(in: area)
         for (side, frame) in frames.enumerated() {
             let longTitle = "\(race.names[side]) ── time to the last node"
             let title =
@@ -73,7 +73,7 @@ struct RaceMetrics {
 
     /// Returns a frame for each histogram. They are stacked if there is room, which makes them
     /// easier to compare, and otherwise side by side.
-    private func chartFrames(in area: Rect) -> [Rect] {
+    private func histogramFrames(in area: Rect) -> [Rect] {
         let count = race.names.count
         guard area.rows > count * (LatencyChart.minSize.rows + Self.edgeRows) else {
             return area.parts(count: count)
@@ -91,8 +91,7 @@ struct RaceMetrics {
     private func title(within columns: Int) -> String {
         let valueCount = race.loadTests.map(\.valueCount).max() ?? 0
         let rate = race.loadTestScenarios.first?.workload.rate.grouped ?? "0"
-        // The load tests have only the faults of the scenarios. If the race has faults although its
-        // scenario has none, the user has added them, and the title warns that the tests lack them.
+        // The load tests lack the faults that the user has added to the race. The title says so.
         let isScenarioFaultless =
             race.loadTestScenarios.first.map { !$0.hasFaults && $0.network.loss == 0 } ?? false
         let hasUserFaults = cluster.snapshot.disturbances.hasFaults && isScenarioFaultless

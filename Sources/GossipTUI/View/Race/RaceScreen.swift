@@ -99,16 +99,16 @@ struct RaceScreen {
         let standings = RaceStandings(race: race, in: cluster)
         let upper = area.topRows(min(max(1, area.rows / 2), Self.maxCommentaryRows))
         let lower = area.droppingRows(upper.rows)
-        drawParagraph(.metric("This value:"), texts: commentary.wordings, on: &canvas, in: upper)
+        drawParagraph(.metric("This value:"), wordings: commentary.wordings, on: &canvas, in: upper)
         drawParagraph(
-            StyledText("All values:", .bar), texts: standings.wordings, on: &canvas, in: lower)
+            StyledText("All values:", .bar), wordings: standings.wordings, on: &canvas, in: lower)
     }
 
-    /// Writes `heading` with the first of `texts` that fits, or else with the last.
+    /// Writes `heading` with the first of `wordings` that fits, or else with the last.
     private func drawParagraph(
-        _ heading: StyledText, texts: [String], on canvas: inout Canvas, in area: Rect
+        _ heading: StyledText, wordings: [String], on canvas: inout Canvas, in area: Rect
     ) {
-        let choices = texts.map {
+        let choices = wordings.map {
             "\(heading.text) \($0)".wrapped(to: max(1, area.columns), style: .plain)
         }
         canvas.write(choices.first { $0.count <= area.rows } ?? choices.last ?? [], in: area)
@@ -145,9 +145,9 @@ struct RaceScreen {
         }
     }
 
-    /// Returns the map of each cluster, for the areas of their `pictures`.
-    func maps(in pictures: [Rect]) -> [ClusterPane] {
-        ClusterPane.withCommonValueForm(pictures.indices.map(clusterPane), in: pictures)
+    /// Returns the map of each cluster, given the area of each.
+    func maps(in areas: [Rect]) -> [ClusterPane] {
+        ClusterPane.withCommonValueForm(areas.indices.map(clusterPane), in: areas)
     }
 
     private func clusterPane(_ side: Int) -> ClusterPane {
@@ -162,7 +162,7 @@ struct RaceScreen {
         }
         let isBuiltIn = !pane.snapshot.runsProtocolFile
         if someOnlySpreadValues, isBuiltIn {
-            // A marking is a set of marks on the nodes. Those about one `value` stay.
+            // Remove the colours, except those that are about a single value.
             pane.snapshot.protocolState.markings.removeAll { $0.hasColors && $0.value == nil }
         }
         return pane

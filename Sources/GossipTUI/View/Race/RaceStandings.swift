@@ -42,24 +42,24 @@ struct RaceStandings {
 
     private var unscoredCount: Int { race.course.heats.count(where: \.isInterrupted) }
 
-    /// The forms of the text, from which the screen takes the first that fits.
+    /// The wordings of the text, from which the screen takes the first that fits.
     var wordings: [String] {
         // Advice on a repair follows only a sentence about lost or unscored values.
         let reportsTrouble = unscoredCount > 0 || hasLosses
         let advice = needsRepair && reportsTrouble ? RaceCommentary.repairAdvice : ""
 
-        // Shorter forms drop sentences from the end.
-        let forms = [
+        // Shorter wordings drop sentences from the end.
+        let wordings = [
             winsSentence, slowestSentence, lossesSentence, unscoredSentence, advice, reasonSentence,
         ].abridgments
         guard hasWinsOrTies else {
             // The text continues "All values:", so it must not begin with a capital.
-            let lowercased = forms.map { $0.prefix(1).lowercased() + $0.dropFirst() }
+            let lowercased = wordings.map { $0.prefix(1).lowercased() + $0.dropFirst() }
             return lowercased + ["no result yet."]
         }
 
         let score = ranking.map { "\(race.names[$0]) \(winCounts[$0])" }.joined(separator: ", ")
-        return forms + ["wins: \(score)."]
+        return wordings + ["wins: \(score)."]
     }
 
     /// Returns the wins of each cluster in large letters, with the names if they fit.

@@ -33,7 +33,7 @@ extension RaceTable {
         var isComparable: Bool { !values.contains(nil) }
 
         /// The sides with the lowest value; empty if all are equal, if a value is missing, or if
-        /// the row is not judged.
+        /// `marksBest` is false.
         var bestSides: [Int] {
             let known = values.compactMap(\.self)
             guard marksBest, isComparable, let lowest = known.min() else { return [] }
@@ -49,21 +49,21 @@ extension RaceTable {
         let latencies = ([Self.medianLatency, Self.maxLatency] + Self.stableLatencies).map(row)
         let costs = [row(.messagesPerOperation), messagesPerValueRow, row(.redundantShare)]
 
-        // A cluster looks fast and cheap if its broadcasts reach few nodes. So if any cluster is
-        // incomplete, only the row of missing values gets a tick.
+        // A cluster looks fast and cheap if its broadcasts reach few nodes. So if any cluster
+        // lacks values, only the row of missing values gets a tick.
         let areAllComplete = sidesWithAllValues.count >= names.count
-        func judgedIfComplete(_ row: Row) -> Row {
+        func markedIfComplete(_ row: Row) -> Row {
             var row = row
             row.marksBest = areAllComplete
             return row
         }
-        var rows = latencies.map(judgedIfComplete)
+        var rows = latencies.map(markedIfComplete)
         rows.append(row(.missing))
-        return rows + costs.map(judgedIfComplete)
+        return rows + costs.map(markedIfComplete)
     }
 
     /// The row of messages per value. A cluster has no entry until some value has finished
-    /// spreading (the cost is then `valueOnceSpread`), because the cost is too low before that.
+    /// spreading, because the cost is too low before that.
     private var messagesPerValueRow: Row {
         Row(
             title: Metric.messagesPerValue.heading,
@@ -81,7 +81,7 @@ extension RaceTable {
         snapshots.map { snapshot in
             guard let value = snapshot[metric] else { return nil }
             if metric.isTime { return withoutJitter(milliseconds: value, of: metric, in: snapshot) }
-            // The scale turns a share into percent, and is 1 for other metrics.
+            // The factor turns a share into percent, and is 1 for other metrics.
             return value * metric.displayFactor
         }
     }
@@ -106,7 +106,7 @@ extension RaceTable {
         return isMeasuredByReads ? min(milliseconds, rounded) : rounded
     }
 
-    /// The sides of the *complete* clusters: those in which no broadcast value is missing.
+    /// The sides of the clusters in which no broadcast value is missing.
     var sidesWithAllValues: [Int] {
         snapshots.indices.filter { snapshots[$0].missingValues.isEmpty }
     }

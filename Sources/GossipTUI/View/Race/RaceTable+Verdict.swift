@@ -5,7 +5,7 @@ import Text
 /// The sentence below the table of a race, such as `grid needs fewer messages, but heap is faster`.
 ///
 /// Clusters are judged by their messages per operation and by their maximum latency. A cluster that
-/// lacks values cannot win; the others are the `sidesWithAllValues`. A *side* is a cluster's index.
+/// lacks values cannot win. A *side* is a cluster's index.
 extension RaceTable {
     /// The words of a verdict that depend on whether the race is over.
     private struct Wording {
