@@ -6,19 +6,16 @@ import Engine
 /// This is the section "Symbols" of the help. Each entry pairs a sample, in the style that the map
 /// gives it, with a description. Some entries appear only in the runs that can show their symbol.
 /// The *followed value* is the one value whose spread the map shows.
-///
-/// A call such as `.label("…")`, `.faint("…")` or `.sign(character, style)` creates a sample.
 struct ClusterLegend {
     private(set) var entries: [HelpOverlay.Entry] = []
     private let cluster: ClusterState
-    /// The characters that the terminal can show.
-    private let characterSet: GlyphSet
-    /// The map's symbols in that set of characters.
+    /// True if the terminal has the richest set of characters, the one that includes braille.
+    private let hasAllCharacters: Bool
     private let symbols: ClusterGlyphs
 
     init(_ cluster: ClusterState, glyphs: GlyphSet) {
         self.cluster = cluster
-        characterSet = glyphs
+        hasAllCharacters = glyphs == .braille
         symbols = ClusterGlyphs(glyphs)
         addNodes()
         addLinks()
@@ -26,9 +23,6 @@ struct ClusterLegend {
         addMessages()
         addFaults()
     }
-
-    /// True if the terminal has the richest set of characters, the one that includes braille.
-    private var hasAllCharacters: Bool { characterSet == .braille }
 
     private mutating func add(_ sample: StyledText, _ meaning: String) {
         entries.append(HelpOverlay.Entry(label: sample, summary: meaning))
@@ -100,7 +94,7 @@ struct ClusterLegend {
         let hasStar = protocolState.center != nil
         guard cluster.snapshot.hasMesh || hasStar else { return }
 
-        // These marks are about the whole cluster, and not about one value.
+        // Nil asks for the marks that concern no particular value.
         guard let marking = protocolState.marking(about: nil) else { return }
         for group in marking.groups {
             add(.sign(group.mark.symbol, .metric), "a \(group.mark.meaning) node")

@@ -3,15 +3,13 @@ import Engine
 
 /// The snapshots for the frames that `ScreenPainter` draws between two full redraws.
 ///
-/// Such a frame shows the nodes and the counts of the last full redraw, at most about 0.1 s ago,
-/// but its messages move on. In this file, `self` is the snapshot of that redraw, and `later` is
-/// the present snapshot. The frame has two lists of messages to choose from:
+/// Such a frame keeps the nodes and the counts of the last full redraw, at most about 0.1 s ago,
+/// but its messages move on. It has two lists of messages to choose from:
 ///
-/// - The *old* messages, those of `self`, agree with the rest of the screen. They lack the messages
-///   sent since the redraw, and one that has arrived since then stops at the end of its link.
-/// - The *later* messages are up to date, but may contradict the screen. Their number may differ
-///   from the count that it shows. And the map lights the holders of one value, the *shown value*,
-///   so a later message may bring that value from a node that is not lit yet.
+/// - The *old* messages, those of the last full redraw (`self`), agree with the rest of the screen.
+///   One that has arrived since then stops at the end of its link.
+/// - The *later* messages are up to date, but may contradict the screen: their number may differ
+///   from its count, and one may carry the `shownValue` from a node not yet drawn as its holder.
 extension ClusterSnapshot {
     /// The largest number of messages that the eye can compare with their count on the screen.
     private static let maxCountableMessages = 24
@@ -34,21 +32,17 @@ extension ClusterSnapshot {
     private func messagesToDraw(at later: ClusterSnapshot, shownValue: ValueID?)
         -> [InFlightMessage]
     {
-        // With few messages, the user would see that their count is wrong.
         if hasFewMessages { return messages }
 
-        // The later messages fit the lit nodes unless the value's holders have changed.
         guard let shownValue else { return later.messages }
         let hasAsManyHolders =
             spread(of: shownValue)?.holderCount == later.spread(of: shownValue)?.holderCount
         if hasAsManyHolders { return later.messages }
 
-        // The mixture below has to search every message, which is slow if there are very many.
-        // Then use the old list as it is: in such a crowd, nobody sees that new ones are absent.
+        // A search would be slow, and in such a crowd nobody misses the new messages.
         if messages.count > Self.maxSearchedMessages { return messages }
 
-        // Only the later messages with the shown value can contradict the lit nodes. So take the
-        // messages with that value from the old list, and all others from the later list.
+        // Take the messages with the shown value from the old list, and all others from the later.
         var mixture = later.messages
         mixture.removeAll { $0.content.carries(shownValue) }
         mixture += messages.filter { $0.content.carries(shownValue) }

@@ -39,7 +39,7 @@ struct CommandLineRow {
     }
 
     /// The columns from `suggestionColumn` to the end of the row.
-    private var roomBeside: Int { max(0, Self.colonColumn + width - suggestionColumn) }
+    private var roomForSuggestions: Int { max(0, Self.colonColumn + width - suggestionColumn) }
 
     func draw(on canvas: inout Canvas) {
         canvas.write(":", column: Self.colonColumn, row: row, style: .key, width: width)
@@ -60,7 +60,7 @@ struct CommandLineRow {
     }
 
     private func writeBeside(_ text: StyledText, on canvas: inout Canvas) {
-        canvas.write(text, column: suggestionColumn, row: row, width: roomBeside)
+        canvas.write(text, column: suggestionColumn, row: row, width: roomForSuggestions)
     }
 
     /// Writes lines right above the command. They cover at most two thirds of the screen.
@@ -82,7 +82,7 @@ struct CommandLineRow {
 
     private var suggestions: Suggestions {
         if let offeredRace { return keys(forRace: offeredRace) }
-        // An empty line offers just the common commands, until the second Tab lists all.
+        // An empty line offers the common commands, until the second Tab lists all.
         return line.offersCommonWords ? commonCommands : completionList
     }
 
@@ -91,7 +91,7 @@ struct CommandLineRow {
             .key("Enter", "races \(race)"), .key("Tab", "lists other rivals"),
             .key("Esc", "closes"),
         ]
-        return .beside(.joining(offer, by: "   ", within: roomBeside))
+        return .beside(.joining(offer, by: "   ", within: roomForSuggestions))
     }
 
     /// The names of the common commands or, after the first Tab, a list that explains them.
@@ -106,8 +106,9 @@ struct CommandLineRow {
 
         let tabHint = StyledText.key("Tab", "explains")
         let names = StyledText.joining(
-            completions.map(StyledText.faint), within: roomBeside - tabHint.columns - Self.gap)
-        return .beside(.joining([names, tabHint], within: roomBeside))
+            completions.map(StyledText.faint),
+            within: roomForSuggestions - tabHint.columns - Self.gap)
+        return .beside(.joining([names, tabHint], within: roomForSuggestions))
     }
 
     /// The completions: beside the command if all fit, or else above it. In the screen's top row,
@@ -116,21 +117,21 @@ struct CommandLineRow {
         let words = completions
         let parts = words.map(StyledText.faint)
         let all = StyledText.joining(parts)
-        if all.columns <= roomBeside { return .beside(all) }
+        if all.columns <= roomForSuggestions { return .beside(all) }
 
         let hasRowsAbove = row != 0
         if hasRowsAbove {
             return .above(words.joined(separator: "  ").wrapped(to: width, style: .label))
         }
         let ellipsis = StyledText.faint("  …")
-        return .beside(StyledText.joining(parts, within: roomBeside - ellipsis.columns) + ellipsis)
+        return .beside(
+            StyledText.joining(parts, within: roomForSuggestions - ellipsis.columns) + ellipsis)
     }
 
     /// The words that Tab can complete, or an example if there are none.
     private var completions: [String] {
         let candidates = line.candidates
-        // `partition` also takes a list of nodes, which Tab does not complete. So that command
-        // shows its example as well as its candidates.
+        // `partition` also takes a list of nodes, which only its example shows.
         let showsExample = candidates.isEmpty || line.text == "partition "
         guard showsExample, let example = line.example else { return candidates }
         return [example] + candidates

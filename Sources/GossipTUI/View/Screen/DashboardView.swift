@@ -3,11 +3,8 @@ import Drawing
 /// A view of the main screen, such as the map or the log: its panes, their layout, its keys and its
 /// footer. The user switches between the views in the row below the panes.
 ///
-/// A view is a type without instances, and is listed in `ViewKind.views` below. The dashboard's
-/// state does not hold views or panes, but only their names: a `ViewKind` or a `PaneKind`. The
-/// extensions at the end of this file look up the view or the pane for a name.
-///
-/// A view has a folder of its own. `ViewState` keeps the user's place in it.
+/// A view is a type without instances, has a folder of its own, and is listed in `ViewKind.views`
+/// below. The dashboard's state holds only the names of views and panes: `ViewKind` and `PaneKind`.
 protocol DashboardView: Sendable {
     /// The name of the view.
     static var kind: ViewKind { get }
@@ -41,8 +38,7 @@ extension DashboardView {
     static func respond(to action: Action, in state: inout DashboardState) -> ActionResult? { nil }
 }
 
-/// The recipe for one pane of a view: it creates the pane from the parts of the state that the pane
-/// shows.
+/// A function that creates one pane of a view from the dashboard's state, with the pane's name.
 struct PaneFactory: Sendable {
     let kind: PaneKind
     /// Returns the label for a small screen, on which the pane is reduced to one line of summary;
@@ -84,9 +80,8 @@ extension ViewKind {
 extension ViewKind: CaseIterable, RawRepresentable {
     static let allCases = views.map { $0.kind }
 
-    /// The names that the user can type to open a view: those of all views, and `spread`. That name
-    /// is no view of its own. It opens the map view with the tree along which a value travelled in
-    /// place of the map.
+    /// The names that the user can type: those of all views, and `spread`, which opens the map view
+    /// on the tree along which a value travelled.
     static let named = allCases.flatMap { $0 == .map ? [$0, .spread] : [$0] }
 
     /// Creates the name that the user has typed; nil unless it is one of `named`.
@@ -97,9 +92,9 @@ extension ViewKind: CaseIterable, RawRepresentable {
 }
 
 extension PaneKind {
-    /// The recipe for the pane of this name; that of the view's main pane if the view has none.
+    /// The factory for the pane of this name; that of the view's main pane if the view has none.
     var factory: PaneFactory {
-        let sources = view.definition.panes
-        return sources.first { $0.kind == self } ?? sources[0]
+        let factories = view.definition.panes
+        return factories.first { $0.kind == self } ?? factories[0]
     }
 }

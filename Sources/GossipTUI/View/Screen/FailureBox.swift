@@ -31,7 +31,7 @@ struct FailureBox {
     private static let maxRowsPerField = 2
     /// The number of lines that are shown from the end of what the code has printed.
     private static let printedLineCount = 3
-    /// The style of the border and the problem: that of a cut link, for its colour, usually red.
+    /// The style of the border and the problem, usually red.
     private static let alarmStyle = Style.cut
 
     /// Creates the box; nil if there is no mistake. If the run has failed and a save was rejected,
@@ -51,8 +51,7 @@ struct FailureBox {
         return showsSingleMap ? 0 : fullWidthRows
     }
 
-    /// True if the code failed on an event of the run (its `occasion`), and false if it could not
-    /// be loaded.
+    /// True if the code failed on an event of the run, and false if it could not be loaded.
     private var hasFailedInRun: Bool { failure.occasion != nil }
 
     /// The height of the box if it spans the screen; at most two fifths of the screen's.
@@ -68,16 +67,8 @@ struct FailureBox {
         canvas.drawBox(area, style: Self.alarmStyle)
         canvas.fill(area.insideBorder, with: .blank)
 
-        // The upper edge names the file and the line, without the folder if space is tight.
         let edges = area.inset(columns: 1)
-        let hasLineNumber = failure.line > 0
-        let lineSuffix = hasLineNumber ? ":\(failure.line)" : ""
-        let longTitle = " \(failure.place) "
-        let shortTitle = " \(failure.path.pathParts.name)\(lineSuffix) "
-        let fitsLongTitle = failure.place.columns + 2 <= edges.columns
-        canvas.writeLine(StyledText(fitsLongTitle ? longTitle : shortTitle, .fail), in: edges)
-
-        // The lower edge says what happens next.
+        canvas.writeLine(StyledText(title(within: edges.columns), .fail), in: edges)
         let hint = hints.first { $0.columns <= edges.columns } ?? .empty
         canvas.writeLine(hint, in: edges.bottomRows(1))
 
@@ -85,7 +76,14 @@ struct FailureBox {
         canvas.write(lines(columns: inside.columns), in: inside)
     }
 
-    /// The texts for the lower edge, longest first.
+    /// Returns the file and the line of the mistake, without the folder if space is tight.
+    private func title(within columns: Int) -> String {
+        if failure.place.columns + 2 <= columns { return " \(failure.place) " }
+        let lineSuffix = failure.line > 0 ? ":\(failure.line)" : ""
+        return " \(failure.path.pathParts.name)\(lineSuffix) "
+    }
+
+    /// The texts for the lower edge, which say what happens next, longest first.
     private var hints: [StyledText] {
         guard hasFailedInRun else {
             return [" not loaded: the run keeps the previous code ", " not loaded "].map(
@@ -119,12 +117,7 @@ struct FailureBox {
 
     // MARK: Placing the box
 
-    /// Returns the place of the box, by the first rule that applies:
-    ///
-    /// 1. The `reservedRows`, above the body (the area of the panes).
-    /// 2. Without a map, the bottom of the body.
-    /// 3. The panes beside the map, if they are wide enough.
-    /// 4. Across the map.
+    /// Returns the place of the box: above the body (the area of the panes), or over a part of it.
     private func area(in layout: ScreenLayout) -> Rect {
         let body = layout.body
         let rows = fullWidthRows
@@ -140,24 +133,26 @@ struct FailureBox {
     ///
     /// ```
     ///          without the box     with a box that needs 3 rows
-    /// row 0    ╭ first ───╮        ╭ box ─────╮     the first row of the body
+    /// row 0    ╭ top pane ╮        ╭ box ─────╮     the first row of the body
     /// row 1    │          │        │          │
     /// row 2    │          │        │          │
     /// row 3    │          │        ╰──────────╯
-    /// row 4    ├ second ──┤        ├ second ──┤     an edge that two panes share
+    /// row 4    ├ next ────┤        ├ next ────┤     an edge that two panes share
     /// ```
     private func areaBeside(_ map: Rect, in layout: ScreenLayout) -> Rect? {
         let body = layout.body
         let frames = layout.slots.map(\.frame).filter { $0.column == map.endColumn }
-        guard let top = frames.first, top.columns >= Self.minColumnsBesideMap else { return nil }
+        guard let topPane = frames.first, topPane.columns >= Self.minColumnsBesideMap else {
+            return nil
+        }
 
-        let neededRows = lines(columns: top.columns - Self.borderColumns).count + Self.borderRows
+        let neededRows =
+            lines(columns: topPane.columns - Self.borderColumns).count + Self.borderRows
 
-        // The box and the `top` pane both begin in the first row of the body. The box ends above
-        // the first edge that leaves it enough rows, or else above the last row of the body.
+        // The box ends above the first edge that leaves it enough rows.
         let lowerEdges = frames.map { $0.endRow - 1 }
-        let rowBelowBox = lowerEdges.first { $0 >= top.row + neededRows } ?? (body.endRow - 1)
-        return body.droppingColumns(top.column).topRows(rowBelowBox - body.row)
+        let rowBelowBox = lowerEdges.first { $0 >= topPane.row + neededRows } ?? (body.endRow - 1)
+        return body.droppingColumns(topPane.column).topRows(rowBelowBox - body.row)
     }
 
     /// Returns `rows` at the bottom of the body, or at its top if the code has failed in the run

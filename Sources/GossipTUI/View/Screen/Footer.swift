@@ -8,9 +8,8 @@ import Text
 ///  t topology  p partition  i batch  Enter settings  : command  Tab view  ? help  q quit
 /// ```
 ///
-/// The first column is a margin. The `footer` of a `KeyBinding` is the word after its key, such as
-/// `topology`; a binding without that word is not shown. `CommandLineRow` draws the command
-/// line.
+/// The first column is a margin. Each key is followed by its `footerWord`, such as `topology`; a
+/// binding without one is not shown.
 struct Footer {
     /// The keys that may be shown, from left to right.
     let bindings: [KeyBinding]
@@ -54,10 +53,7 @@ struct Footer {
     /// Returns the key bindings that fit, in their original order. They get their room in the order
     /// of `priorities`; one that is too wide is skipped.
     func fitting(within width: Int) -> [KeyBinding] {
-        let candidates = bindings.filter { binding in
-            let hasWord = binding.footerWord != nil
-            return hasWord && !binding.keys.isEmpty
-        }
+        let candidates = bindings.filter { $0.footerWord != nil && !$0.keys.isEmpty }
         let actions = candidates.map(\.action)
         let indicesByPriority = priorities.compactMap(actions.firstIndex)
 
@@ -91,8 +87,9 @@ extension Footer {
         if state.run.clock.playback == .paused, hasUsualPauseWord {
             keys = keys.relabeling(.time(.togglePause), "resume")
         }
-        let wouldCutKeyHeal = state.clusterCommands.toggleHeals
-        if wouldCutKeyHeal { keys = keys.relabeling(.cluster(.togglePartition), "heal") }
+        if state.clusterCommands.toggleHeals {
+            keys = keys.relabeling(.cluster(.togglePartition), "heal")
+        }
 
         let rewordedBindings = keys.applyingWords(state.context.activeBindings)
         self.init(

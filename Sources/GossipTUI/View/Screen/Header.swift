@@ -11,7 +11,7 @@ import Text
 /// If space is tight, parts are dropped in this order: the details of faults, the scenario's
 /// phrases from right to left, the `endNote`, the speed, the program's name, and last the
 /// *essential* phrase. That is the bandwidth limit, which explains most of the latency, or else the
-/// first phrase, usually the topology. `HeaderPhrases` supplies the shorter forms of the scenario.
+/// first phrase, usually the topology.
 struct Header {
     let context: ActionContext
     let clock: PlaybackClock
@@ -20,44 +20,46 @@ struct Header {
     private var cluster: ClusterState { context.cluster }
     private var snapshot: ClusterSnapshot { cluster.snapshot }
 
-    /// The width from which the header adds the word "speed". If the clients send a stream of
-    /// values, the header also has their rate, and needs more room.
+    /// The width from which the header adds the word "speed". It is greater if the header also
+    /// shows the rate of a stream of values.
     private var minColumnsForSpeedWord: Int { snapshot.scenario.workload.isRapidlyPaced ? 90 : 80 }
+
+    private static let title = StyledText("GossipTUI", .title)
+    private static let gap = StyledText.label("  ")
 
     func draw(on canvas: inout Canvas) {
         let width = canvas.columns
-        // A mode may have a text of its own in place of the time.
-        let time = StyledText.metric(
-            context.mode.traits.headerClock ?? cluster.now.preciseClockText)
-        let title = StyledText("GossipTUI", .title)
         let phrases = HeaderPhrases(context)
         let essential = StyledText.label(phrases.essentialPhrase)
-        let gap = StyledText.label("  ")
-        /// Returns true if `line` fits with a margin of one column on each side.
-        func fits(_ line: StyledText) -> Bool { line.columns + 2 <= width }
-
-        // The right part has the time, and as much more as fits beside the title and one phrase.
-        let shortLeft = title + gap + essential + gap
-        let hasSingleCluster = cluster.rivals.isEmpty
-        let playback = playbackText(
-            hasSpeedWord: width >= minColumnsForSpeedWord && hasSingleCluster)
-        var right = time
-        if fits(shortLeft + playback + gap + time) {
-            right = playback + gap + time
-            if let endNote, fits(shortLeft + endNote + gap + right) {
-                right = endNote + gap + right
-            }
-        }
+        let right = rightPart(after: Self.title + Self.gap + essential + Self.gap, within: width)
 
         // The left part takes the rest.
-        let choices = phrases.wordings.map { title + gap + .label($0) }
-        let left = (choices + [essential]).first { fits($0 + gap + right) } ?? .empty
+        let choices = phrases.wordings.map { Self.title + Self.gap + .label($0) } + [essential]
+        let left = choices.first { fits($0 + Self.gap + right, within: width) } ?? .empty
 
         // On a screen no wider than the time, the time needs the margin's column too.
         let margin = width > right.columns ? 1 : 0
         canvas.write(left, column: margin, row: 0, width: left.columns)
         canvas.write(right, column: max(0, width - right.columns - margin), row: 0, width: width)
     }
+
+    /// Returns the time, preceded by the playback and the `endNote` as far as they fit.
+    private func rightPart(after left: StyledText, within width: Int) -> StyledText {
+        // A mode may have a text of its own in place of the time.
+        let time = StyledText.metric(
+            context.mode.traits.headerClock ?? cluster.now.preciseClockText)
+
+        let hasSpeedWord = width >= minColumnsForSpeedWord && cluster.rivals.isEmpty
+        let withPlayback = playbackText(hasSpeedWord: hasSpeedWord) + Self.gap + time
+        guard fits(left + withPlayback, within: width) else { return time }
+
+        guard let endNote else { return withPlayback }
+        let withEndNote = endNote + Self.gap + withPlayback
+        return fits(left + withEndNote, within: width) ? withEndNote : withPlayback
+    }
+
+    /// Returns true if `line` fits with a margin of one column on each side.
+    private func fits(_ line: StyledText, within width: Int) -> Bool { line.columns + 2 <= width }
 
     /// Returns the state of the playback, after the word "past" if the user has gone back in time.
     private func playbackText(hasSpeedWord: Bool) -> StyledText {
@@ -102,7 +104,7 @@ struct Header {
     private var endNote: StyledText? {
         let isSimulated = cluster.realNodes == nil
         return switch cluster.phase {
-        // A run that is full, with as many values as memory allows, ends early.
+        // A run with as many values as memory allows ends early.
         case .operating: cluster.hasReachedValueLimit ? restartKeys : nil
         case .recovering: .label(isSimulated ? "no more requests" : "last reads")
         case .finished: restartKeys

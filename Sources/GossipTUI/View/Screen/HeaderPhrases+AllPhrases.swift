@@ -17,10 +17,10 @@ import Text
 ///     .load             100 requests/s
 ///     .seed             seed 7
 ///
-/// A narrow header drops phrases from the end, so this file moves important ones forward. It also
-/// rewords some. A *brief* description only counts the faults, instead of naming them.
+/// A narrow header drops phrases from the end, so important ones are moved forward.
 extension HeaderPhrases {
-    /// Returns the phrases that describe the scenario, most important first.
+    /// Returns the phrases that describe the scenario, most important first. A brief description
+    /// counts the faults instead of naming them.
     static func allPhrases(in context: ActionContext, isBrief: Bool) -> [ScenarioPhrase] {
         let cluster = context.cluster
         let snapshot = cluster.snapshot
@@ -30,17 +30,11 @@ extension HeaderPhrases {
             return real.phrases(in: snapshot, isBrief: isBrief).map { ScenarioPhrase(.other, $0) }
         }
 
-        // The nodes of a protocol file may use another topology (overlay) than they were given.
+        // Nodes may be seen to use another topology (overlay) than they were given.
         var scenario = snapshot.scenario
-        let observedOverlay = snapshot.observedOverlay
-        scenario.overlay = observedOverlay ?? scenario.overlay
+        scenario.overlay = snapshot.observedOverlay ?? scenario.overlay
 
-        // Leave out "no anti-entropy", a topology that has no effect, and the default seed. They
-        // would only raise questions.
-        var omitted: [ScenarioPhrase.Topic] = [.noRepair]
-        let usesNoTopology = snapshot.isTopologyUnused && observedOverlay == nil
-        if usesNoTopology { omitted.append(.topology) }
-        if scenario.seed == defaultSeed { omitted.append(.seed) }
+        let omitted = omittedTopics(in: snapshot)
         let kept = scenario.phrases(isBrief: isBrief).filter { !omitted.contains($0.topic) }
 
         // The mode, such as a race, may change the phrases.
@@ -58,17 +52,25 @@ extension HeaderPhrases {
         return phrases
     }
 
-    /// Turns `links 100 ms` into `100 ms per link`. The new wording has only the time, so it is not
-    /// used if the phrase says more: a file of latencies for single links, a random distribution,
-    /// or a model of delivery other than the default `.maelstrom`, as in `links 100 ms, ideal`.
+    /// Returns the topics that would only raise questions: "no anti-entropy", a topology that has
+    /// no effect, and the default seed.
+    private static func omittedTopics(in snapshot: ClusterSnapshot) -> [ScenarioPhrase.Topic] {
+        var topics: [ScenarioPhrase.Topic] = [.noRepair]
+        if snapshot.isTopologyUnused, snapshot.observedOverlay == nil { topics.append(.topology) }
+        if snapshot.scenario.seed == defaultSeed { topics.append(.seed) }
+        return topics
+    }
+
+    /// Turns `links 100 ms` into `100 ms per link`. A phrase that has more than a duration, such as
+    /// `links 100 ms, ideal`, stays as it is.
     private static func rewordUniformLatency(
         in phrases: inout [ScenarioPhrase], of scenario: Scenario
     ) {
         let network = scenario.network
-        let hasPlainLatency =
+        let isUniform =
             network.linkLatencies == nil && network.latency.distribution == .constant
             && network.delivery == .maelstrom
-        if hasPlainLatency, let index = phrases.firstIndex(where: { $0.topic == .latency }) {
+        if isUniform, let index = phrases.firstIndex(where: { $0.topic == .latency }) {
             phrases[index].text = "\(network.latencyPhrase) per link"
         }
     }

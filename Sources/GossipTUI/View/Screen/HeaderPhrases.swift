@@ -13,10 +13,6 @@ import Text
 /// grid · flood · 100 ms per link
 /// grid
 /// ```
-///
-/// `allPhrases` builds the complete description, and `shorterForms` abridges it. This file puts the
-/// forms in order, and explains the word "flood" to newcomers. That word is the phrase for the
-/// *dissemination*, the way in which nodes forward a new value.
 struct HeaderPhrases {
     private let context: ActionContext
     /// The complete description.
@@ -38,7 +34,7 @@ struct HeaderPhrases {
     }
 
     /// The descriptions in order of preference. In a simple cluster, the word "flood" can get an
-    /// explanation, and any form with it is preferred to the forms without it.
+    /// explanation, and all forms with it come first.
     var wordings: [String] {
         // The brief description only counts the faults, instead of naming them.
         let brief = Self.allPhrases(in: context, isBrief: true)
@@ -50,8 +46,8 @@ struct HeaderPhrases {
 
     // MARK: The explanation of flooding
 
-    /// Returns the phrases with an explanation of flooding in place of the second phrase, which
-    /// follows the topology; nil if that is not the dissemination, or if the cluster is not simple.
+    /// Returns the phrases with an explanation of flooding; nil unless the cluster is simple and
+    /// the second phrase is the dissemination (how nodes forward a new value).
     private func explainingFlood(_ phrases: [ScenarioPhrase]) -> [ScenarioPhrase]? {
         guard phrases.count > 1, phrases[1].topic == .dissemination, isSimpleFlood else {
             return nil
@@ -64,13 +60,12 @@ struct HeaderPhrases {
     }
 
     /// True if the cluster is as simple as the one with which the dashboard opens. Other clusters
-    /// need the room for their settings, which include any seed other than the default.
+    /// need the room for their settings.
     private var isSimpleFlood: Bool {
         let scenario = snapshot.scenario
         let isPlainFlood =
             broadcastProtocol.rule.floods && broadcastProtocol.batching == .eager
             && broadcastProtocol.antiEntropy == nil
-        // The nemesis is the part of a scenario that causes faults at random.
         let hasRandomFaults = !scenario.nemesis.families.isEmpty
         let isUndisturbed =
             !scenario.network.hasBandwidthLimit && scenario.faults.isEmpty && !hasRandomFaults

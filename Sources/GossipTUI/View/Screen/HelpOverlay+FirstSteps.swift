@@ -8,8 +8,7 @@ extension HelpOverlay {
     var firstSteps: [Section] { [nodesAndMouse, exampleCommands] }
 
     private var nodesAndMouse: Section {
-        // The keys that move the selection, usually `←↑↓→`. `keys.mainScreen` has the bindings of
-        // the main screen, which the user may have changed.
+        // Usually `←↑↓→`, but the user may have bound other keys.
         let arrows = [Direction.left, .up, .down, .right].compactMap { direction in
             let binding = state.keys.mainScreen.first { $0.action == .selection(.move(direction)) }
             return binding?.keys.first?.label
@@ -28,7 +27,6 @@ extension HelpOverlay {
 
     private var exampleCommands: Section {
         let context = state.context
-        // `typedCommand` puts the key that opens the command line before a command.
         var rows = [
             (context.partitionExample, "cut nodes off"),
             (context.typedCommand("cut n1|n2"), "cut one link"),
@@ -36,8 +34,7 @@ extension HelpOverlay {
             (context.typedCommand("latency 200"), "change a setting"),
         ]
 
-        // A refusal is the reason why an action is not possible in this run. The key for batches
-        // stands for all changes of the protocol here.
+        // The action for batches stands for all changes of the protocol.
         let canChangeProtocol = context.refusal(of: .cluster(.cycleBatchInterval)) == nil
         if canChangeProtocol {
             rows.append((context.typedCommand("gossip-mode none"), "switch gossip off"))

@@ -13,7 +13,6 @@ extension HelpOverlay {
         let isSearching = search != nil
 
         var all = keySections
-        // The first group has the main keys.
         all.insert(contentsOf: firstSteps, at: 1)
         all.append(Section(heading: "Words", entries: Self.glossary))
         if isSimulated { all.append(challenge) }
@@ -40,8 +39,8 @@ extension HelpOverlay {
         }
     }
 
-    /// Returns the name of a group. The partition digits work only in the partition menu, or while
-    /// the cut key's notice is shown, so their heading names both keys.
+    /// Returns the name of a group. The digits that choose a partition work only after one of two
+    /// other keys, so their heading names those.
     private func heading(of group: KeyBinding.Group) -> String {
         guard group == .partition else { return group.rawValue }
         let menuKey = keys.label(for: .cluster(.openPartitionMenu))

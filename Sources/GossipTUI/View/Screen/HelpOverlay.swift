@@ -15,7 +15,7 @@ struct HelpOverlay {
     let state: DashboardState
 
     /// The fewest columns beside the help in which the panes behind it stay visible.
-    private static let narrowestMargin = 8
+    private static let minMarginColumns = 8
 
     /// The columns of the frame's upper edge that are not available for the title.
     private static let titleMargin = 6
@@ -39,26 +39,25 @@ struct HelpOverlay {
 
     /// Draws the help, scrolled by `skipped` lines or as far as possible.
     func draw(on canvas: inout Canvas, skipping skipped: Int = 0) {
-        guard let page = page(in: canvas.bounds) else { return }
+        guard let layout = makeLayout(in: canvas.bounds) else { return }
 
         // The box is as wide as its text, or as its title if that is wider.
-        let title = title(canScroll: page.framedHeight > canvas.rows)
-        let columnsForText = page.framedWidth
+        let title = title(canScroll: layout.framedHeight > canvas.rows)
         let columnsForTitle = min(canvas.columns, title.columns + Self.titleMargin)
-        let columns = max(columnsForText, columnsForTitle)
-        let rows = min(canvas.rows, page.framedHeight)
+        let columns = max(layout.framedWidth, columnsForTitle)
+        let rows = min(canvas.rows, layout.framedHeight)
         let box = Rect(
             column: (canvas.columns - columns) / 2, row: (canvas.rows - rows) / 2,
             columns: columns, rows: rows)
 
         // A narrow margin would show only scraps of the panes behind the help, so it is cleared.
-        if box.column < Self.narrowestMargin { canvas.fill(canvas.bounds, with: .blank) }
+        if box.column < Self.minMarginColumns { canvas.fill(canvas.bounds, with: .blank) }
         canvas.drawFrame(box, title: title)
 
-        let firstLine = min(max(0, skipped), page.framedHeight - rows)
-        for (index, strip) in page.strips.enumerated() {
-            let area = PaneFrame.contentArea(of: box).droppingColumns(page.offset(ofStrip: index))
-            canvas.write(Array(strip.dropFirst(firstLine)), in: area.leftColumns(page.stripWidth))
+        let firstLine = min(max(0, skipped), layout.framedHeight - rows)
+        for (index, strip) in layout.strips.enumerated() {
+            let area = PaneFrame.contentArea(of: box).droppingColumns(layout.offset(ofStrip: index))
+            canvas.write(Array(strip.dropFirst(firstLine)), in: area.leftColumns(layout.stripWidth))
         }
     }
 
@@ -73,11 +72,11 @@ struct HelpOverlay {
     /// Returns the number of lines that do not fit on the screen.
     func overflowLineCount() -> Int {
         let screen = Rect(columns: state.columns, rows: state.rows)
-        return page(in: screen).map { max(0, $0.framedHeight - screen.rows) } ?? 0
+        return makeLayout(in: screen).map { max(0, $0.framedHeight - screen.rows) } ?? 0
     }
 
     /// Returns the help as it is laid out inside a frame on `screen`; nil if there is no room.
-    private func page(in screen: Rect) -> HelpLayout? {
+    private func makeLayout(in screen: Rect) -> HelpLayout? {
         HelpLayout(sections, in: screen.insideBorder, areSearchResults: search != nil)
     }
 
@@ -94,5 +93,4 @@ struct HelpOverlay {
         }
         return lines
     }
-
 }

@@ -24,8 +24,8 @@ struct LinkPrompt {
         guard isDragging || acceptsKeys else { return nil }
 
         if dragEffect == .drop { return dropPrompt }
-        if let source = drag.node, isDragging { return mousePrompt(from: source) }
-        if let start = selection.linkStart, acceptsKeys { return keyPrompt(from: start) }
+        if isDragging, let source = drag.node { return mousePrompt(from: source) }
+        if acceptsKeys, let source = selection.linkStart { return keyPrompt(from: source) }
         return nil
     }
 
@@ -50,24 +50,22 @@ struct LinkPrompt {
             ? "release to unlink \(ends)" : "release to cut or heal the link between \(ends)"
     }
 
-    private func keyPrompt(from start: NodeID) -> String {
+    private func keyPrompt(from source: NodeID) -> String {
         let key = keys.label(for: .cluster(.pickLinkEnd))
-        let name = snapshot.names[start]
+        let name = snapshot.names[source]
         let cancel = "\(keys.label(for: .close)) cancels"
-        guard start != selection.node else {
+        guard source != selection.node else {
             return
                 "link from \(name): select the other node with the arrows, then \(key); \(cancel)"
         }
 
-        let verb = snapshot.hasLink(between: start, and: selection.node) ? "unlink" : "link"
+        let verb = snapshot.hasLink(between: source, and: selection.node) ? "unlink" : "link"
         return "press \(key) to \(verb) \(name) and \(snapshot.names[selection.node]); \(cancel)"
     }
 
-    /// The instruction while the user chooses a message to drop in a puzzle, by its sender and its
-    /// receiver; nil if no sender has been chosen.
+    /// The instruction while the user chooses a message to drop; nil until the sender is chosen.
     private var dropPrompt: String? {
-        let chosenSender = isDragging ? drag.node : selection.linkStart
-        guard let source = chosenSender else { return nil }
+        guard let source = isDragging ? drag.node : selection.linkStart else { return nil }
         let chosenReceiver = isDragging ? drag.target : selection.node
         let message = "the first message from \(snapshot.names[source])"
         guard let target = chosenReceiver, target != source else {

@@ -3,7 +3,6 @@ import Engine
 
 /// The outcome of a judged run, below the header in every view: in one line, or for a projector in
 /// large letters. Each `Outcome` has a word, such as `3d NOT PASSED`, and a reason.
-/// `DashboardState.getsVerdict` decides which runs are judged.
 ///
 /// ```
 ///  challenge  3d NOT PASSED  77.6 msgs/op, limit 30
@@ -89,8 +88,7 @@ struct OutcomeBar {
     }
 }
 
-/// The styles for an outcome's status: neutral while it is open, then good or bad. The good and bad
-/// styles are borrowed from the map for their colours, which are usually green and red.
+/// The styles for an outcome's status: neutral while it is open, then usually green or red.
 extension LimitStatus {
     /// The style of large letters. It avoids `.fail`, which is underlined on a screen without
     /// colours: a large letter has several rows, so the underlines would run through it.

@@ -2,8 +2,7 @@ import Drawing
 import Text
 
 /// The menu of parameters and their values, one per line. The selected line also shows the previous
-/// and next values, and warns if a change restarts the run. `ParameterMenu` has the content; this
-/// type draws it, and finds the line under a click.
+/// and next values, and warns if a change restarts the run.
 ///
 /// ```
 /// ╭ menu ── ↑ ↓ choose  ← → change  Enter: type ───────────╮
@@ -98,14 +97,17 @@ struct ParameterMenuBox {
 
         if let inactiveReason { return start + .faint(inactiveReason) }
         let value = StyledText.metric(menu.phrase(of: parameter))
-        guard isSelected else { return start + value }
+        return start + (isSelected ? withNeighbors(value, of: parameter) : value)
+    }
 
+    /// Returns the value of the selected parameter with its neighbours: `16 ‹ 25 › 36 restarts`.
+    private func withNeighbors(_ value: StyledText, of parameter: Parameter) -> StyledText {
         let previous = neighboringValue(of: parameter, step: -1).map { "\($0) " } ?? ""
         let next = neighboringValue(of: parameter, step: 1).map { " \($0)" } ?? ""
         let choice = StyledText.faint(previous) + .label("‹ ") + value + .label(" ›") + .faint(next)
         let warning: StyledText =
             parameter.restartsRun ? .label(" ") + StyledText("restarts", .warning) : .empty
-        return start + choice + warning
+        return choice + warning
     }
 
     /// Returns the value before (-1) or after (1) the current value; nil if there is none.

@@ -1,8 +1,7 @@
 import Drawing
 import Text
 
-/// The popup that lists the ways to partition the cluster, each with its key. `Screen` draws it,
-/// and a click asks it for the entry under the pointer.
+/// The popup that lists the ways to partition the cluster, each with its key.
 ///
 /// The entries are aligned in a grid, with their whole descriptions. If that needs too many rows,
 /// they are packed together with only their first words, and cannot be clicked.

@@ -34,12 +34,10 @@ extension Screen {
     /// True if a box, a popup or a long notice may lie over the picture, where a partial redraw
     /// would paint over it.
     private var mayCoverPicture: Bool {
-        // A notice wraps, and grows upwards from the row above the footer. It counts as long if its
-        // text would fill two rows of the screen.
+        // A notice that wraps grows upwards from the row above the footer.
         let hasLongNotice = (state.notice.text?.columns ?? 0) >= 2 * state.columns
         let hasMessageBox = state.run.selectedMessage != nil
-        // A `FailureBox` also reports a failed run, but then time stands still, and `ScreenPainter`
-        // makes no partial redraws.
+        // A failed run has a box too, but then time stands still, and no message moves.
         let hasBoxForRejectedSave = state.run.cluster.fileStatus.rejectedSave != nil
         return hasMessageBox || hasBoxForRejectedSave || state.input.popup.isOpen || hasLongNotice
     }

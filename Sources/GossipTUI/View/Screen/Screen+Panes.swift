@@ -2,17 +2,16 @@ import Drawing
 import Engine
 import Text
 
-/// The panes of the `Screen`. `ScreenLayout` gives a pane either a *slot*, which is a frame, or on
-/// a small screen one *line* for a summary. It knows a pane only by its `PaneKind`, from which the
-/// pane itself is created for drawing. The kind `.cluster` is the map.
+/// The panes of the `Screen`. `ScreenLayout` gives each `PaneKind` either a *slot*, which has a
+/// frame, or on a small screen one line for a summary. The kind `.cluster` is the map.
 extension Screen {
-    /// The screen widths at which the row of views names the key for the next view, because the
-    /// map's footer may have no room for it. Narrower screens go without that hint.
+    /// The screen widths at which the list of views names the key for the next view, because the
+    /// map's footer may have no room for it.
     private static let widthsWithKeyInViewBar = 80..<89
     /// The least width that a pane is offered for its summary. A shorter line cuts the summary off.
     private static let minSummaryColumns = 12
-    /// The width from which a window without room for frames is called too low, and not too small.
-    private static let minColumnsToAskForHeight = 30
+    /// The width from which the hint asks for a "taller" window instead of a "larger" one.
+    private static let minColumnsToAskForTaller = 30
 
     /// Draws the body of the main screen: the panes, their lower edge, and the selected message.
     func drawPanes(of layout: ScreenLayout, on canvas: inout Canvas) {
@@ -86,7 +85,7 @@ extension Screen {
             return
         }
 
-        let size = canvas.columns >= Self.minColumnsToAskForHeight ? "taller" : "larger"
+        let size = canvas.columns >= Self.minColumnsToAskForTaller ? "taller" : "larger"
         let subject = state.run.views.current == .map ? "map needs" : "panes need"
         let hint = StyledText.faint("The \(subject) a \(size) window.")
         canvas.writeLine(hint, in: layout.body.bottomRows(1).inset(columns: 1))

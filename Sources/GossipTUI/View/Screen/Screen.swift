@@ -41,10 +41,9 @@ struct Screen {
             return canvas
         case .lesson(let mode): LessonScreen(state: state, mode: mode).draw(on: &canvas)
         case .playground(let mode):
-            // To *shrink* a failed run is to search for a smaller run that still fails.
+            // The hint offers to search for a smaller run that still fails.
             drawMainScreen(on: &canvas, hint: mode.shrinkHint(in: state), body: drawPanes)
         case .minimalRun:
-            // This mode shows the result of shrinking.
             drawMainScreen(on: &canvas, body: drawPanes)
         case .race(let mode):
             drawMainScreen(on: &canvas) { layout, canvas in
@@ -63,12 +62,7 @@ struct Screen {
         Header(context: state.context, clock: state.run.clock, glyphs: state.glyphs).draw(
             on: &canvas)
 
-        // The heading "challenge" explains an outcome such as `3d PASSED`. It is left out for real
-        // nodes, the user's own programs, and after a mistake in a protocol file.
-        let isSimulated = cluster.realNodes == nil
-        let hasProtocolFileFailed = cluster.fileStatus.failure != nil
-        let heading = isSimulated && !hasProtocolFileFailed ? "challenge" : ""
-        OutcomeBar(outcomes: state.outcomes, heading: heading, hint: hint)
+        OutcomeBar(outcomes: state.outcomes, heading: outcomeHeading, hint: hint)
             .draw(on: &canvas, in: layout.outcomeArea)
 
         body(layout, &canvas)
@@ -82,6 +76,14 @@ struct Screen {
         } else if isTyping {
             Footer(state).draw(on: &canvas, row: canvas.rows - 1)
         }
+    }
+
+    /// The word that explains an outcome such as `3d PASSED`; empty for real nodes (the user's own
+    /// programs), and after a mistake in the user's protocol file.
+    private var outcomeHeading: String {
+        let isSimulated = cluster.realNodes == nil
+        let hasProtocolFileFailed = cluster.fileStatus.failure != nil
+        return isSimulated && !hasProtocolFileFailed ? "challenge" : ""
     }
 
     /// Draws the timeline, and over its start the notice. Without a notice, that place suggests the
@@ -117,5 +119,4 @@ struct Screen {
                 .draw(on: &canvas, command: state.context.partitionExample)
         }
     }
-
 }
