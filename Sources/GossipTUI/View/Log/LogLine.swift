@@ -45,8 +45,8 @@ struct LogLine {
         }
     }
 
-    /// The description of the event. The event's own words assume that nodes broadcast values, so
-    /// for other workloads, a `summary` or a neutral wording takes their place where it applies.
+    /// The description of the event. The `usualText` assumes that nodes broadcast values, so the
+    /// two wordings for other workloads come first.
     var text: StyledText { textWithSummary ?? textWithoutValues ?? usualText }
 
     /// The description by the `summary`; nil if the event has none.
@@ -121,8 +121,7 @@ extension KeyedAnswer {
             return .label("does ")
                 + Self.list(steps, by: \.key) { $0.map(\.text).joined(separator: " ") }
         case .messages(let sightings):
-            // Here, a message is an entry that a client has put into a log, and a sighting is such
-            // an entry with its offset.
+            // A sighting is a client's message at an offset of a log.
             guard let first = sightings.first else { return .label("has nothing new") }
             if first.isNew {
                 return .label("puts ") + .metric("\(first.message)")

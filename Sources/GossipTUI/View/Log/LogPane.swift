@@ -16,8 +16,7 @@ struct LogPane: Pane {
     /// The events that pass the `filter`, oldest first.
     let entries: [NumberedEvent]
     let filter: LogFilter
-    /// The number of newer events that are scrolled out of view. The pane needs it only for its
-    /// title, because the `entries` arrive already scrolled.
+    /// The number of newer events that are scrolled out of view, and so not among the `entries`.
     let offset: Int
     let glyphs: GlyphSet
     var keys = KeyMap.standard
@@ -67,8 +66,7 @@ struct LogPane: Pane {
         var rows: [Row] = []
 
         // Merge both lists from their ends. A printed line has the number of the event that follows
-        // it: the order is event 7, line 8, event 8. So a line is newer than an event only if the
-        // line's number is greater.
+        // it: the order is event 7, line 8, event 8.
         while rows.count < count {
             let newestEventNumber = events.last?.number ?? -1  // Below every line's number.
             if let newestPrinted = printedLines.last, newestPrinted.number > newestEventNumber {

@@ -5,14 +5,7 @@ import Text
 /// The one result that the map view shows in large digits, such as `time to the last node, value 4:
 /// 600 ms`. This type chooses the result and its words; `MetricsPane` draws it.
 ///
-/// Four terms recur:
-///
-/// - A *nominal* time is a measured time without its jitter: 600 ms instead of 603.
-/// - A *challenge* is an exercise of the Maelstrom test bench, with limits on cost and latency.
-/// - *Real nodes* are programs under test, as opposed to simulated nodes. They get a verdict when
-///   their run has been judged.
-/// - A value is *hidden* if real nodes pass it on in a form that cannot be recognized in their
-///   messages. Its times of arrival are then unknown.
+/// Most of its times are *nominal*: they leave out the jitter, so that 603 ms shows as 600 ms.
 struct MapHeadline {
     let cluster: ClusterState
     let selection: Selection
@@ -23,23 +16,18 @@ struct MapHeadline {
 
     private var snapshot: ClusterSnapshot { cluster.snapshot }
 
-    /// True if the cluster consists of real nodes, and they have their verdict.
-    private var hasVerdict: Bool { cluster.realNodes?.verdict != nil }
-
     /// Returns the first of these headlines that exists:
     ///
     /// 1. The protocol's own.
-    /// 2. That of `rumor`, the news that a node is suspected or dead.
+    /// 2. That of the `rumor`, a failure detector's news that a node is suspected or dead.
     /// 3. The time that a single value took to reach its last node.
-    /// 4. In a challenge, the latency that it judges.
+    /// 4. In a challenge of the Maelstrom test bench, the latency that the challenge limits.
     /// 5. The maximum over all values.
     func content(suspicion rumor: RumorView?) -> ProtocolState.Headline {
         if let own = snapshot.protocolState.headline { return own }
         if let rumor { return rumor.headline }
 
         var headline = valueHeadline ?? challengeHeadline ?? slowestHeadline
-        // With a failure detector, the user expects a time to detection. Without a `rumor` there is
-        // none, so a note says why.
         if snapshot.scenario.detectsFailures {
             let state = snapshot.disturbances.hasFaults ? "nothing detected" : "no failure so far"
             headline.notes.insert("time to detection: \(state)", at: 0)
@@ -47,37 +35,34 @@ struct MapHeadline {
         return headline
     }
 
-    /// Returns true if the headline is the time that `value` took, so that the map's caption need
-    /// not repeat that time. Do not pass nil: nil would match a missing `valueHeadline`.
-    ///
-    /// This assumes that there is no rumor. While there is one, the map shows the rumor in place of
-    /// a value, with a caption of its own.
-    func showsLatency(of value: ValueID?) -> Bool {
+    /// Returns true if the headline, in the absence of a rumor, is the time that `value` took.
+    func showsLatency(of value: ValueID) -> Bool {
         snapshot.protocolState.headline == nil && valueHeadline?.value == value
     }
 
-    /// The time that one value took to reach every live node; nil if there is no such value.
-    ///
-    /// It is the value that the map follows. While that is still spreading, an earlier finished
-    /// value may stand in. `finishedArrivals` has the arrivals of whichever applies.
+    // MARK: The time of one value
+
+    /// The time that the map's value took to reach every live node or, while it is still spreading,
+    /// the time of the latest complete value before it. Nil if there is no such time to show.
     private var valueHeadline: ProtocolState.Headline? {
         // Under load, values finish so often that this time would change too fast to be read. It
         // stays still if the user has chosen one value to follow.
         let isReadable =
             selection.followedValue != nil || !snapshot.scenario.workload.mayOverlapValues
-        guard isReadable, !snapshot.hasHiddenValues, let finished = cluster.details.finishedArrivals
+        guard isReadable, !snapshot.hasHiddenValues,
+            let allArrivals = cluster.details.finishedArrivals
         else { return nil }
-        let timeline = snapshot.firstArrivals(among: finished)
+        let timeline = snapshot.firstArrivals(among: allArrivals)
         guard timeline.arrivals.count >= snapshot.liveCount else { return nil }
 
-        let time = snapshot.nominalDuration(of: timeline)
+        let time = snapshot.nominalDuration(of: timeline).numberAndUnit
         let rounds = snapshot.roundCount(of: timeline).map { ", \($0.grouped("round"))" } ?? ""
         let heading = "time to the last node, value \(timeline.value)"
         var headline = ProtocolState.Headline(
             heading.columns <= columns ? heading : "time to last node, value \(timeline.value)",
-            time.numberAndUnit.number, time.numberAndUnit.unit + rounds,
+            time.number, time.unit + rounds,
             notes: [route(of: timeline)])
-        let omitsRecoveries = timeline.arrivals.count < finished.arrivals.count
+        let omitsRecoveries = timeline.arrivals.count < allArrivals.arrivals.count
         if omitsRecoveries {
             headline.notes.append("Recoveries after a crash do not count.")
         }
@@ -102,45 +87,38 @@ struct MapHeadline {
         return long.columns <= columns ? long : "\(hops) and a wait for \(means)"
     }
 
-    /// Returns the maximum since the last change of settings, as the histogram shows it: a nominal
-    /// time, or the measured time once real nodes have a verdict.
-    private func maximum(_ measure: LatencyMeasure) -> TimeSpan? {
-        guard let measured = snapshot.statistics.latencies(measure).maximum else { return nil }
-        return hasVerdict ? measured : snapshot.nominalTime(measured)
-    }
+    // MARK: The maximum over all values
 
-    /// The stable latencies that the challenges judge; nil unless the cluster and the load are
-    /// those of a challenge. A stable latency is the time until no client's read misses a value.
+    /// The largest *stable latency*, the time until no client's read misses a value. Nil unless the
+    /// cluster and the load are those of a challenge.
     private var challengeHeadline: ProtocolState.Headline? {
         guard ChallengeLimits.areMeant(for: snapshot.scenario) else { return nil }
-        // The heading names no origin, hence `from: nil`. The list then has a single heading.
-        let heading = LatencyMeasure.stable.maximumHeadings(from: nil)[0]
+        let heading = LatencyMeasure.stable.maximumHeadings(from: nil)[0]  // The longest wording.
         guard let stable = snapshot.stableLatencies, let maximum = stable.maximum,
             let median = stable.quantile(0.5)
         else {
             return ProtocolState.Headline(heading, notes: ["Shown once clients have read a value."])
         }
 
-        // The note warns of values that are stuck, but only while the run lasts. So
-        // `countsAllValues` just means "no warning": a finished run may still have missing values.
-        let countsAllValues = snapshot.missingValues.isEmpty || snapshot.phase == .finished
-        let note =
-            "median \(median.wholeMilliseconds) ms"
-            + (countsAllValues ? "" : "; only values that reached all nodes count")
+        var note = "median \(median.wholeMilliseconds) ms"
+        if !snapshot.missingValues.isEmpty, snapshot.phase != .finished {
+            note += "; only values that reached all nodes count"
+        }
         let meaning = "A value is stable once no read misses it."
         return ProtocolState.Headline(
             heading, maximum.wholeMilliseconds, "ms", notes: [note, meaning])
     }
 
-    /// The longest time of any value since the last change, or the reason why there is none.
+    /// The longest time of any value since the last change of settings, or the reason why there is
+    /// none.
     private var slowestHeadline: ProtocolState.Headline {
         let heading = "time to the last node"
         let statistics = snapshot.statistics
+        // A program under test may *hide* values: pass them on in an unrecognizable form.
         guard !snapshot.hasHiddenValues else {
             return ProtocolState.Headline(
                 heading, notes: ["Unknown: only reads show when a hidden value arrives."])
         }
-        // If a judged run has left values that some node lacks, there is no time to the last node.
         if hasVerdict && statistics.incompleteCount > 0 {
             return ProtocolState.Headline(
                 heading, notes: ["Some values have not reached all nodes."])
@@ -150,15 +128,14 @@ struct MapHeadline {
                 heading, notes: ["Shown once a value has reached every node."])
         }
 
-        // The headline should agree with the histogram below it. A histogram of deliveries has a
-        // sample for each node that got a value, even if that value has not reached all nodes.
-        // `toLastNode` leaves such values out. So the two maxima can differ, and the headline then
-        // shows that of the histogram.
+        // A histogram of deliveries also counts values that have not reached all nodes, so its
+        // maximum can differ from `toLastNode`. The headline then agrees with the histogram.
         if measure == .delivery, let toAnyNode = maximum(.delivery), toAnyNode != toLastNode {
+            let time = toAnyNode.numberAndUnit
             let deliveries = statistics.deliveryLatencies.count.grouped(
                 "delivery", plural: "deliveries")
             return ProtocolState.Headline(
-                "max time to a node", toAnyNode.numberAndUnit.number, toAnyNode.numberAndUnit.unit,
+                "max time to a node", time.number, time.unit,
                 notes: ["the slowest of \(deliveries)"])
         }
 
@@ -170,6 +147,16 @@ struct MapHeadline {
             ? "the slowest of \(values)" : "of the \(values) that reached all"
         return ProtocolState.Headline("max \(heading)", time.number, time.unit, notes: [note])
     }
+
+    /// Returns the largest latency since the last change of settings, as the histogram shows it:
+    /// the measured time if the run `hasVerdict`, and otherwise the nominal time.
+    private func maximum(_ measure: LatencyMeasure) -> TimeSpan? {
+        guard let measured = snapshot.statistics.latencies(measure).maximum else { return nil }
+        return hasVerdict ? measured : snapshot.nominalTime(measured)
+    }
+
+    /// True if the nodes are real programs under test, and their run has been judged.
+    private var hasVerdict: Bool { cluster.realNodes?.verdict != nil }
 }
 
 extension ClusterSnapshot {

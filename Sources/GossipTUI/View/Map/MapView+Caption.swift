@@ -4,19 +4,15 @@ import Engine
 /// The line of text below the map, such as `Value 5, new at n14: 23 of 25 nodes have it.`
 ///
 /// The value in *focus* is the one whose spread the map shows. Its *latency* is the time that it
-/// took to reach all live nodes. The dashboard also has a *histogram* of the latencies of many
-/// values, and the caption avoids times that seem to contradict it.
-///
-/// Two traits of the dashboard's mode matter here. A lesson `isNarrated`: it has its own text below
-/// the picture. While its question is open, it `withholdsAnswer`, and the caption must not say
-/// whether the value will reach all nodes.
+/// took to reach all live nodes. The caption avoids latencies that would seem to contradict the
+/// histogram beside the map, which has those of many values.
 extension MapView {
     /// Returns the caption of `pane`, by the first rule that applies:
     ///
     /// 1. The protocol's own caption.
-    /// 2. Nothing, in a lesson whose cluster has no values.
+    /// 2. Nothing, in a lesson (`isNarrated`) whose cluster has no values.
     /// 3. A sentence about a *repair*, a message that brings a node values that it has missed, if
-    ///    the map shows one and no question is open.
+    ///    the map shows one, and no question of a lesson is open (`withholdsAnswer`).
     /// 4. The progress of the value in focus.
     static func caption(of pane: ClusterPane, _ state: DashboardState, in layout: ScreenLayout)
         -> StyledText
@@ -25,8 +21,7 @@ extension MapView {
         let marginColumns = 2
         let mapColumns = layout.frame(of: .cluster)?.insideBorder.columns ?? 0
         let columns = mapColumns - marginColumns
-        // The pane of statistics shows the main result. Without that pane, the caption must give
-        // it.
+        // Without the pane of statistics, the caption must give the run's main result.
         let givesResult = !layout.hasFrame(for: .statistics)
 
         if layout.hasFrame(for: .cluster),
@@ -47,11 +42,12 @@ extension MapView {
     ) -> ClusterCaption {
         let snapshot = pane.snapshot
         let traits = state.run.mode.traits
+        let latency = shouldShowLatency(of: pane, state, in: layout) ? focusLatency(in: pane) : nil
         var caption = ClusterCaption(
             snapshot: snapshot, focus: pane.focus,
-            latency: statesLatency(of: pane, state, in: layout) ? timeToLastNode(in: pane) : nil,
+            latency: latency,
             isRepaired: pane.arrivalMap?.hasRepairedLateNode ?? false)
-        caption.isFromEarlierSettings = mentionsLastChange(in: pane, state)
+        caption.isFromEarlierSettings = shouldMentionLastChange(in: pane, state)
         caption.explainsObstacle = !traits.withholdsAnswer
 
         // Outside a lesson, count down to the next value once this value has stopped moving.
@@ -62,17 +58,16 @@ extension MapView {
         return caption
     }
 
-    /// Returns true if the caption should state the latency of the value in focus.
-    private static func statesLatency(
+    /// Returns true if the caption should show the latency of the value in focus.
+    private static func shouldShowLatency(
         of pane: ClusterPane, _ state: DashboardState, in layout: ScreenLayout
     ) -> Bool {
         guard let focus = pane.focus, focus.holderCount >= pane.snapshot.liveCount else {
             return false
         }
 
-        // The histogram may show *stable* latencies: estimates from the clients' reads, which can
-        // differ from the exact latency in the caption. The caption then does not volunteer its
-        // figure. A user who has chosen a value has asked about that value, and still gets it.
+        // A histogram of *stable* latencies is estimated from the clients' reads, and the exact
+        // latency would seem to contradict it. Only a value that the user has chosen gets it then.
         let isChosenByUser = state.run.selection.followedValue != nil
         if !isChosenByUser, state.latencyMeasure == .stable { return false }
 
@@ -95,27 +90,22 @@ extension MapView {
         return path.value == value && leadsToLastNode
     }
 
-    /// Returns the time until the last arrival of the value in focus; nil if that arrival is a
-    /// repeat.
+    /// Returns the latency of the value in focus, without jitter where possible: 600 ms for 603.
     ///
-    /// A node that loses the value in a crash may get it again much later. The histogram ignores
-    /// such repeats. The caption could then give a time above the histogram's maximum, and one of
-    /// the two would look wrong.
-    private static func timeToLastNode(in pane: ClusterPane) -> TimeSpan? {
-        // The log has an entry for each time that a node got the value, oldest first.
-        guard let log = pane.arrivals else { return nil }
-        let logWithoutRepeats = pane.snapshot.firstArrivals(among: log)
-        // The two logs end differently exactly if the last arrival is a repeat.
-        guard logWithoutRepeats.arrivals.last == log.arrivals.last else { return nil }
-
-        // The nominal time leaves out the jitter where it can: six hops of 100 ms show as 600 ms,
-        // even if they took 603 ms.
-        return pane.snapshot.nominalDuration(of: log)
+    /// Returns nil if the last arrival was at a node that had lost the value in a crash. The
+    /// histogram counts only first arrivals, so this time could exceed its maximum.
+    private static func focusLatency(in pane: ClusterPane) -> TimeSpan? {
+        guard let timeline = pane.arrivals else { return nil }
+        let firstArrivals = pane.snapshot.firstArrivals(among: timeline).arrivals
+        let endsWithFirstArrival = timeline.arrivals.last == firstArrivals.last
+        return endsWithFirstArrival ? pane.snapshot.nominalDuration(of: timeline) : nil
     }
 
     /// Returns true if the caption should add "before the last change", so that a time from the old
     /// settings is not taken for a result of the new ones.
-    private static func mentionsLastChange(in pane: ClusterPane, _ state: DashboardState) -> Bool {
+    private static func shouldMentionLastChange(in pane: ClusterPane, _ state: DashboardState)
+        -> Bool
+    {
         // The statistics begin again at each change of settings.
         let statistics = pane.snapshot.statistics
         let lastChange = statistics.since

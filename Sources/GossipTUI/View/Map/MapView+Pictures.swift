@@ -5,37 +5,57 @@ import Engine
 /// too.
 ///
 /// A *map* (`ClusterPane`) has the nodes, links and messages. A `SpreadPane` can take its place,
-/// and draws the nodes as a tree, hop by hop. Both are about one value, the `ShownValue`. Every map
-/// gets two things about that value:
+/// and draws the nodes as a tree, hop by hop. Both show how one value, the `shownValue`, travels.
 ///
-///     focus        its progress: the nodes that hold it now
-///     arrivalMap   a colour for each node, by the time at which it got the value
-///
-/// The `mainMap`, that of the map view, gets two more:
-///
-///     arrivals     its log: which node got it when, and from whom
-///     followed     the links over which it travelled
+/// A race or a lesson may show several clusters. *Side* 0 is the first cluster, and the sides from
+/// 1 are its rivals.
 extension MapView {
-    /// Returns a cluster's plain map. It has neither the selection nor the marks for faults, which
-    /// only `mainMap` shows. Side 0 is the first cluster, and the sides from 1 are its rivals in a
-    /// race or a lesson.
+    // MARK: Maps
+
+    /// Returns the map of a single cluster, with the selection and the marks for faults. Only a
+    /// `layout` gives it a caption.
+    static func mainMap(of state: DashboardState, in layout: ScreenLayout?) -> ClusterPane {
+        let run = state.run
+        var pane = basicMap(of: state, side: 0)
+        addValueDetails(of: run, to: &pane)
+        addFaultMarks(of: run, to: &pane)
+        addSelection(of: run, to: &pane)
+        pane.transition = run.views.transition  // The animation after a change of topology.
+
+        if let layout {
+            // The number of messages in flight appears once: in the counter, or else on the map.
+            pane.showsMessageCount = layout.trafficCounterArea == nil
+            pane.caption = caption(of: pane, state, in: layout)
+        }
+
+        // A node of a protocol file may choose its own peers instead of its neighbours.
+        pane.peersOfSelectedNode = run.cluster.details.nodeReport?.links
+
+        // The map may be about the failure detector (who suspects whom) instead of a value. That
+        // overrides parts of the above, so it comes last. Without the pane of statistics, its
+        // caption must give the main result.
+        let lacksStatistics = layout.map { !$0.hasFrame(for: .statistics) } ?? false
+        run.suspicionView?.show(in: &pane, givesResult: lacksStatistics)
+        return pane
+    }
+
+    /// Returns the map of one side, without the selection and the marks for faults.
     static func plainMap(of state: DashboardState, side: Int = 0) -> ClusterPane {
         var pane = basicMap(of: state, side: side)
-        // `outdatedNodes` are the nodes that lack a value which has stopped spreading, is blocked,
-        // or waits for a repair. A map would mark those nodes, but this plain map should not.
+        // The snapshot brings one such mark with it: on nodes that a value has failed to reach.
         pane.snapshot.outdatedNodes = NodeSet()
         return pane
     }
 
-    /// Returns the part that `map` and `mainMap` have in common.
+    /// Returns the part that `mainMap` and `plainMap` have in common.
     private static func basicMap(of state: DashboardState, side: Int) -> ClusterPane {
         let cluster = state.run.cluster
         let shown = state.run.shownValue
         let snapshot = side == 0 ? cluster.snapshot : cluster.rivals[side - 1]
 
-        // `spread(in:)` returns the nodes that hold the value. It is unrelated to `SpreadPane`.
-        let progressOfValue = shown.spread(in: snapshot)
-        var pane = ClusterPane(snapshot: snapshot, glyphs: state.glyphs, focus: progressOfValue)
+        // The map's `focus` is the value with the nodes that hold it now.
+        let focus = shown.spread(in: snapshot)
+        var pane = ClusterPane(snapshot: snapshot, glyphs: state.glyphs, focus: focus)
         pane.isSideBySide = !cluster.rivals.isEmpty
 
         // The nodes are coloured by the time at which the value arrived.
@@ -63,7 +83,7 @@ extension MapView {
             pane.arrivalAcrossCut = cluster.details.arrivalAcrossCut(inCluster: side)
         }
 
-        // The record of which nodes hold which values is fetched only for the first cluster.
+        // Which nodes hold which values is known only for the first cluster.
         if side == 0 { pane.heldRanges = cluster.details.heldRanges }
 
         // Real nodes, which are programs under test, may use other links than those of the topology
@@ -76,60 +96,38 @@ extension MapView {
         return pane
     }
 
-    /// Returns the map of a single cluster, with the selection. Only a `layout` gives it a caption.
-    static func mainMap(of state: DashboardState, in layout: ScreenLayout?) -> ClusterPane {
-        let run = state.run
-        let details = run.cluster.details
-        var pane = basicMap(of: state, side: 0)
-
-        // The user may just have asked for a new value, which no node has accepted yet. During that
-        // wait, the focus is `awaitedValue`, a stand-in without holders. Only the focus is
-        // replaced: `arrivalMap` and `followedValue` still describe the `ShownValue`.
+    /// Adds the value's arrivals (which node got it when, and from whom) and the links over which
+    /// it travelled.
+    private static func addValueDetails(of run: RunState, to pane: inout ClusterPane) {
+        // A value that the user has just asked for takes the focus, even before a node accepts it.
         pane.focus = run.cluster.awaitedValue ?? pane.focus
-        // `details.arrivals` is the log that was last fetched from the run, and may be that of
-        // another value. `shown.arrivals` in `basicMap` checks that log against the `ShownValue`.
-        // Here the log must match the focus, which may be the stand-in.
-        let areArrivalsOfFocus = details.shownValueArrivals?.value == pane.focus?.value
-        pane.arrivals = areArrivalsOfFocus ? details.shownValueArrivals : nil
-        pane.followedValue = run.shownValue.drawnTree
 
-        // The marks for faults: messages that the network has just lost, messages that the moves of
-        // a puzzle drop, and real nodes that misbehave.
-        pane.lostMessages = details.losses
+        // The arrivals that were last fetched from the run may be those of another value.
+        let arrivals = run.cluster.details.shownValueArrivals
+        pane.arrivals = arrivals?.value == pane.focus?.value ? arrivals : nil
+        pane.followedValue = run.shownValue.drawnTree
+    }
+
+    /// Marks the messages that the network has just lost, those that the moves of a puzzle drop,
+    /// and the real nodes that misbehave.
+    private static func addFaultMarks(of run: RunState, to pane: inout ClusterPane) {
+        pane.lostMessages = run.cluster.details.losses
         pane.pendingDrops = run.mode.traits.drops
         pane.nodesWithMistakes = run.cluster.realNodes?.misbehaving ?? NodeSet()
+    }
 
-        // The animation after a change of topology.
-        pane.transition = run.views.transition
-
-        // The selection always has a `node`, but maps normally show it only once it is marked. A
-        // map with too many links draws only those of the selected node (`showsLinksOfOneNodeOnly`), so it
-        // needs that node in any case.
+    /// Marks the selected node and message, and the link that the user is drawing.
+    private static func addSelection(of run: RunState, to pane: inout ClusterPane) {
+        // A map with too many links draws only those of the selected node, so it needs that node
+        // even while it is not highlighted.
         let selection = run.selection
         pane.selectedNode =
             pane.snapshot.showsLinksOfOneNodeOnly ? selection.node : selection.highlightedNode
-        pane.linkDraft = selection.linkDraft  // The link that the user is drawing.
+        pane.linkDraft = selection.linkDraft
         pane.selectedMessageNumber = run.selectedMessage?.number
-
-        if let layout {
-            // The map shows the number of messages in flight, unless the layout has room for a
-            // `TrafficCounter` in the bottom border of the view.
-            let hasTrafficCounter = layout.trafficCounterArea != nil
-            pane.showsMessageCount = !hasTrafficCounter
-            pane.caption = caption(of: pane, state, in: layout)
-        }
-
-        // In a protocol that the user has written in Python, a node may choose its own peers
-        // instead of its neighbours in the topology. `nodeReport` has those of the selected node.
-        pane.peersOfSelectedNode = details.nodeReport?.links
-
-        // The map may be about the failure detector (who suspects whom) instead of a value. That
-        // overrides parts of the above, so it comes last. Without the pane of statistics, its
-        // caption must give the main result.
-        let lacksStatistics = layout.map { !$0.hasFrame(for: .statistics) } ?? false
-        run.suspicionView?.show(in: &pane, givesResult: lacksStatistics)
-        return pane
     }
+
+    // MARK: Beside a map, or in its place
 
     /// Returns the result that the pane of statistics shows beside the map.
     static func headline(of state: DashboardState) -> MapHeadline {

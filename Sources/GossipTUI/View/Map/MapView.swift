@@ -44,7 +44,7 @@ enum MapView: DashboardView {
             return ChangeSummaryPane(summary, of: state.run.cluster, state.preferences)
         },
         PaneFactory(.minimalRun) { state, _ in
-            // Only the mode `minimalRun` has such a run. A source must return some pane, so in
+            // Only the mode `minimalRun` has such a run. A factory must return some pane, so in
             // other modes it returns the log.
             guard case .minimalRun(let mode) = state.run.mode else {
                 return LogPane(state.run.cluster, state.run.views.log, state.preferences)

@@ -16,8 +16,8 @@ struct MessageCostText {
     /// True to give the cost as the duplicates that a node receives, and not in messages.
     let measuresDeliveries: Bool
 
-    /// The least mean number of new values in a batch that the detail of the cost reports. Below
-    /// it, batches are much like single messages, and the detail gives their outcomes instead.
+    /// The mean number of new values in a batch from which the detail reports that number instead
+    /// of the outcomes. Smaller batches are much like single messages.
     private static let minNotableBatchSize = 1.1
 
     /// The line with the cost, and the candidates for the line of detail, in order of preference.

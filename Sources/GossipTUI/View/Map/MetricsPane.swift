@@ -83,5 +83,4 @@ struct MetricsPane: Pane {
             large.columns <= area.columns && area.rows >= LargeNumber.rows + headingAndCostRows
         return hasPlainDigits && fits ? large.lines(style: .metric) : [.metric(result)]
     }
-
 }

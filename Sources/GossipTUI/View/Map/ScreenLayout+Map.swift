@@ -11,7 +11,7 @@ import Drawing
 /// ```
 ///
 /// `content` has the facts about the run that decide which panes there are, and `body` is the area
-/// for them. `stack` places framed panes in a column, and `addSummaryLines` gives panes a line each.
+/// for them. `stack` places framed panes in a column; `addSummaryLines` gives panes a line each.
 ///
 /// Some runs are *judged*: they pass or fail a test. The *verdict* is the pane that explains the
 /// result. For a program under test, it may include advice on how to repair the program.
@@ -100,28 +100,27 @@ extension ScreenLayout {
     private mutating func layOutTwoColumns() {
         let isJudged = content.outcomeRows > 0  // Only a judged run has a bar for its outcome.
         let verdictFits = body.rows - content.verdictRows >= Self.minRowsAboveVerdict
-        let hasVerdict = isJudged && verdictFits
+        let hasVerdictPane = isJudged && verdictFits
 
         // Without a frame for the verdict, its advice gets a line below both columns.
-        let hasAdviceLine = content.hasAdvice && !hasVerdict
+        let hasAdviceLine = content.hasAdvice && !hasVerdictPane
         let area = body.topRows(body.rows - (hasAdviceLine ? 1 : 0))
         let height = area.rows - Self.frameSize
         let mapColumns = columns - sideColumns
 
-        let verdictRows = hasVerdict ? content.verdictRows : 0
-        let mapRows = height - (hasVerdict ? verdictRows + 1 : 0)
+        let verdictRows = hasVerdictPane ? content.verdictRows : 0
+        let mapRows = height - (hasVerdictPane ? verdictRows + 1 : 0)
         stack([(.cluster, mapRows), (.verdict, verdictRows)], in: area.leftColumns(mapColumns))
         stack(panesBesideMap(height: height), in: area.droppingColumns(mapColumns))
         if hasAdviceLine { addSummaryLines([.verdict], row: area.endRow) }
     }
 
-    /// The width of the panes beside the map: a share of the screen, within limits. Workloads that
-    /// show replies instead of values get more.
+    /// The width of the panes beside the map: a share of the screen, within limits. It is larger if
+    /// they show the replies to clients instead of broadcast values.
     private var sideColumns: Int {
         func share(percent: Int, atLeast least: Int, atMost most: Int) -> Int {
             min(max(least, columns * percent / 100), most)
         }
-        // Only a run that broadcasts no values has `replyPaneRows`, the rows for its replies.
         let showsReplies = content.replyPaneRows != nil
         return showsReplies
             ? share(percent: 45, atLeast: 40, atMost: 84)
@@ -161,7 +160,6 @@ extension ScreenLayout {
     }
 
     /// The panes that may get a frame in a single column, with their heights, most important first.
-    /// The order and the heights are a matter of taste.
     private var panesBelowMap: [PaneHeight] {
         // With a path, the explaining pane comes first, and the traffic stays a line. That place is
         // sized for the path, and keeps its size if advice or a change's summary takes it over.

@@ -15,9 +15,8 @@ import Drawing
 /// Each function divides `height`, which includes one row for each edge between two panes. A pane
 /// with no rows is left out.
 ///
-/// `.values` shows the values that each node holds. `.latency` is a histogram, which needs
-/// `minLegibleChartRows` (7) to be read well. `.path` shows the hops by which a value reached one node,
-/// usually the node that got it last.
+/// `.values` shows the values that each node holds, and `.latency` is a histogram. `.path` shows
+/// the hops by which a value reached one node: the last to get it, or one that the user has chosen.
 extension ScreenLayout {
     /// Returns the panes beside the map, from top to bottom.
     func panesBesideMap(height: Int) -> [PaneHeight] {
@@ -28,20 +27,17 @@ extension ScreenLayout {
     /// for which it leaves room. On a low screen, only the `.path` pane may share its column.
     private func panesWithUplink(height: Int) -> [PaneHeight] {
         let minHeightWithSidePanes = 30
-        // The main pane is the one that the user has asked for.
-        let isMain = content.mainPane == .uplink
+        let isRequestedByUser = content.mainPane == .uplink
 
         guard height >= minHeightWithSidePanes else {
-            // The path takes less than half the column. It is left out if the user wants the
-            // uplink.
-            let showsPath = content.hasPathPane && !isMain
+            let showsPath = content.hasPathPane && !isRequestedByUser
             let pathRows = showsPath ? min(PathPane.rows.usual, height * 4 / 9) : 0
             let edgeRows = pathRows > 0 ? 1 : 0
             return [(.path, pathRows), (.uplink, height - pathRows - edgeRows)]
         }
 
         // The uplink stands above the values, or else at the top.
-        let rows = isMain ? UplinkPane.rows.most : UplinkPane.rows.usual
+        let rows = isRequestedByUser ? UplinkPane.rows.most : UplinkPane.rows.usual
         var panes = sidePanes(height: height - rows - 1)
         panes.insert((.uplink, rows), at: panes.firstIndex { $0.pane == .values } ?? 0)
         return panes
@@ -49,9 +45,8 @@ extension ScreenLayout {
 
     /// Returns the panes other than the uplink.
     private func sidePanes(height: Int) -> [PaneHeight] {
-        // Only a workload that broadcasts no values has `answerRows`, the rows for its replies.
-        if let answerRows = content.replyPaneRows {
-            return panesOfReplies(answerRows: answerRows, height: height)
+        if let wantedRows = content.replyPaneRows {
+            return panesWithReplies(wantedReplyRows: wantedRows, height: height)
         }
 
         var panes =
@@ -75,9 +70,9 @@ extension ScreenLayout {
     /// Returns the panes of a workload that broadcasts no values. In such a workload, the pane
     /// `.latency` shows the replies to clients, and `.values` shows the keys if there are any. The
     /// log takes the rest.
-    private func panesOfReplies(answerRows: Int, height: Int) -> [PaneHeight] {
+    private func panesWithReplies(wantedReplyRows: Int, height: Int) -> [PaneHeight] {
         let minReplyRows = 2
-        let replyRows = min(max(minReplyRows, answerRows), height / 3)
+        let replyRows = min(max(minReplyRows, wantedReplyRows), height / 3)
         let rest = height - replyRows - 1
         guard content.hasKeyedData else { return [(.latency, replyRows), (.log, rest)] }
 
@@ -125,9 +120,12 @@ extension ScreenLayout {
 
     // MARK: Columns of competing claims
     //
-    // These functions make their claims on a `RowBudget` in the order of importance. Each claim
-    // names the height that a pane should reach, and gets as many of those rows as are still spare.
-    // The heights below are stages, at which one pane stops growing so that the next gets its turn.
+    // The panes take rows from a `RowBudget` in the order of importance. Each step names the height
+    // that a pane should reach, and gets as many of those rows as are still spare. A pane grows in
+    // several steps, so that the others get their turns in between.
+
+    /// The height to which the latency grows before the statistics get a pane.
+    private static let preferredLatencyRows = minLegibleChartRows + 1
 
     /// Returns the statistics, the path, the values and the latency, as far as they fit.
     private func panesWithPath(height: Int) -> [PaneHeight] {
@@ -135,7 +133,7 @@ extension ScreenLayout {
         var latencyRows = budget.openPane(rows: 4...4)
         var pathRows = budget.openPane(rows: PathPane.rows.least...PathPane.rows.usual)
         var valueRows = budget.openPane(rows: 2...2)
-        budget.grow(&latencyRows, to: Self.minLegibleChartRows + 1)
+        budget.grow(&latencyRows, to: Self.preferredLatencyRows)
         let statisticsRows = budget.openPane(rows: MetricsPane.rows...MetricsPane.rows)
 
         // The path uses further rows for more hops, and then for its axis and a remark.
@@ -154,7 +152,7 @@ extension ScreenLayout {
     private func panesWithProtocolCharts(height: Int) -> [PaneHeight] {
         var budget = RowBudget(height: height)
         var latencyRows = budget.openPane(rows: 4...4)
-        budget.grow(&latencyRows, to: Self.minLegibleChartRows + 1)
+        budget.grow(&latencyRows, to: Self.preferredLatencyRows)
         var valueRows = budget.openPane(rows: 3...5)
         let statisticsRows = budget.openPane(rows: MetricsPane.rows...MetricsPane.rows)
 
@@ -172,8 +170,9 @@ extension ScreenLayout {
         budget.grow(&latencyRows, to: 12)
         budget.grow(&valueRows, to: 8)
 
-        // The values get a row for each node and two more, but only if all those rows are there.
-        let rowsForAllNodes = content.nodeCount + 2
+        // The values get a row for each node only if there is room for all nodes.
+        let headingAndSelectionRows = 2
+        let rowsForAllNodes = content.nodeCount + headingAndSelectionRows
         if valueRows + budget.spare >= rowsForAllNodes {
             budget.grow(&valueRows, to: rowsForAllNodes)
         }

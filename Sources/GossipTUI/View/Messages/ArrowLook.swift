@@ -36,8 +36,7 @@ struct ArrowLook {
 
     private init(_ kind: Kind, glyphs: GlyphSet) {
         let isASCII = glyphs == .ascii
-        // `↺`, `◁` and `▷` are used only with the richest glyph set, `braille`.
-        let hasRareSymbols = glyphs == .braille
+        let hasRareSymbols = glyphs == .braille  // The richest glyph set.
 
         // Begin with the arrow for `nothingNew`.
         loop = hasRareSymbols ? "↺" : "@"
@@ -65,7 +64,6 @@ struct ArrowLook {
         leftHead = sign
         rightHead = sign
         loop = sign
-        // Lost messages share the style of those that a cut has stopped.
         style = .cut
         isDropped = true
     }
@@ -89,8 +87,7 @@ struct ArrowLook {
             if record.content.purpose() == .repair { style = .repair }
         case .delivered:
             self.init(.nothingNew, glyphs: glyphs)
-            // This arrow has the style of a redundant message. Messages that are neither
-            // useful nor redundant, such as those of clients, get a neutral style instead.
+            // Some messages, such as those of clients, are neither useful nor redundant.
             if record.outcome != .redundant { style = .plain }
         }
 

@@ -13,9 +13,7 @@ import Text
 /// ```
 ///
 /// A line has a sign for the message's use or fate, its route, its values, its progress, and the
-/// time until it arrives or the reason why it will not. Outside the view `messages`, this list
-/// takes the place of the sequence diagram. `NodePane` also draws it, with the messages of one
-/// node.
+/// time until it arrives or the reason why it will not.
 struct InFlightPane: Pane {
     let snapshot: ClusterSnapshot
     let glyphs: GlyphSet
@@ -118,28 +116,27 @@ struct InFlightPane: Pane {
             return payloadText(content.payload, columns: columns)
         }
 
-        // A control message with a label of its own shows that label instead of its verb.
+        /// Returns `word` followed by `values`, which get the columns that it leaves.
+        func phrase(_ word: String, _ values: Message.Payload) -> String {
+            let list = payloadText(values, columns: max(0, columns - word.columns - 1))
+            return "\(word) \(list)".shortened(to: columns)
+        }
+
+        // A label of the message's own replaces its verb.
         if let label = controlMessage.words?.label {
-            let rest = max(0, columns - label.columns - 1)
-            let values =
-                content.valueCount == 0 ? "" : " " + payloadText(content.payload, columns: rest)
-            return (label + values).shortened(to: columns)
+            let isOnlyLabel = content.valueCount == 0
+            return isOnlyLabel ? label.shortened(to: columns) : phrase(label, content.payload)
         }
 
-        // A control message can refer to values without carrying them, for example to request them.
-        // The text then lists those values in place of the payload.
+        // A message can name values without carrying them, for example to request them.
         let verb = controlMessage.verb
-        func verbFollowed(by values: Message.Payload) -> String {
-            let list = payloadText(values, columns: max(0, columns - verb.columns - 1))
-            return "\(verb) \(list)".shortened(to: columns)
-        }
         if !controlMessage.namedValues.isEmpty {
-            return verbFollowed(by: .batch(controlMessage.namedValues))
+            return phrase(verb, .batch(controlMessage.namedValues))
         }
 
-        // If the verb has another purpose, such as a repair, even an empty payload is shown.
+        // A message with another purpose, such as a repair, shows even an empty payload.
         let isOnlyVerb = content.valueCount == 0 && content.purpose() == .control
-        return isOnlyVerb ? verb.shortened(to: columns) : verbFollowed(by: content.payload)
+        return isOnlyVerb ? verb.shortened(to: columns) : phrase(verb, content.payload)
     }
 
     /// Returns the carried values in at most `columns`.
