@@ -167,7 +167,7 @@ extension DashboardModel {
             state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
             return nil
 
-        case .missedEvent:
+        case .missedMilestone:
             state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
             // A step looks for its event, the `milestone`, for 30 s (`StepUnit.maxSearchSpan`).
             guard let event = waypoint.milestone?.eventName else { return nil }
@@ -175,31 +175,18 @@ extension DashboardModel {
         }
     }
 
-    /// The state of a step after one frame's work.
-    private enum StepStatus {
-        case underWay
-        /// The step is over. If it waited for an event, that event has occurred.
-        case succeeded
-        /// The step is over, but the event that it waited for has not occurred.
-        case missedEvent
-    }
-
     /// Does one frame's work on the step to `waypoint`.
     private mutating func continueStep(to waypoint: Waypoint) -> StepStatus {
-        let hasSucceeded: Bool? =
-            if clusters.first.isFollowingPacedNodes {
-                // Nothing is recorded beyond this moment, so the paced nodes have to run.
-                clusters.first.runRealNodes(to: waypoint)
-            } else {
-                advanceClusters(to: waypoint, within: stepBudget)
-            }
-        guard let hasSucceeded else { return .underWay }
-        return hasSucceeded ? .succeeded : .missedEvent
+        // Nothing is recorded beyond this moment, so the paced nodes have to run.
+        if clusters.first.isFollowingPacedNodes { return clusters.first.runRealNodes(to: waypoint) }
+
+        return advanceClusters(to: waypoint, within: stepBudget)
     }
 
     /// Simulates, or plays the recording, towards `waypoint` for about `budget` of wall time.
-    /// Returns nil if the step is still under way, and otherwise whether it has succeeded.
-    private mutating func advanceClusters(to waypoint: Waypoint, within budget: Duration) -> Bool? {
+    private mutating func advanceClusters(to waypoint: Waypoint, within budget: Duration)
+        -> StepStatus
+    {
         let deadline = clock.now + budget
         return clusters.advance(to: waypoint) { [clock] in clock.now < deadline }
     }

@@ -173,36 +173,34 @@ struct ClusterRun: Sendable {
     mutating func advance(to instant: Instant) { script.advance(&history, to: instant) }
 
     // A *step* is the way to a `Waypoint`: a time limit, and perhaps an event to stop at before it,
-    // the *milestone*. A step may take several frames. The next two methods continue it, and return
-    //
-    //     nil     while the step is under way
-    //     true    at the milestone, or at the limit of a step without a milestone
-    //     false   if the milestone has not occurred
+    // the *milestone*. A step may take several frames.
 
     /// Continues a step while `shouldContinue` returns true, by simulating, or by playing what real
     /// nodes have recorded.
     mutating func advance(to waypoint: Waypoint, while shouldContinue: (_ now: Instant) -> Bool)
-        -> Bool?
+        -> StepStatus
     {
         var progress = stepper.advance(
             &history, to: waypoint, following: script, while: shouldContinue)
 
         // If the recording ends before the limit, paced nodes run the rest with `runRealNodes`.
         if progress == .reachedLimit, hasPacedNodes, now < waypoint.limit { progress = .underWay }
-        return progress.hasReached(waypoint)
+        return progress.status(for: waypoint)
     }
 
     /// Continues a step beyond the end of the recording, by making paced real nodes run. Do not
     /// call it for a simulated cluster.
-    mutating func runRealNodes(to waypoint: Waypoint) -> Bool? {
+    mutating func runRealNodes(to waypoint: Waypoint) -> StepStatus {
         // A *wave* is the messages of one hop, which arrive at nearly the same time. After the
         // first of them, the nodes run on so that the others arrive too.
         let restOfWave = history.waveDuration
-        guard let progress = realCluster?.run(to: waypoint, rest: restOfWave) else { return nil }
+        guard let progress = realCluster?.run(to: waypoint, rest: restOfWave) else {
+            return .underWay
+        }
 
         // Record the step, so that a step back can return to its start.
         if progress == .foundMilestone { stepper.recordWaveStep(at: waypoint, now: now) }
-        return progress.hasReached(waypoint)
+        return progress.status(for: waypoint)
     }
 
     /// Adds the new events of real nodes to the history, and returns descriptions of their new

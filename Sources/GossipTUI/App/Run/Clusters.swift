@@ -56,16 +56,12 @@ struct Clusters: Sendable {
 
     /// Continues a *step* while `shouldContinue` returns true. A step is the whole way to
     /// `waypoint`, which is a time limit and perhaps an event to stop at before it, the
-    /// *milestone*. It may take several frames. The result tells the caller what to do next:
-    ///
-    ///     nil     call again in the next frame
-    ///     true    stop
-    ///     false   stop, and tell the user that the milestone has not occurred
+    /// *milestone*. It may take several frames.
     ///
     /// The first cluster that is still running is the *leader*, whose events end a step. The other
     /// clusters follow it to the same time.
-    mutating func advance(to waypoint: Waypoint, while shouldContinue: () -> Bool) -> Bool? {
-        var outcome = Self.advance(&first, with: &rivals, to: waypoint, while: shouldContinue)
+    mutating func advance(to waypoint: Waypoint, while shouldContinue: () -> Bool) -> StepStatus {
+        var status = Self.advance(&first, with: &rivals, to: waypoint, while: shouldContinue)
 
         // Whenever the leader's run has ended, the next running rival takes the lead. It is taken
         // out of `rivals` for that time, so that the remaining rivals are its followers.
@@ -74,28 +70,28 @@ struct Clusters: Sendable {
             let index = rivals.firstIndex(where: { !$0.isOver })
         {
             var leader = rivals.remove(at: index)
-            outcome = Self.advance(&leader, with: &rivals, to: waypoint, while: shouldContinue)
+            status = Self.advance(&leader, with: &rivals, to: waypoint, while: shouldContinue)
             isLeaderOver = leader.isOver
             rivals.insert(leader, at: index)
         }
 
         // The screen shows a failure anyway, so it needs no notice about a missed milestone.
-        if protocolFailure != nil { return true }
-        return outcome
+        if protocolFailure != nil { return .succeeded }
+        return status
     }
 
     /// Advances `leader` towards `waypoint`, and the `others` to the same time.
     private static func advance(
         _ leader: inout ClusterRun, with others: inout [ClusterRun], to waypoint: Waypoint,
         while shouldContinue: () -> Bool
-    ) -> Bool? {
+    ) -> StepStatus {
         // The closure is called after each short slice of time, and lets the others catch up.
-        let outcome = leader.advance(to: waypoint) { now in
+        let status = leader.advance(to: waypoint) { now in
             for index in others.indices { others[index].advance(to: now) }
             return others.allSatisfy { $0.protocolFailure == nil } && shouldContinue()
         }
         for index in others.indices { others[index].advance(to: leader.now) }
-        return outcome
+        return status
     }
 
     /// Calls `change` for each cluster, in the order of `all`.

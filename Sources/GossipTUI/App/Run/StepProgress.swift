@@ -9,13 +9,22 @@ enum StepProgress {
     /// The step has come to its time limit, or to the end of the run or of its recording.
     case reachedLimit
 
-    /// Returns true if the step has reached `waypoint`, false if it has missed the waypoint's
-    /// milestone, and nil while it is under way.
-    func hasReached(_ waypoint: Waypoint) -> Bool? {
+    /// Returns the status of a step to `waypoint` that has made this progress.
+    func status(for waypoint: Waypoint) -> StepStatus {
         switch self {
-        case .underWay: nil
-        case .foundMilestone: true
-        case .reachedLimit: waypoint.milestone == nil
+        case .underWay: .underWay
+        case .foundMilestone: .succeeded
+        case .reachedLimit: waypoint.milestone == nil ? .succeeded : .missedMilestone
         }
     }
+}
+
+/// The result of one frame's work on a step, as the user sees it.
+enum StepStatus {
+    /// The step goes on in the next frame.
+    case underWay
+    /// The step is over. If it waited for a milestone, that event has occurred.
+    case succeeded
+    /// The step is over, but its milestone has not occurred.
+    case missedMilestone
 }
