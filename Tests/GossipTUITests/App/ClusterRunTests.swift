@@ -118,7 +118,7 @@ struct ClusterRunTests {
 extension ClusterRun {
     /// Runs one step as the dashboard does, and returns true if its event came.
     mutating func step(_ unit: StepUnit) -> Bool {
-        advance(to: unit.waypoint(from: now)) { _ in true } ?? false
+        advance(to: unit.waypoint(from: now)) { _ in true } == .succeeded
     }
 
     /// Runs for `span`, while `shouldContinue` returns true.

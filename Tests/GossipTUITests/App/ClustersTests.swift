@@ -22,8 +22,8 @@ import Testing
     @Test(.needsOptimizedEngine, arguments: [(0, 4), (4, 0), (3, 3)] as [(Int64, Int64)])
     func bothRunToTheirEnd(first: Int64, second: Int64) throws {
         var clusters = race(recovery: first, second)
-        let isReached = clusters.advance(to: Waypoint(limit: .zero + .seconds(60))) { true }
-        #expect(isReached == true && clusters.isOver)
+        let status = clusters.advance(to: Waypoint(limit: .zero + .seconds(60))) { true }
+        #expect(status == .succeeded && clusters.isOver)
         let runs = [clusters.first, try #require(clusters.rivals.first)]
         for run in runs {
             let alone = Experiment(run.scenario).run()
@@ -49,8 +49,8 @@ import Testing
     @Test func neitherIsFarAheadWhenTimeIsUp() throws {
         var clusters = race(recovery: 3, 3)
         for _ in 0..<40 {
-            let isReached = clusters.advance(to: Waypoint(limit: .zero + .seconds(60))) { false }
-            #expect(isReached == nil)
+            let status = clusters.advance(to: Waypoint(limit: .zero + .seconds(60))) { false }
+            #expect(status == .underWay)
             #expect(clusters.rivals.first?.now == clusters.first.now)
         }
         #expect(clusters.now > .zero && clusters.now < .zero + .seconds(1))
