@@ -45,7 +45,7 @@ extension NodeContext {
 
     /// Appends the index and the bits of each of the `heldValueBits` that the runner does not know yet.
     private func appendChangedWords(to frame: inout Frame) {
-        let known = state.heldValueBits
+        let known = state.previousHeldValueBits
         var changed: [Int] = []
         for index in heldValueBits.indices
         where heldValueBits[index] != (index < known.count ? known[index] : 0) {

@@ -44,7 +44,7 @@ final class PythonRunner: ProtocolRunner {
             node.state.checkpoint = result.checkpoint
             node.state.history = []
         }
-        node.state.heldValueBits = node.heldValueBits
+        node.state.previousHeldValueBits = node.heldValueBits
         node.state.version = transition.after
         return result.effects
     }

@@ -121,8 +121,8 @@ import Testing
         }
         let chart = CellChart(
             TradeOffChart(series, isChallenge: false), columns: 40, rows: 10, isASCII: false)
-        #expect(chart.characterCovering(ofSeries: 0) == "b")
-        #expect(chart.characterCovering(ofSeries: 1) == nil)
+        #expect(chart.coveringCharacter(ofSeries: 0) == "b")
+        #expect(chart.coveringCharacter(ofSeries: 1) == nil)
     }
 
     // MARK: SVG

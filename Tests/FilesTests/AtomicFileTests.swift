@@ -26,7 +26,7 @@ import Testing
     @Test func aFileIsThereOnlyWhenItIsWhole() throws {
         let directory = try Directory()
         let path = directory.path + "/a.svg"
-        var file = try AtomicFile(path: path, inPlaceOf: kinds)
+        var file = try AtomicFile(path: path, mayReplaceKinds: kinds)
         try file.write("one ")
         try file.write("two\n")
         #expect(!FileManager.default.fileExists(atPath: path))
@@ -42,7 +42,7 @@ import Testing
         try abandon(path)
         #expect(try String(contentsOfFile: path, encoding: .utf8) == "old")
         #expect(try directory.names == ["a.svg"])
-        var file = try AtomicFile(path: path, inPlaceOf: kinds)
+        var file = try AtomicFile(path: path, mayReplaceKinds: kinds)
         try file.write("new")
         #expect(try String(contentsOfFile: path, encoding: .utf8) == "old")
         try file.finish()
@@ -50,7 +50,7 @@ import Testing
     }
 
     private func abandon(_ path: String) throws {
-        var file = try AtomicFile(path: path, inPlaceOf: kinds)
+        var file = try AtomicFile(path: path, mayReplaceKinds: kinds)
         try file.write("half")
     }
 
@@ -89,7 +89,7 @@ import Testing
         let path = directory.path + "/a.svg"
         for rest in ["old, and much longer than the new one", ""] {
             try rest.write(toFile: path + ".part", atomically: false, encoding: .utf8)
-            var file = try AtomicFile(path: path, inPlaceOf: kinds)
+            var file = try AtomicFile(path: path, mayReplaceKinds: kinds)
             try file.write("old")
             try file.finish()
             #expect(try String(contentsOfFile: path, encoding: .utf8) == "old")
@@ -110,7 +110,7 @@ import Testing
     @Test func oneAtATimeMakesAFile() throws {
         let directory = try Directory()
         let path = directory.path + "/a.svg"
-        var file = try AtomicFile(path: path, inPlaceOf: kinds)
+        var file = try AtomicFile(path: path, mayReplaceKinds: kinds)
         try file.write("old ")
         let error = #expect(throws: SystemFailure.self) { try begin(path) }
         #expect(error?.description.contains("a program is using it") == true)
@@ -122,7 +122,7 @@ import Testing
     @Test func aFileOfAnotherKindThatAppearsMeanwhileStaysAndSoDoesTheNewOne() throws {
         let directory = try Directory()
         let path = directory.path + "/a.svg"
-        var file = try AtomicFile(path: path, inPlaceOf: kinds)
+        var file = try AtomicFile(path: path, mayReplaceKinds: kinds)
         try file.write("old")
         try "mine".write(toFile: path, atomically: false, encoding: .utf8)
         do {
@@ -138,7 +138,7 @@ import Testing
     @Test func anUnfinishedFileThatAnotherProgramTookAwayIsAnError() throws {
         let directory = try Directory()
         let path = directory.path + "/a.svg"
-        var file = try AtomicFile(path: path, inPlaceOf: kinds)
+        var file = try AtomicFile(path: path, mayReplaceKinds: kinds)
         try file.write("old")
         try "other".write(toFile: path + ".part", atomically: true, encoding: .utf8)
         do {
@@ -162,7 +162,7 @@ import Testing
         let link = directory.path + "/a.svg"
         try FileManager.default.createSymbolicLink(atPath: link, withDestinationPath: "b.svg")
         for text in ["old", "old too"] {
-            var file = try AtomicFile(path: link, inPlaceOf: kinds)
+            var file = try AtomicFile(path: link, mayReplaceKinds: kinds)
             try file.write(text)
             try file.finish()
             #expect(try FileManager.default.destinationOfSymbolicLink(atPath: link) == "b.svg")
@@ -175,10 +175,10 @@ import Testing
         let path = directory.path + "/a.svg"
         try "ours".write(toFile: path, atomically: false, encoding: .utf8)
         let own: Set = [try #require(FileVersion(path: path))]
-        _ = try AtomicFile(path: path, inPlaceOf: [], or: own)
+        _ = try AtomicFile(path: path, mayReplaceKinds: [], orFiles: own)
         try "ours, edited".write(toFile: path, atomically: false, encoding: .utf8)
         #expect(throws: SystemFailure.self) {
-            _ = try AtomicFile(path: path, inPlaceOf: [], or: own)
+            _ = try AtomicFile(path: path, mayReplaceKinds: [], orFiles: own)
         }
     }
 
@@ -207,5 +207,7 @@ import Testing
         try begin(path)
     }
 
-    private func begin(_ path: String) throws { _ = try AtomicFile(path: path, inPlaceOf: kinds) }
+    private func begin(_ path: String) throws {
+        _ = try AtomicFile(path: path, mayReplaceKinds: kinds)
+    }
 }

@@ -21,7 +21,7 @@ import Text
         let question = try #require(chapter.question)
         #expect(question.answer == 1 && question.instant == .zero + .milliseconds(1_500))
         #expect(question.choices.map { $0.text.text([:]) } == ["soon", "after 800 ms"])
-        #expect(chapter.more.text([:]) == "Read on.")
+        #expect(chapter.furtherReadingOrHint.text([:]) == "Read on.")
     }
 
     @Test func `A file is read as editors and word processors save it`() throws {

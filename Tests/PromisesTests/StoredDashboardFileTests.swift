@@ -112,7 +112,9 @@ import Testing
         for (name, expected) in files {
             let replacing = try StoredFile.withFile(StoredFile.text(name)) { path in
                 kinds.filter { _, kinds in
-                    do { _ = try AtomicFile(path: path, inPlaceOf: kinds) } catch { return false }
+                    do { _ = try AtomicFile(path: path, mayReplaceKinds: kinds) } catch {
+                        return false
+                    }
                     return true
                 }
             }

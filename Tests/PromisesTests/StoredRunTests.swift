@@ -204,7 +204,8 @@ import Testing
         #expect(explanation.text.contains(explained))
         var run = ClusterRun(try WatchedTest(recordedIn: store))
         run.seek(to: .distantFuture)
-        var state = DashboardState(snapshot: run.snapshot(columns: 120), columns: 120, rows: 40)
+        var state = DashboardState(
+            snapshot: run.snapshot(recentValueCount: 120), columns: 120, rows: 40)
         state.updateState(from: Clusters(run))
         #expect(state.run.cluster.realNodes?.verdict?.word == verdict)
     }
@@ -219,7 +220,8 @@ import Testing
         #expect(explanation.text.contains("value 3"))
         var run = ClusterRun(try WatchedTest(recordedIn: store))
         run.seek(to: .distantFuture)
-        var state = DashboardState(snapshot: run.snapshot(columns: 120), columns: 120, rows: 40)
+        var state = DashboardState(
+            snapshot: run.snapshot(recentValueCount: 120), columns: 120, rows: 40)
         state.updateState(from: Clusters(run))
         #expect(state.run.cluster.realNodes?.verdict?.word == "VALID")
         #expect(run.now.sinceStart == .microseconds(2_501_259))

@@ -117,7 +117,7 @@ import Testing
     ]
 
     private func commandTable() throws -> String {
-        let rows = try TypedCommand.commands.map { command in
+        let rows = try TypedCommand.dashboardCommands.map { command in
             let hasFewChoices = (command.example == nil ? 1...16 : 3...16).contains(
                 command.choices.count)
             let arguments =

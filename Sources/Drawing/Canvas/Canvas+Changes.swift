@@ -24,7 +24,7 @@ extension Canvas {
                     continue
                 }
                 // If the run begins in the right half of a wide glyph, include the left half.
-                let start = cells[index].glyph == Cell.covered ? index - 1 : index
+                let start = cells[index].glyph == Cell.rightHalf ? index - 1 : index
                 repeat { index += 1 } while index < end && cells[index] != previous.cells[index]
                 changes.append(
                     Change(row: row, column: start % columns, cells: cells[start..<index]))
@@ -43,7 +43,7 @@ extension Canvas {
         for change in changes(since: previous) {
             // Move the cursor. The terminal counts rows and columns from 1.
             output += "\u{1b}[\(change.row + 1);\(change.column + 1)H"
-            for cell in change.cells where cell.glyph != Cell.covered {
+            for cell in change.cells where cell.glyph != Cell.rightHalf {
                 if cell.style != currentStyle {
                     let sequence =
                         cachedSequences[cell.style] ?? theme.appearance(of: cell.style).sequence

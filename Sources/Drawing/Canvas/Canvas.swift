@@ -12,7 +12,7 @@ package struct Cell: Hashable, Sendable {
 
     package static let blank = Cell(glyph: " ", style: .plain)
     /// The placeholder in the right cell of a double-width glyph.
-    package static let covered: Unicode.Scalar = "\0"
+    package static let rightHalf: Unicode.Scalar = "\0"
     /// The line with which a chart shows an earlier run, for comparison with the present run.
     package static let comparison = Cell(glyph: "═", style: .comparison)
 }
@@ -20,7 +20,7 @@ package struct Cell: Hashable, Sendable {
 /// A grid of cells that views draw on: the whole screen, or a picture to be drawn into it. Drawing
 /// outside the grid is clipped.
 ///
-/// A double-width glyph, such as `字`, takes two cells: the glyph itself, and `Cell.covered` to its
+/// A double-width glyph, such as `字`, takes two cells: the glyph itself, and `Cell.rightHalf` to its
 /// right. Overwriting either half replaces the other half with a blank.
 package struct Canvas: Hashable, Sendable {
     package let columns: Int
@@ -43,9 +43,9 @@ package struct Canvas: Hashable, Sendable {
             guard isInBounds(column, row) else { return }
             let index = row * columns + column
             // If this cell is the right half of a wide glyph, erase the left half.
-            if cells[index].glyph == Cell.covered { cells[index - 1].glyph = " " }
+            if cells[index].glyph == Cell.rightHalf { cells[index - 1].glyph = " " }
             // If this cell is the left half, erase the right half.
-            if column + 1 < columns, cells[index + 1].glyph == Cell.covered {
+            if column + 1 < columns, cells[index + 1].glyph == Cell.rightHalf {
                 cells[index + 1].glyph = " "
             }
             cells[index] = newValue
@@ -78,7 +78,7 @@ package struct Canvas: Hashable, Sendable {
             let isBlank = glyph == "\n" || glyph == "\t" || (isWide && next < 0)
             self[next, row] = Cell(glyph: isBlank ? " " : glyph, style: style)
             if isWide {
-                self[next + 1, row] = Cell(glyph: isBlank ? " " : Cell.covered, style: style)
+                self[next + 1, row] = Cell(glyph: isBlank ? " " : Cell.rightHalf, style: style)
             }
             next += cellCount
         }
@@ -114,9 +114,9 @@ package struct Canvas: Hashable, Sendable {
         let end = row * columns + shown.upperBound
         guard first < end else { return first..<end }
 
-        // A wide glyph straddles an edge if the cell to the right of that edge is `covered`.
-        if cells[first].glyph == Cell.covered { cells[first - 1].glyph = " " }
-        if shown.upperBound < columns, cells[end].glyph == Cell.covered { cells[end].glyph = " " }
+        // A wide glyph straddles an edge if the cell to the right of that edge is `rightHalf`.
+        if cells[first].glyph == Cell.rightHalf { cells[first - 1].glyph = " " }
+        if shown.upperBound < columns, cells[end].glyph == Cell.rightHalf { cells[end].glyph = " " }
         return first..<end
     }
 
@@ -145,7 +145,7 @@ package struct Canvas: Hashable, Sendable {
     package func plane(_ scalar: (Cell) -> Unicode.Scalar) -> String {
         (0..<rows).map { row in
             var line = String.UnicodeScalarView()
-            line.append(contentsOf: self.row(row).map(scalar).filter { $0 != Cell.covered })
+            line.append(contentsOf: self.row(row).map(scalar).filter { $0 != Cell.rightHalf })
             while line.last == " " { line.removeLast() }
             return String(line)
         }.joined(separator: "\n")

@@ -89,7 +89,7 @@ extension Canvas {
             for column in 0..<columns {
                 let glyph = self[column, row].glyph
                 // In ASCII, a wide glyph becomes a narrow one, which leaves its right cell empty.
-                let isVacated = glyph == Cell.covered && glyphs == .ascii
+                let isVacated = glyph == Cell.rightHalf && glyphs == .ascii
                 shown[column, row].glyph = isVacated ? " " : glyphs.fallback(for: glyph)
             }
         }

@@ -94,7 +94,7 @@ package struct CellChart {
 
     /// Returns the character that hides the first point of the series at `index`, if the whole
     /// series is hidden; nil if a part of the series is visible, or if it has no points.
-    package func characterCovering(ofSeries index: Int) -> Character? {
+    package func coveringCharacter(ofSeries index: Int) -> Character? {
         guard !rows.joined().contains(where: { $0?.part == .series(index) }),
             let mark = layout.marks.first(where: { $0.series == index })
         else { return nil }

@@ -18,7 +18,7 @@ extension SequenceDiagram {
 
     /// The diagram in Mermaid's language. Participants have generated IDs, so that any name works.
     package var mermaid: String {
-        let lifelineIndices = columns
+        let lifelineIndices = lifelineIndices
         var lines = ["title \(title.escapedForMermaid)"]
         lines += participants.enumerated().map { index, participant in
             "participant p\(index) as \(name(of: participant).escapedForMermaid)"

@@ -133,7 +133,7 @@ extension SequenceDiagram {
 
     /// Returns the arrows of all messages, followed by their labels, which are thus drawn on top.
     private func messageElements(between lifelineXs: [Double], in timeline: Timeline) -> [String] {
-        let lifelineIndices = columns
+        let lifelineIndices = lifelineIndices
         let latencies = MessageLatencies(records)
         var arrows: [String] = []
         var labels: [String] = []

@@ -38,7 +38,7 @@ package struct SequenceDiagram: Sendable {
 
     /// The index of each participant's lifeline, from the left. The sender and the receiver of
     /// every record have an entry. Each access builds the dictionary again.
-    package var columns: [Participant: Int] {
+    package var lifelineIndices: [Participant: Int] {
         Dictionary(uniqueKeysWithValues: zip(participants, participants.indices))
     }
 

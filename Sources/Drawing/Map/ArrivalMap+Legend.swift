@@ -203,14 +203,14 @@ extension ArrivalMap {
         styles.map { StyledText.sign(" ", $0, count: width) }.reduce(.empty, +)
     }
 
-    /// The number of orange colours. `lateColorBounds` are the boundaries between them.
-    private static var lateColorCount: Int { lateColorBounds.count + 1 }
+    /// The number of orange colours. `lateColorBoundsInParts` are the boundaries between them.
+    private static var lateColorCount: Int { lateColorBoundsInParts.count + 1 }
 
     private var hasLateArrivals: Bool { firstLateTime != nil }
 
     /// The times at which the first and the last orange colour begin; nil if no arrival was late.
     private var lateTimes: ClosedRange<TimeSpan>? {
-        guard let start = firstLateTime, let lastBound = Self.lateColorBounds.last else {
+        guard let start = firstLateTime, let lastBound = Self.lateColorBoundsInParts.last else {
             return nil
         }
         // A bound is a fraction of `onTimeSpan`, counted from the first late arrival.

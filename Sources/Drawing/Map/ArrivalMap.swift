@@ -54,7 +54,7 @@ package struct ArrivalMap: Hashable, Sendable {
     private static let lastOnTimeBound: Int64 = 17
     /// The upper bounds of all but the last orange colour, measured from `firstLateTime`. The
     /// ranges widen, because a value may be late by a hop or by minutes.
-    static let lateColorBounds: [Int64] = [2, 6, 14]
+    static let lateColorBoundsInParts: [Int64] = [2, 6, 14]
     /// The number of blue colours, which is also the index of the first orange colour.
     static var onTimeColorCount: Int { onTimeColorBounds.count }
 
@@ -73,8 +73,9 @@ package struct ArrivalMap: Hashable, Sendable {
     ///     are then not repairs.
     ///   - repairName: The name of the protocol's repair, if it has one.
     package init(
-        _ arrivals: ValueArrivals, nodeCount: Int, usual expectedTime: TimeSpan,
-        rivals: [ValueArrivals] = [], hasRepairs: Bool = true, repairName: String? = nil
+        _ arrivals: ValueArrivals, nodeCount: Int, initialSpan expectedTime: TimeSpan,
+        sharingScaleWith rivals: [ValueArrivals] = [], marksRepairs hasRepairs: Bool = true,
+        repairName: String? = nil
     ) {
         value = arrivals.value
         origin = arrivals.origin
@@ -125,7 +126,7 @@ package struct ArrivalMap: Hashable, Sendable {
     /// which this map was created.
     package mutating func colorByHop(_ arrivals: ValueArrivals, in snapshot: ClusterSnapshot) {
         hopCounts = HopCounts(
-            arrivals, nodeCount: times.count, expectedCount: snapshot.treeHopCount(from: origin))
+            arrivals, nodeCount: times.count, expectedHopCount: snapshot.treeHopCount(from: origin))
     }
 
     /// Returns a length of time to use as `onTimeSpan`: `expectedTime`, doubled until the blue
@@ -153,10 +154,10 @@ package struct ArrivalMap: Hashable, Sendable {
 
         if let firstLateTime, isLate(at: node) {
             let lateness = time - firstLateTime
-            let orange = Self.lateColorBounds.firstIndex {
+            let orange = Self.lateColorBoundsInParts.firstIndex {
                 Self.isBelow(lateness, bound: $0, of: onTimeSpan)
             }
-            let lastOrange = Self.lateColorBounds.count
+            let lastOrange = Self.lateColorBoundsInParts.count
             return Self.onTimeColorCount + (orange ?? lastOrange)
         }
         if let hopCounts { return hopCounts.colorIndex(ofHop: hopCounts.hop(of: node)) }

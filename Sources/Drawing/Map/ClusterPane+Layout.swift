@@ -8,7 +8,7 @@ extension ClusterPane {
     /// Returns the layout of a picture in `area`, without any animation.
     package func layoutWithoutAnimation(in area: Rect) -> ClusterLayout {
         let hidesValues = valueForm == .hidden
-        let options = ClusterLayout.Options(hasOnlyNames: hidesValues, hasRivals: isSideBySide)
+        let options = ClusterLayout.Options(hasOnlyNames: hidesValues, isSideBySide: isSideBySide)
         return ClusterLayout(snapshot, columns: area.columns, rows: area.rows, options: options)
     }
 
@@ -36,8 +36,9 @@ extension ClusterPane {
         input.isMoving = transition.map { $0.progress < 1 } ?? false
 
         // Lines that can change in any frame are routed without regard to the topology.
-        input.isVolatile = snapshot.hasVolatileLinks || snapshot.showsLinksOfOneNodeOnly
-        if !input.isVolatile { describeTopology(in: &input, for: layout) }
+        input.linksMayChangeEachFrame =
+            snapshot.hasVolatileLinks || snapshot.showsLinksOfOneNodeOnly
+        if !input.linksMayChangeEachFrame { describeTopology(in: &input, for: layout) }
         return LinkPlan.plan(for: input)
     }
 
@@ -49,7 +50,7 @@ extension ClusterPane {
             input.arity = arity
             if !layout.isGrouped {
                 let nodeCount = layout.positions.count
-                input.heapOrderIndices = heapOrderIndices(in: overlay, nodeCount: nodeCount)
+                input.placesInTree = heapOrderIndices(in: overlay, nodeCount: nodeCount)
             }
         }
         // The `heap` topology is drawn as a tree, but also has links from the leaves back up.
@@ -67,7 +68,7 @@ extension ClusterPane {
     private func heapOrderIndices(in overlay: Overlay, nodeCount: Int) -> [Int] {
         // Removing a node fixes the topology's number of nodes. A cluster of real processes need
         // not have that number.
-        guard overlay.fixedNodeCount == nodeCount else { return [] }
+        guard overlay.requiredNodeCount == nodeCount else { return [] }
         return (0..<nodeCount).map { overlay.editNumber(of: NodeID($0)) }
     }
 }

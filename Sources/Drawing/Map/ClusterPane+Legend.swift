@@ -24,7 +24,7 @@ extension ClusterPane {
         // A map without arrival times, such as that of a failure detector, has no brief legend.
         guard arrivalMap != nil else { return .empty }
 
-        let numbers = numberEntries(in: layout)
+        let numbers = numberWordings(in: layout)
         let both = numbers.map { StyledText.joining([symbolMarkingLegend, $0]) }
         let row = LegendRow(scales: scaleVersions(in: layout), columns: columns)
         return row.text(withFirstOf: both + numbers + [symbolMarkingLegend])
@@ -77,7 +77,7 @@ extension ClusterPane {
         if layout.nodeSize == .dot { return arrivalMap.legends(display) }
 
         // A larger node shows its time as a note, such as `+4`. Crowded layouts get no scale.
-        let isPackedInGroups = layout.isGrouped && !layout.hasTileMargins
+        let isPackedInGroups = layout.isGrouped && !layout.hasMarginsAroundGroupedNodes
         let isCrowded = layout.shortensNamesToNumbers || isPackedInGroups
         return isCrowded ? .none : arrivalMap.timeNoteLegends(display)
     }

@@ -7,7 +7,7 @@ import Engine
 /// one. The `focus` is the value that the picture is about.
 extension ClusterPane {
     /// Returns the entries for batches; empty if none is to be seen.
-    func batchEntries(in layout: ClusterLayout) -> [StyledText] {
+    func batchWordings(in layout: ClusterLayout) -> [StyledText] {
         guard snapshot.sendsBatches else { return [] }
         let hasValuesInFlight = snapshot.messages.contains {
             $0.content.kind == .dissemination && !$0.content.isEmptyBatch

@@ -10,9 +10,9 @@ extension ClusterPane {
 
     /// Returns the entries for the numbers in the picture; empty if it has none. These are the
     /// counts of missing values that nodes show, such as `-8`, and the sizes of batches.
-    func numberEntries(in layout: ClusterLayout) -> [StyledText] {
+    func numberWordings(in layout: ClusterLayout) -> [StyledText] {
         let counts = countEntries(in: layout)
-        let batches = canShowBatches(in: layout) ? batchEntries(in: layout) : []
+        let batches = canShowBatches(in: layout) ? batchWordings(in: layout) : []
         guard let longBatch = batches.first, let shortBatch = batches.last else { return counts }
 
         // The wording for counts is shortened first, and then that for batches:
@@ -30,7 +30,7 @@ extension ClusterPane {
         // more than that sign, so it is added only to the wider entries.
         let tersestColumns = shortCount.columns + LegendRow.gapColumns + shortBatch.columns
         let wider = entries.filter { $0.columns > tersestColumns }
-        let withAntiEntropy = wider.each(followedBy: antiEntropyEntries)
+        let withAntiEntropy = wider.each(followedBy: antiEntropyWordings)
         return withAntiEntropy.sorted { $0.columns > $1.columns } + entries
     }
 
@@ -67,16 +67,16 @@ extension ClusterPane {
     ///
     /// A *mesh* is the neighbours to which a node pushes values. A *repair* brings nodes values
     /// that they have missed, for example by anti-entropy or by retries.
-    func symbolEntries(in layout: ClusterLayout, includingRepair: Bool) -> [StyledText] {
+    func symbolWordings(in layout: ClusterLayout, includingRepair: Bool) -> [StyledText] {
         let repair = includingRepair ? repairEntry : nil
 
         // Once anti-entropy has brought the value across a healed cut, the picture is about
         // that event, and no other symbol is explained.
-        if repair != nil && hasCrossedCutByAntiEntropy { return antiEntropyEntries }
+        if repair != nil && hasCrossedCutByAntiEntropy { return antiEntropyWordings }
 
-        let mesh = meshEntries(in: layout)
+        let mesh = meshWordings(in: layout)
         let markedNodes = symbolMarkingLegend  // Such as `s silent` or `* hub`; often empty.
-        let messages = mainEntries(in: layout)  // Such as `▶ new ▷ redundant`.
+        let messages = commonSymbolWordings(in: layout)  // Such as `▶ new ▷ redundant`.
         if mesh.isEmpty && markedNodes.columns == 0 && repair == nil { return messages }
 
         let meshParts: [StyledText] = mesh.isEmpty ? [.empty] : mesh
@@ -101,7 +101,7 @@ extension ClusterPane {
         return StyledText.sign(ClusterGlyphs(glyphs).repair, .repair) + .faint(" \(name)")
     }
 
-    /// Returns the endings for `symbolEntries`. If there is a `repair` entry, each begins with it.
+    /// Returns the endings for `symbolWordings`. If there is a `repair` entry, each begins with it.
     private func endings(messages: [StyledText], repair: StyledText?, in layout: ClusterLayout)
         -> [StyledText]
     {

@@ -12,7 +12,7 @@ extension ClusterPane {
     /// Returns the entries for the most common symbols of the picture, by the first case that
     /// applies; empty if none need an explanation. In a *territory*, the nodes are patches of
     /// colour without links.
-    func mainEntries(in layout: ClusterLayout) -> [StyledText] {
+    func commonSymbolWordings(in layout: ClusterLayout) -> [StyledText] {
         if layout.isUngroupedTerritory { return territoryEntries(in: layout) }
 
         // Once the value has crossed a healed cut, the legend is about that repair instead.
@@ -21,7 +21,7 @@ extension ClusterPane {
         // On fast links, most messages are seen only as trails after they have arrived.
         if hasFastLinks, snapshot.phase != .finished { return trailEntries }
 
-        // Batches have their own entries, from `batchEntries`.
+        // Batches have their own entries, from `batchWordings`.
         let showsSingleMessages = focus != nil && !snapshot.sendsBatches
         return showsSingleMessages ? messageEntries : []
     }
@@ -100,7 +100,7 @@ extension ClusterPane {
         let broadcast = snapshot.scenario.broadcastProtocol
         // Trails along links look different from the "extra" trails between unlinked nodes.
         let trail = StyledText(
-            snapshot.showsLinks ? signs.trailSample : signs.extraTrailSample, .useful)
+            snapshot.showsLinks ? signs.trailSample : signs.offLinkTrailSample, .useful)
         let long = trail + .faint(" just arrived")
 
         // Anti-entropy ("gossip") needs an entry of its own only beside other messages.
@@ -108,12 +108,12 @@ extension ClusterPane {
         guard hasTwoKindsOfTrails else {
             return [trail + .faint(" message that just arrived"), long]
         }
-        let gossip = StyledText(signs.extraTrailSample, gossipTrailStyle) + .faint(" gossip")
+        let gossip = StyledText(signs.offLinkTrailSample, gossipTrailStyle) + .faint(" gossip")
         return [.joining([long, gossip]), .joining([trail + .faint(" arrived"), gossip]), gossip]
     }
 
     /// The entries for the mark of anti-entropy.
-    var antiEntropyEntries: [StyledText] {
+    var antiEntropyWordings: [StyledText] {
         [" gossip (anti-entropy)", " gossip"].map {
             .sign(ClusterGlyphs(glyphs).repair, .repair) + .faint($0)
         }

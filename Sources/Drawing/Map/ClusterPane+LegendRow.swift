@@ -42,9 +42,9 @@ extension ClusterPane {
     func scaleWithEntries(of layout: ClusterLayout, in row: LegendRow) -> StyledText {
         // The best wording of the numbers may already explain `◆`, the sign of a repair message:
         // `[3] batch of 3  ◆ gossip`. The symbols then do not repeat it.
-        let numbers = numberEntries(in: layout)
+        let numbers = numberWordings(in: layout)
         let numbersExplainRepair = numbers.first?.spans.contains { $0.style == .repair } ?? false
-        let symbols = symbolEntries(in: layout, includingRepair: !numbersExplainRepair)
+        let symbols = symbolWordings(in: layout, includingRepair: !numbersExplainRepair)
 
         if numbers.isEmpty { return scaleWithSymbols(symbols, of: layout, in: row) }
         return scaleWithNumbers(numbers, symbols: symbols, in: row)

@@ -90,7 +90,7 @@ extension ClusterPane {
         guard let colorMarking else { return nil }
         // Until a node is marked, a run with broadcast values keeps the legend about those.
         if colorMarking.groups.isEmpty && snapshot.protocolState.hasValues { return nil }
-        return MarkingOverlay(colorMarking, scale: arrivalDisplay)
+        return MarkingOverlay(colorMarking, colorSupport: arrivalDisplay)
     }
 
     /// The pane from which to draw the picture under the `markingOverlay`: this pane, without the

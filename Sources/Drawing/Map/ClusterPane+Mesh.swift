@@ -19,9 +19,9 @@ extension ClusterPane {
     struct Mesh {
         let node: NodeID
         /// Its neighbours in the mesh.
-        let peers: [NodeID]
+        let meshPeers: [NodeID]
         /// Its neighbours outside the mesh.
-        let others: [NodeID]
+        let otherPeers: [NodeID]
     }
 
     /// The largest cluster in which a picture of dense links also shows messages between other
@@ -37,16 +37,17 @@ extension ClusterPane {
         guard isGossipSub || snapshot.showsLinksOfOneNodeOnly else { return nil }
         guard let node = selectedNode, node.index < snapshot.neighbors.count else { return nil }
         guard let peers = peersOfSelectedNode else { return nil }
-        return Mesh(node: node, peers: peers, others: snapshot.neighbors(of: node, outside: peers))
+        return Mesh(
+            node: node, meshPeers: peers, otherPeers: snapshot.neighbors(of: node, outside: peers))
     }
 
     /// The adjacency lists of the links that get a line.
     var drawnNeighbors: [[NodeID]] {
-        guard snapshot.showsLinksOfOneNodeOnly else { return snapshot.drawnLinks }
+        guard snapshot.showsLinksOfOneNodeOnly else { return snapshot.mapLinks }
         var lists = [[NodeID]](repeating: [], count: snapshot.neighbors.count)
         guard let mesh else { return lists }
-        lists[mesh.node.index] = mesh.peers
-        for peer in mesh.peers { lists[peer.index] = [mesh.node] }
+        lists[mesh.node.index] = mesh.meshPeers
+        for peer in mesh.meshPeers { lists[peer.index] = [mesh.node] }
         return lists
     }
 
@@ -78,7 +79,7 @@ extension ClusterPane {
     var meshTitles: [String] {
         guard snapshot.showsLinksOfOneNodeOnly, let mesh else { return [] }
         let name = snapshot.names[mesh.node]
-        let count = mesh.peers.count
+        let count = mesh.meshPeers.count
 
         guard isGossipSub else {
             return [
@@ -87,7 +88,8 @@ extension ClusterPane {
             ]
             .map { "cluster ── \($0)" }
         }
-        let ofTotal = mesh.others.isEmpty ? "" : " of its \((count + mesh.others.count).grouped)"
+        let ofTotal =
+            mesh.otherPeers.isEmpty ? "" : " of its \((count + mesh.otherPeers.count).grouped)"
         return [
             "\(sizePhrase); the mesh of \(name) has \(count)\(ofTotal) peers",
             "\(nodesPhrase); the mesh of \(name) has \(count)\(ofTotal) peers",
@@ -106,7 +108,7 @@ extension ClusterPane {
     /// ```
     ///
     /// If n3 has no peers outside its mesh, the parts about them are left out.
-    func meshEntries(in layout: ClusterLayout) -> [StyledText] {
+    func meshWordings(in layout: ClusterLayout) -> [StyledText] {
         guard let mesh, isGossipSub, !layout.isGrouped else { return [] }
         let name = snapshot.names[mesh.node]
 
@@ -127,7 +129,7 @@ extension ClusterPane {
         }
 
         let brief = meshSign + .faint(" mesh")
-        guard !mesh.others.isEmpty else { return [long, brief] }
+        guard !mesh.otherPeers.isEmpty else { return [long, brief] }
         return [
             .joining([long, otherSign + .faint(" other peer")]),
             .joining([brief, otherSign + .faint(" peer")]),
@@ -142,11 +144,11 @@ extension ClusterPane {
 
         // A letter replaces the cell that shows whether the node has the value. So the `p`s are
         // left out if they would cover a quarter of the cluster or more.
-        let areOthersFew = 4 * mesh.others.count < layout.positions.count
-        let others = areOthersFew ? mesh.others : []
+        let areOthersFew = 4 * mesh.otherPeers.count < layout.positions.count
+        let others = areOthersFew ? mesh.otherPeers : []
         let groups: [([NodeID], Cell)] = [
             (others, Cell(glyph: "p", style: .label)),
-            (mesh.peers, Cell(glyph: "m", style: .title)),
+            (mesh.meshPeers, Cell(glyph: "m", style: .title)),
             ([mesh.node], Cell(glyph: "+", style: .selected)),
         ]
         for (nodes, cell) in groups {
@@ -166,7 +168,7 @@ extension ClusterPicture {
         guard snapshot.showsLinksOfOneNodeOnly, !layout.isGrouped, layout.nodeSize != .dot,
             let mesh = pane.mesh
         else { return }
-        for peer in mesh.others {
+        for peer in mesh.otherPeers {
             let steps = plan.directRoute(from: peer.index, to: mesh.node.index)?.steps ?? []
             for step in steps.prefix(Self.stubLength) {
                 let isFree = canvas[step.cell] == .blank && !isCovered(step.cell)

@@ -15,7 +15,9 @@ extension ClusterPane {
     ///
     /// The sentence is the caption of the colour marking, unless `givesResult` replaces it with the
     /// protocol's main result. Pass true if no other pane on the screen shows that result.
-    package func protocolCaption(within columns: Int, givesResult: Bool = true) -> StyledText? {
+    package func protocolCaption(within columns: Int, prefersHeadline givesResult: Bool = true)
+        -> StyledText?
+    {
         let marking = colorMarking
         var versions = marking?.caption?.versions ?? []
         var tone = marking?.caption?.tone ?? .neutral

@@ -87,11 +87,11 @@ extension ClusterPane {
 
     /// The number of nodes and, if values follow links, of links: `25 nodes, 40 links`.
     package var sizePhrase: String {
-        if snapshot.ignoresLinks { return nodesPhrase }
+        if snapshot.valuesIgnoreOverlayLinks { return nodesPhrase }
 
         // The nodes of a protocol that the user has written may choose their own links. Each
         // choice counts, so two nodes that choose each other have two "peer links".
-        if snapshot.hasChosenLinks {
+        if snapshot.protocolFileReportsLinks {
             let dead = deadLinkCount.map { " (\($0.grouped) dead)" } ?? ""
             return
                 "\(nodesPhrase), \(snapshot.neighbors.joined().count.grouped("peer link"))\(dead)"
@@ -124,7 +124,9 @@ extension ClusterPane {
     /// The number of chosen links to nodes that are down; nil if the nodes do not choose their
     /// links, or if no node is down.
     private var deadLinkCount: Int? {
-        guard snapshot.hasChosenLinks, snapshot.nodeStates.contains(.down) else { return nil }
+        guard snapshot.protocolFileReportsLinks, snapshot.nodeStates.contains(.down) else {
+            return nil
+        }
         return snapshot.neighbors.joined().count(where: snapshot.isCrashedPeer)
     }
 

@@ -102,7 +102,7 @@ package struct ClusterPane {
 
     /// The nodes that are drawn filled: those that have the value in focus. If the picture is about
     /// all values, they are the live nodes that lack no value except those still spreading.
-    var filledNodes: NodeSet {
+    var holderNodes: NodeSet {
         guard isAboutAllValues else { return focus?.holders ?? NodeSet() }
 
         let lacking = snapshot.outdatedNodes.union(snapshot.downNodes)

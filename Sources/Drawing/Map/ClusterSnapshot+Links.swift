@@ -25,20 +25,22 @@ extension ClusterSnapshot {
     package var runsProtocolFile: Bool { scenario.broadcastProtocol.traits.file != nil }
 
     /// True if the nodes of a protocol file report the peers that they have chosen.
-    package var hasChosenLinks: Bool { runsProtocolFile && protocolState.links != nil }
+    package var protocolFileReportsLinks: Bool { runsProtocolFile && protocolState.links != nil }
 
     /// True if the nodes of a protocol file choose their links, and these do not form any known
     /// topology. The map then expects them to change at any time.
-    package var hasVolatileLinks: Bool { hasChosenLinks && observedOverlay == nil }
+    package var hasVolatileLinks: Bool { protocolFileReportsLinks && observedOverlay == nil }
 
     /// Returns true if `node` is down in a cluster whose nodes choose their own peers. Any node
     /// that still lists it as a peer then has a dead link.
-    func isCrashedPeer(_ node: NodeID) -> Bool { hasChosenLinks && nodeStates[node.index] == .down }
+    func isCrashedPeer(_ node: NodeID) -> Bool {
+        protocolFileReportsLinks && nodeStates[node.index] == .down
+    }
 
     // MARK: The links on the map
 
     /// True if the map must leave out the links of `overlay`, because values do not follow them.
-    package var ignoresLinks: Bool {
+    package var valuesIgnoreOverlayLinks: Bool {
         switch scenario.broadcastProtocol.routing {
         case .scenarioTopology:
             return runsProtocolFile && fileUsesUnknownLinks
@@ -53,7 +55,7 @@ extension ClusterSnapshot {
     /// True if the protocol file never reads its neighbours, and the links that it uses instead are
     /// neither reported nor observed.
     private var fileUsesUnknownLinks: Bool {
-        ignoresTopology && !hasChosenLinks && observedOverlay == nil
+        ignoresTopology && !protocolFileReportsLinks && observedOverlay == nil
     }
 
     /// True if the protocol has named a node, such as its hub, around which to draw a star.
@@ -64,9 +66,9 @@ extension ClusterSnapshot {
 
     /// The adjacency lists of the links on the map: those that the protocol reports, if any. For
     /// `hub` on a grid, these are the links of its star, while `neighbors` has those of the grid.
-    var drawnLinks: [[NodeID]] { protocolState.links ?? neighbors }
+    var mapLinks: [[NodeID]] { protocolState.links ?? neighbors }
 
     /// True if the map has links. `hub` on a grid ignores the grid's links, but still shows links,
     /// because the map draws the hub's star in place of the grid.
-    package var showsLinks: Bool { !ignoresLinks || isDrawnAroundHub }
+    package var showsLinks: Bool { !valuesIgnoreOverlayLinks || isDrawnAroundHub }
 }

@@ -2,7 +2,7 @@ package import Engine
 
 /// Facts about protocols whose nodes choose the peers to which they send values. These are
 /// GossipSub, which calls a node's chosen peers its *mesh* (`hasMesh`), and some protocol files,
-/// which the user writes (`hasChosenLinks`). The map treats the peers of both as a mesh.
+/// which the user writes (`protocolFileReportsLinks`). The map treats the peers of both as a mesh.
 extension ClusterSnapshot {
     /// True if each node pushes values to a mesh among its neighbours.
     package var hasMesh: Bool { scenario.broadcastProtocol.traits.sending.hasMesh }
@@ -10,7 +10,7 @@ extension ClusterSnapshot {
     /// True if the nodes choose their peers, and the links are too dense to draw them all, so that
     /// the map has only those of the selected node. O(nodes).
     package var showsLinksOfOneNodeOnly: Bool {
-        guard hasMesh || hasChosenLinks else { return false }
+        guard hasMesh || protocolFileReportsLinks else { return false }
         // A huge complete graph is dense, although its links are not listed in `neighbors`.
         if hasMesh && hasImplicitLinks { return true }
 

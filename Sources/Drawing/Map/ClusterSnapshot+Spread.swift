@@ -72,7 +72,8 @@ extension ClusterSnapshot {
     package func reachableNodes(of spread: ValueSpread) -> NodeSet {
         // A message that was under way at the cut may still arrive, so its receiver counts as a
         // holder.
-        let receivers = valueStates.incomplete.last { $0.value == spread.value }?.receivers
+        let receivers = valueStates.incomplete.last { $0.value == spread.value }?
+            .receiversOfMessagesInFlight
         let holders = spread.holders.union(receivers ?? NodeSet())
 
         let mustSearchLinks = valuesNeedListedLinks && !blockedLinks.isEmpty
@@ -82,7 +83,7 @@ extension ClusterSnapshot {
 
     /// True if a value can travel only over the links in `neighbors`.
     private var valuesNeedListedLinks: Bool {
-        if ignoresLinks || hasImplicitLinks { return false }
+        if valuesIgnoreOverlayLinks || hasImplicitLinks { return false }
 
         let broadcast = scenario.broadcastProtocol
         let repairsWithAnyPeer = broadcast.hasFullLossRepair && !broadcast.gossipsWithNeighbors

@@ -18,7 +18,7 @@ struct HopCounts: Hashable, Sendable {
     let coloredHops: ClosedRange<Int>
 
     /// Counts the hops of a value that should reach all nodes within `expectedCount` hops.
-    init(_ path: ValueArrivals, nodeCount: Int, expectedCount: Int) {
+    init(_ path: ValueArrivals, nodeCount: Int, expectedHopCount expectedCount: Int) {
         // The last colour belongs to the last expected hop, unless there are fewer hops than
         // colours.
         let colorCount = ArrivalColor.onTime.count
@@ -68,7 +68,7 @@ extension ClusterSnapshot {
 
     /// True if the map is about hops: they decide its colours, and a bar counts their nodes. That
     /// needs a large tree over which values are broadcast, and no latency map.
-    package var isLargeTree: Bool {
+    package var isLargeTreeTopology: Bool {
         guard neighbors.count >= Self.smallestLargeTree, treeArity != nil else { return false }
         guard hasSpreadingWorkload, scenario.network.latencyMap == nil else { return false }
 

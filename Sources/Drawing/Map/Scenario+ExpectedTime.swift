@@ -11,7 +11,7 @@ extension Scenario {
     /// Returns the time within which a value should reach every node.
     ///
     /// - Parameter knownHops: The number of hops to the farthest node; 0 if it is not known.
-    package func expectedPropagationTime(stepCount knownHops: Int = 0) -> TimeSpan {
+    package func expectedPropagationTime(knownHops: Int = 0) -> TimeSpan {
         let hopCount = Int64(expectedHops(knownHops: knownHops))
         let latencies = network.meanLatencies
         let shortHopTime = hopTime(latency: latencies.lowerBound)
@@ -30,7 +30,7 @@ extension Scenario {
         let batchInterval = broadcastProtocol.batching.interval ?? .zero
         let batchWait = TimeSpan.microseconds(batchInterval.microseconds / 2)
         // Random gossip needs about two rounds to reach a given neighbour.
-        let roundWait = (broadcastProtocol.roundInterval ?? .zero) * 2
+        let roundWait = (broadcastProtocol.intervalIfOnlyRounds ?? .zero) * 2
         // A sender checks the value, and uploads its copies one after another. Allow for the upload
         // of this copy, and of two copies before it.
         let sending = broadcastProtocol.validationTime + uploadTime * 3
@@ -45,7 +45,7 @@ extension Scenario {
         // Gossip in rounds picks its peers at random, so only the number of nodes matters. The
         // nodes with the value about double in each round, and the last few are harder to hit.
         let gossipsInRounds =
-            broadcastProtocol.routing == .random && broadcastProtocol.roundInterval != nil
+            broadcastProtocol.routing == .random && broadcastProtocol.intervalIfOnlyRounds != nil
         if gossipsInRounds {
             let doublings = Int.bitWidth - nodeCount.leadingZeroBitCount  // About log2(nodeCount).
             let roundsForLastNodes = 2

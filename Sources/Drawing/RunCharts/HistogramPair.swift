@@ -29,7 +29,7 @@ package struct HistogramPair {
         package var placeholder = ""
 
         package init(
-            heading: StyledText, latencies: LatencyHistogram, heldUpCount lateOrMissingCount: Int,
+            heading: StyledText, latencies: LatencyHistogram, lateOrMissingCount: Int,
             expectedCount: Int
         ) {
             self.heading = heading
@@ -57,7 +57,7 @@ package struct HistogramPair {
 
     package init(
         _ histograms: Pair<Histogram>, scale: LatencyScale,
-        growth expectations: LatencyChart.Expectations
+        expectations: LatencyChart.Expectations
     ) {
         self.histograms = histograms
         var chart = LatencyChart(

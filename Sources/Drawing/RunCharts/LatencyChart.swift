@@ -180,10 +180,11 @@ package struct LatencyChart {
         let maximum = expectations?.axisEnd(covering: longest) ?? longest
         let hop = expectations?.hopTime ?? .zero
         guard scale == .logarithmic else {
-            return LinearLatencyAxis(upTo: maximum, columns: columns, hop: hop)
+            return LinearLatencyAxis(upTo: maximum, columns: columns, constantHopTime: hop)
         }
         let minimum = both.compactMap { $0?.minimum }.min() ?? .zero
-        return LogarithmicLatencyAxis(from: minimum, upTo: maximum, columns: columns, hop: hop)
+        return LogarithmicLatencyAxis(
+            from: minimum, upTo: maximum, columns: columns, constantHopTime: hop)
     }
 
     /// Returns the bar heights of the comparison, scaled so that it has as many samples as this

@@ -32,7 +32,10 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
     ///   - hop: The time of a hop if that is constant, and otherwise zero.
     ///   - narrowestBar: The least number of columns that a bar should get. With a constant hop,
     ///     bars may be narrower if they then fill the axis.
-    init(upTo maximum: TimeSpan, columns: Int, hop: TimeSpan = .zero, narrowestBar: Int = 2) {
+    init(
+        upTo maximum: TimeSpan, columns: Int, constantHopTime hop: TimeSpan = .zero,
+        narrowestBar: Int = 2
+    ) {
         self.hop = hop
         let hasConstantHop = hop > .zero
 

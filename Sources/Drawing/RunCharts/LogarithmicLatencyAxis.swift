@@ -29,7 +29,10 @@ struct LogarithmicLatencyAxis: LatencyAxis {
 
     /// Creates an axis for latencies from `minimum` to `maximum` in `columns` cells, 1 or more.
     /// Latencies below 1 ms count as 1 ms.
-    init(from minimum: TimeSpan, upTo maximum: TimeSpan, columns: Int, hop: TimeSpan = .zero) {
+    init(
+        from minimum: TimeSpan, upTo maximum: TimeSpan, columns: Int,
+        constantHopTime hop: TimeSpan = .zero
+    ) {
         self.hop = hop
 
         // The steps that the axis needs. It has a spare bar at each end, so that the one bar of a

@@ -49,13 +49,14 @@ package struct TallyChart {
     private let counts: [[Int]]
 
     /// Creates a histogram of each list of `samples`, `columns` wide.
-    package init(samples: [[TimeSpan]], scale: TimeAxis, columns: Int) {
+    package init(samples: [[TimeSpan]], timeAxis scale: TimeAxis, columns: Int) {
         let longest = samples.joined().reduce(scale.expected, max)
         // Narrower bars give a finer axis, which can keep neighbouring steps in separate bars.
         let hasSteps = scale.step > .zero
         let minBarColumns = hasSteps ? 2 : 3
         let axis = LinearLatencyAxis(
-            upTo: longest, columns: max(1, columns - Self.marginColumns), hop: scale.step,
+            upTo: longest, columns: max(1, columns - Self.marginColumns),
+            constantHopTime: scale.step,
             narrowestBar: minBarColumns)
         self.axis = axis
         unit = scale.unit

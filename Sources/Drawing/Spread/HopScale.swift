@@ -129,7 +129,7 @@ package struct HopScale {
     // MARK: Rows
 
     /// One or more hops of a tree.
-    struct Row {
+    struct HopRow {
         /// A slice of the tree's hops, so its indices are the numbers of the hops.
         let hops: ArraySlice<SpreadTree.Hop>
 
@@ -163,14 +163,14 @@ package struct HopScale {
     }
 
     /// Returns the rows of `tree`, the origin's row first.
-    func rows(of tree: SpreadTree) -> [Row] {
+    func rows(of tree: SpreadTree) -> [HopRow] {
         Self.rows(of: tree, hopsPerRow: spacing.hopsPerRow)
     }
 
-    private static func rows(of tree: SpreadTree, hopsPerRow: Int) -> [Row] {
-        let originRow = Row(hops: tree.hops.prefix(1))
+    private static func rows(of tree: SpreadTree, hopsPerRow: Int) -> [HopRow] {
+        let originRow = HopRow(hops: tree.hops.prefix(1))
         let otherRows = stride(from: 1, to: tree.hops.count, by: hopsPerRow).map { firstHop in
-            Row(hops: tree.hops[firstHop...].prefix(hopsPerRow))
+            HopRow(hops: tree.hops[firstHop...].prefix(hopsPerRow))
         }
         return [originRow] + otherRows
     }

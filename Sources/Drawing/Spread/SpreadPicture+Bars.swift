@@ -38,8 +38,8 @@ extension SpreadPicture {
             // Every node of the final tree has a slot, which stays empty until the value arrives.
             var places: [Place] = []
             for row in scale.rows(of: finalTree) {
-                for (slot, node) in depthFirstNodes(of: row).enumerated() where tree.contains(node)
-                {
+                for (slot, node) in depthFirstNodes(of: row).enumerated()
+                where treeSoFar.contains(node) {
                     let label = labels[node.index]
                     let area = Rect(
                         column: body.column + slot * slotColumns,
@@ -54,7 +54,7 @@ extension SpreadPicture {
     }
 
     /// Returns the nodes of a row in depth-first order, in which a first child follows its parent.
-    private func depthFirstNodes(of row: HopScale.Row) -> [NodeID] {
+    private func depthFirstNodes(of row: HopScale.HopRow) -> [NodeID] {
         let nodes = row.hops.flatMap(\.nodes).sorted()
         func subtree(of node: NodeID) -> [NodeID] {
             [node] + nodes.filter { finalTree.parent(of: $0) == node }.flatMap(subtree)
@@ -65,7 +65,8 @@ extension SpreadPicture {
     /// Joins each node to the node on its left, if that is its parent.
     func drawChains(_ places: [Place], on canvas: inout Canvas) {
         for (left, right) in zip(places, places.dropFirst()) {
-            guard left.area.row == right.area.row, tree.parent(of: right.node) == left.node else {
+            guard left.area.row == right.area.row, treeSoFar.parent(of: right.node) == left.node
+            else {
                 continue
             }
             let between = Rect(
@@ -86,7 +87,7 @@ extension SpreadPicture {
         // The characters are for terminals with braille, with blocks, and with ASCII only.
         let glyph = glyphs.pick("▁", "▁", "#")
 
-        for row in scale.rows(of: tree) {
+        for row in scale.rows(of: treeSoFar) {
             let line = scale.line(ofHop: row.firstHop)
             let count = row.nodeCount
             // The length is proportional to the count, and rounded to the nearest cell.
@@ -111,7 +112,7 @@ extension SpreadPicture {
             }
         }
 
-        guard let node = map.selectedNode, let hop = tree.hop(of: node) else { return }
+        guard let node = map.selectedNode, let hop = treeSoFar.hop(of: node) else { return }
         let name = StyledText(map.snapshot.names[node], .selected)
         canvas.writeLine(name, in: body.line(scale.line(ofHop: hop)))
     }

@@ -51,7 +51,7 @@ extension SpreadPicture {
         // A cell's glyph depends on all branches through it, so they are collected first.
         var junctions: [Point: Junction] = [:]
         var arrowheads: [(cell: Point, heading: Direction)] = []
-        let highlightedPath = highlightedNode.map(tree.path) ?? []
+        let highlightedPath = highlightedNode.map(treeSoFar.path) ?? []
         let now = map.snapshot.now
         for node in finalTree.hops.dropFirst().flatMap(\.nodes) {
             guard let arrival = finalTree.arrival(at: node), let sentAt = arrival.sentAt else {
@@ -63,7 +63,7 @@ extension SpreadPicture {
 
             var steps = steps(to: node, in: layout, geometry)[...]
             // A node joins `tree` when its message arrives.
-            let isInFlight = !tree.contains(node)
+            let isInFlight = !treeSoFar.contains(node)
             if isInFlight {
                 // Keep the first step, and the share of the others that the message has travelled.
                 // `elapsed` stays below `flight`, so that the arrowhead stops short of the node

@@ -10,7 +10,7 @@ extension SpreadPicture {
         // If the nodes do not fit one by one, the picture has histograms or bars instead.
         let nodes = places(in: geometry(in: area, scale: scale)).map(\.node)
         let showsSingleNodes = !nodes.isEmpty
-        let showsHistograms = !showsSingleNodes && tree.showsTimes
+        let showsHistograms = !showsSingleNodes && treeSoFar.showsTimes
         if showsHistograms {
             let texts = [
                 "the nodes of each hop by their arrival times, in ms", "arrival times, in ms",
@@ -46,8 +46,8 @@ extension SpreadPicture {
             notes.append(.sign(glyph, style) + .faint(" \(words)"))
         }
 
-        if tree.untracedCount > 0 {
-            notes.append(.faint("\(tree.untracedCount.grouped) with unknown sender"))
+        if treeSoFar.untracedCount > 0 {
+            notes.append(.faint("\(treeSoFar.untracedCount.grouped) with unknown sender"))
         }
 
         // Bars have no marks.
@@ -61,7 +61,7 @@ extension SpreadPicture {
         if nodes.contains(where: { states[$0.index] == .running && !holds($0) }) {
             explain(glyphs.emptyNode, .label, "lost it")
         }
-        if marksRepairs, nodes.contains(where: { tree.arrival(at: $0)?.isByRepair == true }) {
+        if marksRepairs, nodes.contains(where: { treeSoFar.arrival(at: $0)?.isByRepair == true }) {
             let repair = map.snapshot.scenario.broadcastProtocol.repair
             explain(glyphs.repair, .repair, repair?.name ?? "repair")
         }

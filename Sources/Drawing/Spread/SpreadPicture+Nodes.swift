@@ -13,7 +13,7 @@ extension SpreadPicture {
         guard map.snapshot.nodeStates[node.index] != .down else { return false }
 
         // The holders of an old value are not tracked. Assume that no node has lost it.
-        guard let valueSpread else { return tree.hasReached(node) }
+        guard let valueSpread else { return treeSoFar.hasReachedByAnyPath(node) }
         return valueSpread.holders.contains(node)
     }
 
@@ -32,7 +32,7 @@ extension SpreadPicture {
     /// Returns the sign of a node that is down or paused, or has lost the value; nil for any other.
     func sign(of node: NodeID) -> Cell? {
         if let sign = map.snapshot.nodeStates[node.index].sign(in: glyphs) { return sign }
-        let hasLost = tree.hasReached(node) && !holds(node)
+        let hasLost = treeSoFar.hasReachedByAnyPath(node) && !holds(node)
         return hasLost ? Cell(glyph: glyphs.emptyNode, style: .label) : nil
     }
 
@@ -68,7 +68,7 @@ extension SpreadPicture {
 
         // A dot needs no mark for its sign, because the sign replaces the dot.
         if !place.isDot, let sign = sign(of: node) { marks.append(sign) }
-        if marksRepairs, tree.arrival(at: node)?.isByRepair == true {
+        if marksRepairs, treeSoFar.arrival(at: node)?.isByRepair == true {
             marks.append(Cell(glyph: glyphs.repair, style: .repair))
         }
         return marks + copyGlyphs(of: node).map { Cell(glyph: $0, style: .redundant) }

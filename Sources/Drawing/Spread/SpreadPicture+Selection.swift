@@ -27,11 +27,13 @@ extension SpreadPicture {
     package func neighbor(
         of node: NodeID, toward direction: Direction, in area: Rect, scale: HopScale
     ) -> NodeID {
-        let waiting = (0..<tree.nodeCount).lazy.map(NodeID.init).filter { !tree.contains($0) }
-        guard let hop = tree.hop(of: node) else {
+        let waiting = (0..<treeSoFar.nodeCount).lazy.map(NodeID.init).filter {
+            !treeSoFar.contains($0)
+        }
+        guard let hop = treeSoFar.hop(of: node) else {
             // The node is waiting.
             return switch direction {
-            case .left: tree.origin
+            case .left: treeSoFar.origin
             case .up: waiting.last { $0 < node } ?? node
             case .down, .right: waiting.first { $0 > node } ?? node
             }
@@ -45,12 +47,12 @@ extension SpreadPicture {
             nodes.min { abs(column($0) - column(node)) < abs(column($1) - column(node)) }
         }
 
-        let row = tree.hops[hop].nodes
-        let below = hop + 1 < tree.hops.count ? tree.hops[hop + 1].nodes : []
+        let row = treeSoFar.hops[hop].nodes
+        let below = hop + 1 < treeSoFar.hops.count ? treeSoFar.hops[hop + 1].nodes : []
         let next: NodeID? =
             switch direction {
-            case .up: tree.parent(of: node)
-            case .down: nearest(below.filter { tree.parent(of: $0) == node }) ?? nearest(below)
+            case .up: treeSoFar.parent(of: node)
+            case .down: nearest(below.filter { treeSoFar.parent(of: $0) == node }) ?? nearest(below)
             case .left: nearest(row.filter { column($0) < column(node) })
             case .right: nearest(row.filter { column($0) > column(node) }) ?? waiting.first
             }

@@ -42,7 +42,7 @@ extension SpreadPicture {
         along axis: TimeAxis, in geometry: Geometry, on canvas: inout Canvas
     ) {
         /// Returns the number of the row's nodes that arrive in each column.
-        func heights(of row: HopScale.Row, in tree: SpreadTree) -> [Int] {
+        func heights(of row: HopScale.HopRow, in tree: SpreadTree) -> [Int] {
             var heights = [Int](repeating: 0, count: axis.columns)
             for node in row.hops.lazy.flatMap(\.nodes) {
                 guard let arrival = tree.arrival(at: node) else { continue }
@@ -58,11 +58,11 @@ extension SpreadPicture {
         // Each histogram stands on the line of its row, and reaches up to the row before it. It
         // takes the lines `top..<bottom`. Line 0 is left for the times.
         var top = 1
-        for row in scale.rows(of: tree) {
+        for row in scale.rows(of: treeSoFar) {
             let bottom = scale.line(ofHop: row.firstHop) + 1
             if bottom - top > Self.maxLinesWithoutGap { top += 1 }
             let area = geometry.body.droppingRows(top).topRows(bottom - top)
-            ColumnChart(heights: heights(of: row, in: tree), peak: peak)
+            ColumnChart(heights: heights(of: row, in: treeSoFar), peak: peak)
                 .draw(on: &canvas, in: area, style: .bar)
             top = bottom
         }
@@ -86,8 +86,8 @@ extension SpreadPicture {
     private func drawSelectedName(
         along axis: TimeAxis, in geometry: Geometry, on canvas: inout Canvas
     ) {
-        guard let node = map.selectedNode, let hop = tree.hop(of: node), hop > 0,
-            let arrival = tree.arrival(at: node)
+        guard let node = map.selectedNode, let hop = treeSoFar.hop(of: node), hop > 0,
+            let arrival = treeSoFar.arrival(at: node)
         else { return }
 
         let name = StyledText(map.snapshot.names[node], .selected)

@@ -2,7 +2,7 @@ import Engine
 import Text
 
 /// The strip at the right edge of the picture, for the nodes that wait for the value. The rest of
-/// the picture is the `tree`, which has each node below the node that sent it the value.
+/// the picture is the `treeSoFar`, which has each node below the node that sent it the value.
 ///
 /// If there is room, the strip lists every node that is not in the tree (left). Otherwise it counts
 /// the live nodes that the value has not reached, above a gauge (right).
@@ -16,7 +16,9 @@ extension SpreadPicture {
     /// Returns the places of the nodes that are not in the tree; empty if they are only counted.
     func waitingPlaces(in geometry: Geometry) -> [Place] {
         guard geometry.waiting.hasPlaces else { return [] }
-        let waitingNodes = (0..<tree.nodeCount).map(NodeID.init).filter { !tree.contains($0) }
+        let waitingNodes = (0..<treeSoFar.nodeCount).map(NodeID.init).filter {
+            !treeSoFar.contains($0)
+        }
         return waitingNodes.enumerated().map { rank, node in
             geometry.waiting.place(of: node, rank: rank)
         }
@@ -31,7 +33,7 @@ extension SpreadPicture {
         let places = waitingPlaces(in: geometry)
         let states = map.snapshot.nodeStates
         let unreachedCount = states.indices.count {
-            states[$0] != .down && !tree.hasReached(NodeID($0))
+            states[$0] != .down && !treeSoFar.hasReachedByAnyPath(NodeID($0))
         }
 
         if !places.isEmpty {
@@ -40,7 +42,7 @@ extension SpreadPicture {
             drawCount(unreachedCount, of: states.count, on: &canvas, in: strip)
         } else {
             // The strip is empty, and has room for a closing note beside the tree's last row.
-            let lastRow = strip.line(geometry.scale.line(ofHop: tree.hops.count - 1))
+            let lastRow = strip.line(geometry.scale.line(ofHop: treeSoFar.hops.count - 1))
             drawCompletion(on: &canvas, in: lastRow)
         }
 
@@ -75,8 +77,8 @@ extension SpreadPicture {
     private func drawCompletion(on canvas: inout Canvas, in area: Rect) {
         // The holders of an old value are not tracked. Assume that all live nodes have it.
         let holderCount = valueSpread?.holderCount ?? map.snapshot.liveCount
-        guard holderCount == tree.nodeCount else { return }
-        let words = "all \(tree.nodeCount.grouped)"
+        guard holderCount == treeSoFar.nodeCount else { return }
+        let words = "all \(treeSoFar.nodeCount.grouped)"
         let text = StyledText(words.columns <= area.columns ? words : "all", .informed)
         canvas.writeLine(text, in: area)
     }

@@ -29,7 +29,7 @@ package struct SpreadPicture {
     /// The record of when, and from whom, each node has got the value so far.
     let arrivals: ValueArrivals
     /// The tree so far.
-    package let tree: SpreadTree
+    package let treeSoFar: SpreadTree
     /// The final tree, which also has the arrivals that a simulation predicts; the same as `tree`
     /// without a prediction. It decides the layout, so that nodes stay put while `tree` grows.
     package let finalTree: SpreadTree
@@ -53,7 +53,7 @@ package struct SpreadPicture {
         let tree = SpreadTree(arrivals, in: map.snapshot)
         self.map = map
         self.arrivals = arrivals
-        self.tree = tree
+        self.treeSoFar = tree
         finalTree = expected.map { SpreadTree($0, in: map.snapshot) } ?? tree
         valueSpread = map.snapshot.spread(of: arrivals.value)
         highlightedNode = map.selectedNode
@@ -79,7 +79,7 @@ package struct SpreadPicture {
         let bounds = Rect(columns: area.columns, rows: area.rows)
         // The nodes' names in ever shorter versions, such as `n12` and then `12`.
         let names = map.snapshot.nameVersions
-        let waiting = WaitingArea(in: bounds, names: names, nodeCount: tree.nodeCount)
+        let waiting = WaitingArea(in: bounds, names: names, nodeCount: treeSoFar.nodeCount)
         let body = bounds.leftColumns(waiting.area.column)
             .droppingColumns(scale.labelColumns(in: area.columns))
 
@@ -105,7 +105,7 @@ package struct SpreadPicture {
         guard area.columns > 0, area.rows > 0 else { return }
         var picture = Canvas(columns: area.columns, rows: area.rows)
         let geometry = geometry(in: area, scale: scale)
-        scale.drawLabels(of: tree, on: &picture)
+        scale.drawLabels(of: treeSoFar, on: &picture)
 
         let places = places(in: geometry)
         if let layout = geometry.layout {
@@ -113,7 +113,7 @@ package struct SpreadPicture {
         } else if !places.isEmpty {
             // The tree does not fit, but the names do.
             drawChains(places, on: &picture)
-        } else if tree.showsTimes {
+        } else if treeSoFar.showsTimes {
             drawTimes(in: geometry, on: &picture)
         } else {
             drawBars(in: geometry, on: &picture)
@@ -136,7 +136,7 @@ package struct SpreadPicture {
         let lastLineOfTree = geometry.scale.line(ofHop: finalTree.hops.count - 1)
         guard line > lastLineOfTree + 1 else { return }
 
-        let origin = map.snapshot.label(of: tree.origin)
+        let origin = map.snapshot.label(of: treeSoFar.origin)
         let versions = [" from \(origin), \(name) needs ", " \(name) from \(origin): "].map {
             StyledText.label($0) + .metric(depth.grouped("hop") + " ")
         }
@@ -163,7 +163,7 @@ package struct SpreadPicture {
     /// histograms.
     func places(in geometry: Geometry) -> [Place] {
         guard let layout = geometry.layout else { return chainPlaces(in: geometry) }
-        return tree.hops.enumerated().flatMap { number, hop in
+        return treeSoFar.hops.enumerated().flatMap { number, hop in
             hop.nodes.compactMap { node in
                 guard let place = layout.places[node.index] else { return nil }
                 let area = Rect(

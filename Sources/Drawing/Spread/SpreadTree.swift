@@ -49,7 +49,7 @@ package struct SpreadTree: Equatable, Sendable {
 
         for (index, arrival) in arrivals.enumerated() {
             // Only the first arrival at each node counts.
-            guard !hasReached(arrival.node) else { continue }
+            guard !hasReachedByAnyPath(arrival.node) else { continue }
 
             // The first of all arrivals is at the origin.
             let hop = index == 0 ? 0 : hopBelowSender(of: arrival)
@@ -87,7 +87,7 @@ package struct SpreadTree: Equatable, Sendable {
     var origin: NodeID { hops[0].nodes[0] }
 
     /// Returns true if `node` has got the value at some time, even if by an unknown path.
-    func hasReached(_ node: NodeID) -> Bool { entries[node.index].arrival >= 0 }
+    func hasReachedByAnyPath(_ node: NodeID) -> Bool { entries[node.index].arrival >= 0 }
 
     /// Returns true if `node` is in the tree: it has got the value along a known path.
     func contains(_ node: NodeID) -> Bool { entries[node.index].hop >= 0 }
@@ -118,7 +118,7 @@ extension ClusterSnapshot {
     /// 100 ms may take 603 ms, which the screen shows as 600.
     fileprivate func withoutJitter(_ measured: TimeSpan, atHop hop: Int) -> TimeSpan {
         // Round only a time that the rest of the screen rounds too.
-        let nearestWholeHops = nominalTime(measured)
+        let nearestWholeHops = roundedToWholeHops(measured)
         guard nearestWholeHops != measured else { return measured }
 
         // On a long path, the jitter can add up to a whole hop. So prefer the true number of hops,

@@ -8,7 +8,7 @@ public struct ClusterTopology: Hashable, Sendable {
 
     /// Wraps `overlay` without its seed. A random topology gets its seed from the scenario in which
     /// it is used.
-    package init(_ overlay: Overlay) { self.overlay = overlay.unseeded }
+    package init(_ overlay: Overlay) { self.overlay = overlay.withDefaultSeed }
 
     /// The name on the command line, such as `chords`.
     public var name: String { overlay.name }

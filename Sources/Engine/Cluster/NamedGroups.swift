@@ -22,7 +22,7 @@ package struct NamedGroups: Hashable, Sendable {
 
     /// Returns the group of each node when `nodeCount` nodes are split evenly, in order, into
     /// `count` groups.
-    static func evenly(_ count: Int, among nodeCount: Int) -> [Int] {
+    static func evenSplit(_ count: Int, among nodeCount: Int) -> [Int] {
         (0..<nodeCount).map { $0 * count / nodeCount }
     }
 
@@ -31,7 +31,7 @@ package struct NamedGroups: Hashable, Sendable {
 
     /// True if the nodes are split evenly among the groups, in order.
     var areEven: Bool {
-        groupOfNode.map(Int.init) == Self.evenly(names.count, among: nodeCount)
+        groupOfNode.map(Int.init) == Self.evenSplit(names.count, among: nodeCount)
     }
 
     /// Returns the index in `names` of the group of `node`.

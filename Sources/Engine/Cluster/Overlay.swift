@@ -119,7 +119,7 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     var hasFixedSize: Bool { baseNodeCount != nil }
 
     /// The size of the cluster, after the edits, if the topology `hasFixedSize`; otherwise nil.
-    package var fixedNodeCount: Int? { hasFixedSize ? nodeCounts.lowerBound : nil }
+    package var requiredNodeCount: Int? { hasFixedSize ? nodeCounts.lowerBound : nil }
 
     /// True if the links depend on the seed.
     package var isRandom: Bool {
@@ -133,7 +133,7 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     }
 
     /// The topology with `defaultSeed` in place of the seed of a scenario.
-    package var unseeded: Overlay { seeded(Self.defaultSeed) }
+    package var withDefaultSeed: Overlay { seeded(Self.defaultSeed) }
 }
 
 // MARK: Source

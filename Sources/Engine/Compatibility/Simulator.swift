@@ -15,7 +15,7 @@ public struct Simulator<Sink: TraceSink>: Sendable {
     /// Creates a cluster at time zero, with all nodes started and nothing sent yet.
     public init(_ scenario: Scenario, sink: Sink) {
         // An unmeasured cluster buffers its events, so that they can be passed to the sink.
-        cluster = SimulatedCluster(scenario, isMeasured: false)
+        cluster = SimulatedCluster(scenario, isTraceMeasured: false)
         self.sink = sink
         passEventsToSink()
     }

@@ -106,7 +106,7 @@ extension Measurements {
         // A node that was down at the acceptance may *catch up* after its restart. Such a delivery
         // was not due, so it is subtracted.
         let allDeliveryCount = periods.deliveryLatencies.count
-        let deliveredCount = allDeliveryCount - deliveryLatencies.catchUpCount
+        let deliveredCount = allDeliveryCount - deliveryLatencies.catchUpDeliveryCount
         return dueCount > 0 ? min(1, Double(deliveredCount) / Double(dueCount)) : nil
     }
 }

@@ -82,7 +82,7 @@ public struct Measurements: Sendable {
         case .delivered(let message):
             countMessageArrival(message.content, number: message.number)
             // The values learned next came in this message.
-            lateDeliveryLog?.latestMessage = (message.sentAt, message.content.kind)
+            lateDeliveryLog?.messageBeingDelivered = (message.sentAt, message.content.kind)
         case .learned(let node, let value, let source):
             learn(value, at: node, from: source, instant: instant)
         default:
@@ -171,7 +171,7 @@ public struct Measurements: Sendable {
             break
         case .dropped:
             // The log lists drops by value, so it first needs room for all values.
-            faults.reserveDropRecords(valueCount: ledger.valueCount)
+            faults.trackDrops(ofValuesBelow: ledger.valueCount)
             faults.record(event, at: instant)
         default:
             faults.record(event, at: instant)

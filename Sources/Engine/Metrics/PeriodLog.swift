@@ -52,7 +52,8 @@ struct PeriodLog: Sendable {
 
     init(keepsDetail: Bool) {
         self.keepsDetail = keepsDetail
-        current = RunPeriod(of: Scenario(), start: .zero, firstValue: 0, isExact: keepsDetail)
+        current = RunPeriod(
+            of: Scenario(), start: .zero, firstValue: 0, hasExactQuantiles: keepsDetail)
     }
 
     /// Sets the scenario with which the run begins.
@@ -84,7 +85,7 @@ struct PeriodLog: Sendable {
         _ change: LiveChange, at instant: Instant,
         totals: (valueCount: Int, traffic: TrafficCounts, rate: SendRate)
     ) {
-        if change.beginsPeriod(in: current.scenario) {
+        if change.restartsStatistics(in: current.scenario) {
             current.end(valueCount: totals.valueCount)
             ended.append(
                 EndedPeriod(
@@ -98,7 +99,7 @@ struct PeriodLog: Sendable {
             if !change.changesLoad { firstValueOfSettings = totals.valueCount }
             current = RunPeriod(
                 of: current.scenario, start: instant, firstValue: totals.valueCount,
-                isExact: keepsDetail)
+                hasExactQuantiles: keepsDetail)
         }
 
         // Even a change that begins no period applies to the periods that are still running.
@@ -243,7 +244,7 @@ extension LiveChange {
     /// neither. They do not for a change of the random faults (the *nemesis*), or when anti-entropy
     /// is added to repair a fault. The latencies from before the fault then stay in the statistics,
     /// where they show by comparison what the fault has cost.
-    package func beginsPeriod(in scenario: Scenario) -> Bool {
+    package func restartsStatistics(in scenario: Scenario) -> Bool {
         switch self {
         case .nemesis: return false
         case .overlay, .network, .rate, .pace: return true
@@ -255,9 +256,9 @@ extension LiveChange {
             apply(to: &changed)
             let difference = ScenarioDifference(from: scenario, to: changed)
 
-            // `isEmpty` covers all settings except added anti-entropy, which `addsRepair` reports.
+            // `isEmpty` covers all settings except added anti-entropy, which `addsAntiEntropyToSameRule` reports.
             let keepsOtherSettings = difference.isEmpty
-            let isOnlyRepair = difference.addsRepair && keepsOtherSettings
+            let isOnlyRepair = difference.addsAntiEntropyToSameRule && keepsOtherSettings
             return !isOnlyRepair
         }
     }

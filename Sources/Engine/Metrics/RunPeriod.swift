@@ -55,7 +55,7 @@ package struct RunPeriod: Hashable, Sendable {
 
     /// Creates a period without values. If `isExact`, the histograms `propagation` and `stable`
     /// give exact quantiles for the first few thousand values.
-    init(of scenario: Scenario, start: Instant, firstValue: Int, isExact: Bool) {
+    init(of scenario: Scenario, start: Instant, firstValue: Int, hasExactQuantiles isExact: Bool) {
         self.scenario = scenario
         self.start = start
         values = firstValue..<Int.max

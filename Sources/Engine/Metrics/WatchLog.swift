@@ -83,7 +83,7 @@ struct WatchLog: Sendable {
         case .nodes(let nodes, let change):
             suspicions.add(OutageChange(at: instant, nodes: nodes, change: change))
         case .changed(let change):
-            if change.beginsPeriod(in: scenario) {
+            if change.restartsStatistics(in: scenario) {
                 loads = Array(repeating: NodeLoad(), count: loads.count)
                 costs.noteChange()
             }

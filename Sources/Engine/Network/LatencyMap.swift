@@ -39,7 +39,7 @@ public struct LatencyMap: Hashable, Sendable {
 
         var map = LatencyMap(
             name: name, groups: Array(groups.prefix(keptCount)),
-            groupOfNode: NamedGroups.evenly(keptCount, among: nodeCount), means: keptTimes)
+            groupOfNode: NamedGroups.evenSplit(keptCount, among: nodeCount), means: keptTimes)
         map.isRoundTrip = isRoundTrip
         map.warning = warning
         return map

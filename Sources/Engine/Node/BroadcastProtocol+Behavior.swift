@@ -57,7 +57,7 @@ extension BroadcastProtocol {
     /// True if no batch interval, round or timer of a protocol file holds a value back. The 1 ms
     /// timer of a rule that `alwaysBatches` does not count.
     package var forwardsAtOnce: Bool {
-        batching == .eager && roundInterval == nil && !fileMaySetTimers
+        batching == .eager && intervalIfOnlyRounds == nil && !fileMaySetTimers
     }
 
     /// True if the rule is a protocol file that may hold values back with timers of its own.
@@ -69,7 +69,7 @@ extension BroadcastProtocol {
 
     /// The length of a round; nil unless values spread in rounds alone. That is so if the rule
     /// itself has rounds, or if it forwards nothing, and leaves all spreading to anti-entropy.
-    package var roundInterval: TimeSpan? {
+    package var intervalIfOnlyRounds: TimeSpan? {
         rule.roundInterval ?? (rule.sendsNothing ? antiEntropy?.interval : nil)
     }
 
@@ -98,7 +98,7 @@ extension BroadcastProtocol {
     /// True if nodes keep version vectors, which summarize the values that a node has from each
     /// origin. That takes messages that carry each value's origin, and a strategy to hold the
     /// vector. `hub` always has both; `direct` has a strategy only with `antiEntropy.usesVectors`.
-    package var usesVectors: Bool { traits.recovery.carriesOrigins && strategyType != nil }
+    package var keepsVersionVectors: Bool { traits.recovery.carriesOrigins && strategyType != nil }
 
     /// True if a restarted node tells the others, without waiting for a message.
     package var announcesRestarts: Bool { traits.recovery.announcesRestarts }

@@ -262,7 +262,7 @@ extension HostedNode {
         createStrategy()
         strategy?.start(on: &host)
 
-        if protocolInUse.usesVectors { exchangeEarlierValues(on: &host) }
+        if protocolInUse.keepsVersionVectors { exchangeEarlierValues(on: &host) }
         for value in leftovers { forward(value, from: nil, on: &host) }
     }
 

@@ -29,7 +29,7 @@ struct RoundSchedule: Sendable {
 
     /// Sets the timer with the number `firstStrategyTimer` to the start of the next round.
     func setTimer(on host: inout some NodeHost) {
-        let nextRound = host.now.round(of: interval) + 1
+        let nextRound = host.now.roundIndex(interval: interval) + 1
         host.set(firstStrategyTimer, at: .zero + interval * nextRound)
     }
 
@@ -43,5 +43,5 @@ struct RoundSchedule: Sendable {
 
 extension Instant {
     /// Returns the number of the round that is under way. Round 1 begins after one `interval`.
-    package func round(of interval: TimeSpan) -> Int64 { microseconds / interval.microseconds }
+    package func roundIndex(interval: TimeSpan) -> Int64 { microseconds / interval.microseconds }
 }

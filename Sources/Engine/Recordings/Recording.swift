@@ -110,7 +110,7 @@ public struct Recording: Sendable {
 
     /// Returns how many of the newest events together take about `bytes` of memory. It counts back
     /// by whole blocks, so the result is at least 1 unless the recording is empty.
-    package func newestEventCount(within bytes: Int) -> Int {
+    package func newestEventCount(filling bytes: Int) -> Int {
         // Find the latest block that, with all later blocks, takes at least `bytes`. If there is
         // none, all events fit.
         let firstBlock = bytesBeforeBlock.lastIndex { totalBytes - $0 >= bytes } ?? 0

@@ -16,7 +16,9 @@ extension ClusterSnapshot {
 
     /// Returns a latency as the screen shows it. `settings` are those under which it was measured;
     /// nil for the present settings.
-    package func nominalTime(_ measured: TimeSpan, under settings: Scenario? = nil) -> TimeSpan {
+    package func roundedToWholeHops(_ measured: TimeSpan, under settings: Scenario? = nil)
+        -> TimeSpan
+    {
         let settings = settings ?? scenario
         if isChallenge(settings) { return measured }
 
@@ -29,7 +31,7 @@ extension ClusterSnapshot {
 
     /// Returns the time until the latest arrival of a value, as the screen shows it.
     package func nominalDuration(of path: ValueArrivals) -> TimeSpan {
-        // `nominalTime` guesses the number of hops from the time. On a long path, the jitter can
+        // `roundedToWholeHops` guesses the number of hops from the time. On a long path, the jitter can
         // add up to a whole hop and spoil that guess, so round to the path's true number of hops.
         let isLongPath = path.lastHopCount > Self.maxShortPathHops
         if isLongPath, !mayHaveWaited(under: scenario), !isChallenge(scenario) {
@@ -37,7 +39,7 @@ extension ClusterSnapshot {
         }
 
         let lastArrival = path.arrivals[path.arrivals.count - 1]
-        return nominalTime(lastArrival.at - path.acceptedAt)
+        return roundedToWholeHops(lastArrival.at - path.acceptedAt)
     }
 
     /// Returns true if `settings` have the cluster and the load of a challenge.

@@ -31,7 +31,7 @@ extension Experiment {
         let length = scenario.membership.probeInterval * measuredIntervalCount
         quiet.workload.timeLimit = length
 
-        var cluster = SimulatedCluster(quiet, isMeasured: true)
+        var cluster = SimulatedCluster(quiet, isTraceMeasured: true)
         cluster.run(until: .distantFuture)
 
         let nodeSeconds = Double(scenario.nodeCount) * length.inSeconds

@@ -67,11 +67,11 @@ public struct Experiment: Sendable {
         let isComplete = spread.holderCount + journey.outages.downNodes.count == scenario.nodeCount
         let incompleteSpreads = isComplete ? [] : [spread]
         let states = ValueSurvey.states(
-            of: incompleteSpreads, among: 1, in: cluster, faults: journey.faults)
+            of: incompleteSpreads, acceptedCount: 1, in: cluster, faults: journey.faults)
         journey.state = states.state(of: value)
 
         // The run may have ended too early for a long timer that might have sent the value.
-        if !isComplete { journey.lateTimer = cluster.lateTimer }
+        if !isComplete { journey.timerDueAfterEnd = cluster.timerDueAfterEnd }
         return journey
     }
 
@@ -90,7 +90,7 @@ public struct Experiment: Sendable {
         let maxSliceMicroseconds: Int64 = 100_000
         let slice = TimeSpan(microseconds: min(length / 1_000 + 1, maxSliceMicroseconds))
 
-        var cluster = SimulatedCluster(scenario, isMeasured: receiver == nil)
+        var cluster = SimulatedCluster(scenario, isTraceMeasured: receiver == nil)
         var end = Instant.zero
         while cluster.phase != .finished {
             end = end + slice

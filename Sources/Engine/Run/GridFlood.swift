@@ -35,7 +35,7 @@ public struct GridFlood: Sendable {
 
         self.nodeCount = nodeCount
         self.valueCount = valueCount
-        cluster = SimulatedCluster(scenario, isMeasured: true)
+        cluster = SimulatedCluster(scenario, isTraceMeasured: true)
     }
 
     /// Broadcasts all values and runs until every flood has ended.

@@ -16,7 +16,7 @@ extension MeteredRun.ProtocolCosts {
     /// Estimates the costs of `scenario`, whose topology has `linkCount` directed links.
     init(of scenario: Scenario, nodeCount: Int, linkCount: Int) {
         let broadcastProtocol = scenario.broadcastProtocol
-        usesVectors = broadcastProtocol.usesVectors
+        usesVectors = broadcastProtocol.keepsVersionVectors
         searchesPerTimer = broadcastProtocol.traits.sending.hasMesh ? linkCount / nodeCount : 0
 
         // A timer that sends a batch visits its receivers: all nodes, or the node's neighbours. A

@@ -60,7 +60,7 @@ package struct MeteredRun: Sendable {
     ) {
         // An observed cluster keeps the details of single messages, which the costs of values need.
         let isObserved = recordsMessages || metrics.contains { $0.subject == .valueCosts }
-        cluster = SimulatedCluster(scenario, isMeasured: true, isObserved: isObserved)
+        cluster = SimulatedCluster(scenario, isTraceMeasured: true, isObserved: isObserved)
         if scenario.detectsFailures, metrics.contains(where: { $0.subject == .detector }) {
             detectorLog = DetectorLog(start: firstCommand)
         }

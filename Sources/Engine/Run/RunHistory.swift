@@ -279,7 +279,7 @@ public struct RunHistory: Sendable {
     /// Like `forgetOldest(keeping:)`, but keeps the events that take about `bytes` of memory. Bytes
     /// are the better limit, because a node's reply can be twenty times as large as another event.
     package mutating func forgetOldest(keepingBytes bytes: Int) {
-        guard let count = recording?.newestEventCount(within: bytes) else { return }
+        guard let count = recording?.newestEventCount(filling: bytes) else { return }
         // Discarding takes a replay, so wait until there is an excess of an eighth.
         let toleratedExcess = count / 8
         forgetOldest(keeping: count, ifMoreThan: count + toleratedExcess)

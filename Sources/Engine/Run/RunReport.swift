@@ -48,7 +48,7 @@ public struct RunReport: Sendable {
     package private(set) var hasQueuedValues = false
     /// A timer that had yet to fire at the end, and might have sent the missing values; nil if
     /// there is none.
-    package private(set) var lateTimer: LateTimer?
+    package private(set) var timerDueAfterEnd: LateTimer?
 
     /// The time at which the run ended the remaining faults, and the number of values that were
     /// spreading then and reached all nodes later; nil unless one of them had already been
@@ -186,7 +186,7 @@ public struct RunReport: Sendable {
             epidemic.downCount = ledger.nodeCount - ledger.liveCount
         }
 
-        let gossipsInRounds = scenario.broadcastProtocol.roundInterval != nil
+        let gossipsInRounds = scenario.broadcastProtocol.intervalIfOnlyRounds != nil
         let isEpidemic = scenario.endsAtConvergence || gossipsInRounds
         if isEpidemic { epidemic.excludedCount = epidemic.downCount }
         epidemic.reachedShare = ledger.reachedShare(of: ledger.nodeCount - epidemic.excludedCount)
@@ -226,7 +226,7 @@ public struct RunReport: Sendable {
 
     /// Adds the values that are missing, and the facts that may explain why.
     private mutating func addMissingValues(_ states: ValueStates, in cluster: SimulatedCluster) {
-        missingValues = states.countsByState
+        missingValues = states.incompleteCountsByState
 
         // The best example is a value that Maelstrom's checker calls lost, except in a partial run,
         // where it may merely be in flight. The next best is stranded: it has stopped spreading, is
@@ -238,7 +238,7 @@ public struct RunReport: Sendable {
 
         let hasIncompleteValues = !propagation.incomplete.isEmpty
         hasQueuedValues = hasIncompleteValues && cluster.simulation.hasQueuedValues
-        if hasIncompleteValues { lateTimer = cluster.lateTimer }
+        if hasIncompleteValues { timerDueAfterEnd = cluster.timerDueAfterEnd }
     }
 
     /// Adds what the protocol reports about itself, if it has a monitor that inspects its nodes.

@@ -74,7 +74,7 @@ extension SimulatedCluster: WatchedCluster {
             // Try to recognize a topology, such as a ring, so that the dashboard can name it. The
             // links of nodes that are down count here, so a crash does not change the name.
             let linksOfAllNodes = monitor.links(in: monitored)
-            let recognized = overlayOfFile(chosen: linksOfAllNodes)
+            let recognized = overlayOfChosenOrUsedLinks(chosen: linksOfAllNodes)
             snapshot.observedOverlay = recognized
             snapshot.ignoresTopology = broadcastProtocol.fileIgnoresTopology
 

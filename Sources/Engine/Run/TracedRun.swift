@@ -16,7 +16,7 @@ public struct TracedRun: Sendable {
     /// `pieceLength` events. `pieceLength` must be 1 or more.
     public init(_ scenario: Scenario, pieceLength: Int = 4_096) {
         precondition(pieceLength > 0, "a piece needs 1 event or more, not \(pieceLength)")
-        cluster = SimulatedCluster(scenario, isMeasured: false)
+        cluster = SimulatedCluster(scenario, isTraceMeasured: false)
         self.pieceLength = pieceLength
     }
 

@@ -41,11 +41,11 @@ extension WatchedCluster {
 
         var cost = watchLog.costs.meanCost(
             of: traffic, isSinceChange: start > .zero, isOver: phase == .finished,
-            hasSpread: { status(of: $0).hasSpread })
+            countsInMean: { status(of: $0).hasSpread })
 
         let doValuesComeSingly = !current.workload.sendsAtRandomTimes
         if phase == .operating, doValuesComeSingly {
-            cost?.redundantCount = redundantCopiesPerValue(of: traffic, status: status)
+            cost?.redundantCopiesPerValue = redundantCopiesPerValue(of: traffic, status: status)
         }
         return cost
     }

@@ -31,7 +31,7 @@ extension WatchedRun {
 
     /// The time of the latest change of topology, protocol or network, and the period before it;
     /// nil if there was none.
-    package var latestSettingsChange: (at: Instant, before: RunPeriod)? {
+    package var latestPeriodBoundary: (at: Instant, before: RunPeriod)? {
         let ended = periods.ended
         // Each ended period records the change that ended it.
         guard let changeIndex = ended.lastIndex(where: { !$0.change.changesLoad }) else {

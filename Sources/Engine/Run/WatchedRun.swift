@@ -55,7 +55,7 @@ public struct WatchedRun: Sendable {
 
     /// Creates a cluster at the start of `scenario`.
     public init(_ scenario: Scenario) {
-        var simulated = SimulatedCluster(scenario, isMeasured: true, isObserved: true)
+        var simulated = SimulatedCluster(scenario, isTraceMeasured: true, isObserved: true)
         simulated.recordLateDeliveries()
         cluster = simulated
     }

@@ -91,7 +91,7 @@ extension Scenario {
         // Collect the differences that a running cluster can adopt. The overlay is passed without
         // its seed, because a scenario puts its own seed into any overlay that it gets.
         var changes: [LiveChange] = []
-        if overlay != previous.overlay { changes.append(.overlay(overlay.unseeded)) }
+        if overlay != previous.overlay { changes.append(.overlay(overlay.withDefaultSeed)) }
         if broadcastProtocol != previous.broadcastProtocol {
             changes.append(.broadcastProtocol(broadcastProtocol))
         }

@@ -14,7 +14,7 @@ package struct ScenarioDifference: Hashable, Sendable {
     /// True if the change added anti-entropy (the periodic repair of missed values), and kept the
     /// rule by which values spread. The dashboard adds anti-entropy by itself at the first fault.
     /// That is not a change to compare, so the baseline gets the anti-entropy too.
-    package let addsRepair: Bool
+    package let addsAntiEntropyToSameRule: Bool
 
     /// Creates the comparison for a change from `previous` to `present`.
     package init(from previous: Scenario, to present: Scenario) {
@@ -25,8 +25,9 @@ package struct ScenarioDifference: Hashable, Sendable {
 
         let old = previous.broadcastProtocol
         let new = present.broadcastProtocol
-        addsRepair = new.antiEntropy != nil && old.antiEntropy == nil && old.rule == new.rule
-        if addsRepair { baseline.broadcastProtocol.antiEntropy = new.antiEntropy }
+        addsAntiEntropyToSameRule =
+            new.antiEntropy != nil && old.antiEntropy == nil && old.rule == new.rule
+        if addsAntiEntropyToSameRule { baseline.broadcastProtocol.antiEntropy = new.antiEntropy }
 
         scenarios = Pair(baseline: baseline, changed: present)
     }

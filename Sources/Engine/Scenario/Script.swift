@@ -63,18 +63,18 @@ package struct Script: Hashable, Sendable {
 }
 
 /// A command for the cluster of one run, with its time.
-package typealias ScriptedCommand = (instant: Instant, command: LiveCommand)
+package typealias TimedLiveCommand = (instant: Instant, command: LiveCommand)
 
 extension Scenario {
     /// The commands of the script, with the nodes and links that they have in this run. O(nodes)
     /// for each percentage, and for each command that restarts or resumes all nodes.
-    package var scriptedCommands: [ScriptedCommand] {
+    package var scriptedCommands: [TimedLiveCommand] {
         guard let script else { return [] }
 
         // A command is resolved under the settings that the earlier commands have left. For
         // example, an edit applies to the topology of that moment.
         var current = self
-        var resolved: [ScriptedCommand] = []
+        var resolved: [TimedLiveCommand] = []
         for step in script.steps {
             for command in step.command.resolved(in: current) {
                 if case .change(let change) = command { change.apply(to: &current) }

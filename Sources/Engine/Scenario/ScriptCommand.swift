@@ -43,7 +43,7 @@ package enum ScriptCommand: Hashable, Sendable {
 
         case .edit(let edit):
             let edited = scenario.overlay.editing(edit, nodeCount: nodeCount)
-            return [.change(.overlay(edited.unseeded))]
+            return [.change(.overlay(edited.withDefaultSeed))]
 
         case .strike(let parsedFault, let share):
             let fault = redrawn(share).applied(to: parsedFault)
@@ -120,7 +120,7 @@ extension Scenario {
 
     /// The crashes that are scheduled for time zero; none unless the protocol gossips in rounds.
     private var crashesBeforeFirstRound: [ScheduledFault] {
-        guard broadcastProtocol.roundInterval != nil else { return [] }
+        guard broadcastProtocol.intervalIfOnlyRounds != nil else { return [] }
         return faults.filter { scheduled in
             guard case .kill = scheduled.fault else { return false }
             return scheduled.start == .zero

@@ -7,8 +7,8 @@
 extension SimulatedCluster {
     /// The coming calls of the file's handlers, in order.
     struct CertainEvents {
-        var events: [ExpectedEvent] = []
-        /// Entry i is the simulation's `eventCount` after `events[i]`. The numbers need not be
+        var handlerCalls: [ExpectedEvent] = []
+        /// Entry i is the simulation's `eventCount` after `handlerCalls[i]`. The numbers need not be
         /// consecutive, because a step of the simulation may call no handler, or several.
         var eventCountAfter: [Int] = []
     }
@@ -48,6 +48,6 @@ extension SimulatedCluster {
         }
 
         let events = (dryRun.simulation.expectedEvents ?? []).prefix(eventCountAfter.count)
-        return CertainEvents(events: Array(events), eventCountAfter: eventCountAfter)
+        return CertainEvents(handlerCalls: Array(events), eventCountAfter: eventCountAfter)
     }
 }

@@ -26,7 +26,8 @@ extension SimulatedCluster {
         }
 
         return ValueSurvey.states(
-            of: incomplete, among: ledger.acceptedCount, in: self, faults: measurements.faults,
+            of: incomplete, acceptedCount: ledger.acceptedCount, in: self,
+            faults: measurements.faults,
             inFlight: inFlight)
     }
 }

@@ -14,7 +14,7 @@
 struct SimulatedCluster: Sendable {
     private(set) var simulation: Simulation
     private(set) var nodes: SimulatedNodes
-    private let scriptedCommands: [ScriptedCommand]
+    private let scriptedCommands: [TimedLiveCommand]
     /// The course of the script so far.
     private var scriptProgress = ScriptResult()
     /// The time of the script's next command, or of its end; `.distantFuture` if there is neither.
@@ -23,8 +23,8 @@ struct SimulatedCluster: Sendable {
     private var lookahead = CombinedLookahead()
 
     /// Creates a cluster at time zero, with all nodes started and nothing sent yet.
-    init(_ scenario: Scenario, isMeasured: Bool, isObserved: Bool = false) {
-        simulation = Simulation(scenario, isMeasured: isMeasured, isObserved: isObserved)
+    init(_ scenario: Scenario, isTraceMeasured isMeasured: Bool, isObserved: Bool = false) {
+        simulation = Simulation(scenario, isTraceMeasured: isMeasured, isObserved: isObserved)
         nodes = SimulatedNodes(scenario)
         scriptedCommands = scenario.scriptedCommands
         simulation.start(&nodes)
@@ -252,7 +252,7 @@ struct SimulatedCluster: Sendable {
     /// Makes the nodes of a protocol file only list their events in `simulation.expectedEvents`,
     /// without handling them. Call this on a copy of the run, to find out what will happen next.
     mutating func beginDryRun() {
-        simulation.isMeasured = false
+        simulation.isTraceMeasured = false
         simulation.expectedEvents = []
     }
 
@@ -280,7 +280,7 @@ extension SimulatedCluster {
         // idle client.
         simulation.pacer = nil
         simulation.nextOperationTime = nil
-        simulation.isOperationOverdue = false
+        simulation.isOperationWaitingForClient = false
         // Commands that wait to drop, delay or duplicate a message are meant for the live run.
         simulation.pendingMessageCommands = []
     }
@@ -297,7 +297,7 @@ extension SimulatedCluster {
     /// the run with the new settings. This is called right after the change. Otherwise chance, such
     /// as a lucky choice of gossip peers, could decide which of the two runs looks better.
     mutating func synchronizeNodes(with twin: SimulatedCluster) {
-        for node in twin.nodes.all where !simulation.outages.isStopped(node.id) {
+        for node in twin.nodes.all where !simulation.outages.isPausedOrDown(node.id) {
             simulation.actingNode = node.id
             nodes.synchronize(with: node, on: &simulation)
         }

@@ -26,7 +26,7 @@ extension ReleaseNumber {
 
         // These differ if a durable node restarts more than once, or if `acked-flood` gets a new
         // value while a retry is due.
-        let keepsSequenceNumbers = spreading.usesVectors && stage.hasDurableNodes
+        let keepsSequenceNumbers = spreading.keepsVersionVectors && stage.hasDurableNodes
         let retriesOnTimer = spreading.singleRetryInterval != nil
         return (keepsSequenceNumbers || retriesOnTimer) && self < ReleaseNumber(0, 12)
     }

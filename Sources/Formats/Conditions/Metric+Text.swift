@@ -61,7 +61,7 @@ extension Metric {
     }
 
     /// True if an infinite value means that something never happens.
-    var canBeNever: Bool { isTime || Self.coverageColumns.contains(self) }
+    var canBeNever: Bool { isTime || Self.allCoverageMetrics.contains(self) }
 
     /// The word for an infinite value.
     package var infinityText: String { canBeNever ? "never" : "infinite" }

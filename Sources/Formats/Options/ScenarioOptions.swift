@@ -56,7 +56,7 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         guard settings.count(where: { $0.name == "dissemination" }) < 2 else {
             throw GivenSettings.twoProtocols
         }
-        given = GivenSettings(settings).typed(true)
+        given = GivenSettings(settings).markedAsTyped(true)
     }
 
     /// Adds the option for which the user has typed a bare word, `value`. Throws a
@@ -110,7 +110,7 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         do {
             var options = ScenarioOptions()
             options.given = try GivenSettings(plainArguments: arguments) ?? parse(arguments).given
-            options.given = options.given.typed(isTyped)
+            options.given = options.given.markedAsTyped(isTyped)
             return options
         } catch {
             throw ValidationError(

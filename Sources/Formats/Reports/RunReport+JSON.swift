@@ -25,7 +25,7 @@ extension RunReport {
     }
 
     private var propagationJSON: JSONValue {
-        let hasRounds = scenario.broadcastProtocol.roundInterval != nil
+        let hasRounds = scenario.broadcastProtocol.intervalIfOnlyRounds != nil
         let json = propagation.json.with("reached-share", JSONValue(epidemic.reachedShare))
             .with("rounds", hasRounds ? .some(JSONValue(epidemic.rounds)) : .none)
             .with("ending", epidemic.ending.map { .string($0.rawValue) })

@@ -52,7 +52,7 @@ extension Scenario {
             } else {
                 "\(node) has links only to \(others)"
             }
-        let size = overlay.fixedNodeCount == nil ? " of \(nodeCount.grouped("node"))" : ""
+        let size = overlay.requiredNodeCount == nil ? " of \(nodeCount.grouped("node"))" : ""
         let base = overlay.givenGraph == nil ? overlay.base.name : overlay.base.title
         let name = base + size + (overlay.isRandom ? " with seed \(seed)" : "")
         let more = (edits.count - 1).grouped("more edit has", plural: "more edits have")

@@ -85,7 +85,7 @@ extension LiveCommand {
         case .commands(let commands): return commands
         case .edit(let edited):
             try checkSize(of: edited, after: line, over: scenario)
-            return [.change(.overlay(edited.overlay.unseeded))]
+            return [.change(.overlay(edited.overlay.withDefaultSeed))]
         case .settings(let arguments):
             let settings = effect.namedSettings
             if let fixed = settings.first(where: { !$0.isLive && !$0.isPace }) {

@@ -53,7 +53,7 @@ extension Scenario {
     /// one at a time, the first starts in a corner, because the middle is the grid's best case.
     ///
     /// A `--do` line keeps the `firstBroadcast` unless it names another origin.
-    package var openingBroadcast: LiveCommand? {
+    package var firstBroadcastOnDashboard: LiveCommand? {
         let followsLinks =
             broadcastProtocol.routing == .scenarioTopology && !broadcastProtocol.fileIgnoresTopology
         let isPlainGrid = overlay == .grid && followsLinks && faults.isEmpty

@@ -61,7 +61,7 @@ extension Scenario {
         for setting in Setting.all.dropFirst() {
             let value = setting.value(self)
             switch setting.name {
-            case "node-count" where overlay.fixedNodeCount != nil: continue
+            case "node-count" where overlay.requiredNodeCount != nil: continue
             case Setting.topologyFormat.name where topology.hasPrefix(InlineGraph.prefix): continue
             case "recovery" where broadcastProtocol.traits.sending.mayMissNodesWithoutFaults:
                 implied.recovery = recoveryForExchanges

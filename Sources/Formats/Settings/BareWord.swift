@@ -110,7 +110,7 @@ package enum BareWord {
 
     /// Returns the kind of gossip that alone spreads the values of `scenario`; nil if there is
     /// none.
-    package static func name(of scenario: Scenario) -> String? {
+    package static func gossipOnlyModeName(of scenario: Scenario) -> String? {
         let spreading = scenario.broadcastProtocol
         return spreading.rule.sendsNothing ? spreading.antiEntropyMode?.name : nil
     }

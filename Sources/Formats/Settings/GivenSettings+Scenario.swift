@@ -144,7 +144,7 @@ extension GivenSettings {
 
     /// Rejects a `--node-count` that contradicts a topology of a fixed size.
     private func checkNodeCount(of scenario: Scenario, skipsInactive: Bool) throws {
-        guard let fixed = scenario.overlay.fixedNodeCount else { return }
+        guard let fixed = scenario.overlay.requiredNodeCount else { return }
         var wanted = scenario
         if !skipsInactive { values["node-count"]?.apply(&wanted) }
         guard wanted.nodeCount != fixed else { return }
@@ -201,7 +201,9 @@ extension GivenSettings {
     /// is quadratic.
     private func checkVectorSize(of scenario: Scenario) throws {
         let spreading = scenario.broadcastProtocol
-        guard spreading.usesVectors, scenario.nodeCount > Self.maxNodesWithVectors else { return }
+        guard spreading.keepsVersionVectors, scenario.nodeCount > Self.maxNodesWithVectors else {
+            return
+        }
         let option =
             spreading.antiEntropy?.usesVectors == true
             ? "--gossip-mode vectors" : "--protocol \(spreading.rule.name)"

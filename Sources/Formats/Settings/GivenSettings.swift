@@ -29,7 +29,7 @@ package struct GivenSettings: Sendable {
 
     /// Returns the settings as typed by the user or, if `isTyped` is false, as read from a file.
     /// Only typed settings may start a protocol file.
-    package func typed(_ isTyped: Bool) -> GivenSettings {
+    package func markedAsTyped(_ isTyped: Bool) -> GivenSettings {
         var settings = self
         settings.values[Setting.protocolFile.name]?.isTyped = isTyped
         return settings

@@ -119,7 +119,7 @@ extension Overlay {
             try TopologyEdit(word: $0.output)
         }
         let largest = min(nodeCounts.upperBound, NodeRangeText.highestNode + 1)
-        let hasSize = fixedNodeCount == nil && edits.contains(where: \.changesNodes)
+        let hasSize = requiredNodeCount == nil && edits.contains(where: \.changesNodes)
         guard hasSize != size.isEmpty else {
             throw ValidationError(
                 hasSize

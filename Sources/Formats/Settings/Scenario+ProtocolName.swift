@@ -12,7 +12,7 @@ extension Scenario {
     /// otherwise nil.
     package var textbookGossipName: String? {
         guard broadcastProtocol.antiEntropy?.hasStrictRounds == true,
-            let name = BareWord.name(of: self), BareWord.gossipNames.contains(name)
+            let name = BareWord.gossipOnlyModeName(of: self), BareWord.gossipNames.contains(name)
         else { return nil }
         return name
     }

@@ -27,7 +27,7 @@ extension Scenario {
     /// The settings of the protocol that have their defaults, given its name and the settings
     /// before them in the table. For example, `gossip-mode push` implies an interval of 5 s, and
     /// `d 8` implies `d-low 6`.
-    package var impliedSettings: [Setting] {
+    package var protocolSettingsAtDefault: [Setting] {
         var implied = self
         implied.broadcastProtocol = Scenario().broadcastProtocol
         if let name = textbookGossipName { implied = implied.adoptingProtocol(called: name) }

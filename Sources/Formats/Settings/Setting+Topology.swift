@@ -112,10 +112,10 @@ extension GivenSetting {
     }
 
     /// The number of nodes that the setting demands as a topology; nil if it demands none.
-    package var fixedNodeCount: Int? {
+    package var requiredNodeCount: Int? {
         var scenario = Scenario()
         apply(&scenario)
-        return scenario.overlay.fixedNodeCount
+        return scenario.overlay.requiredNodeCount
     }
 
     /// Returns this topology with its file read in the format that `format` names. Throws a
@@ -140,7 +140,7 @@ extension Scenario {
     /// another file's links give way to the same column of this file.
     fileprivate mutating func use(_ topology: Overlay) {
         overlay = topology
-        nodeCount = topology.fixedNodeCount ?? nodeCount
+        nodeCount = topology.requiredNodeCount ?? nodeCount
         guard let old = network.linkLatencies, let file = topology.givenGraph?.name,
             file != old.file
         else { return }

@@ -185,7 +185,7 @@ extension Setting.Group {
     /// if they need a restart.
     func change(to scenario: Scenario) -> LiveChange? {
         switch self {
-        case .cluster: .overlay(scenario.overlay.unseeded)
+        case .cluster: .overlay(scenario.overlay.withDefaultSeed)
         case .network: .network(scenario.network)
         case .clients: .rate(scenario.workload.rate)
         case .faults: .nemesis(scenario.nemesis)
@@ -205,7 +205,7 @@ extension LiveChange {
                 .map { ($0, $0.value(scenario)) }
         }
 
-        let change = overlay.map { LiveChange.overlay($0.unseeded) } ?? self
+        let change = overlay.map { LiveChange.overlay($0.withDefaultSeed) } ?? self
         return Setting.all.filter { $0.isLive && $0.group.change(to: scenario) == change }
             .map { ($0, $0.value(scenario)) }
     }

@@ -227,7 +227,7 @@ struct ExplainCommand: ParsableCommand {
                 if !ProgressLine.isInterrupted, !journey.absences.isEmpty {
                     let repeated = Experiment(file.scenario).journey(of: value)
                     journey.state = repeated.state
-                    journey.lateTimer = repeated.lateTimer
+                    journey.timerDueAfterEnd = repeated.timerDueAfterEnd
                 }
             } else {
                 try file.read(while: { number in line.update { "line \(number)" } }, take)

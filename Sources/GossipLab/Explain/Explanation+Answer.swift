@@ -66,7 +66,7 @@ extension Explanation {
         guard !isPartial else { return [] }
         return Fact.adviceOnFile(
             in: scenario, sendsNoValues: journey.deliveryCount > 0 && !journey.hasSentValues,
-            lateTimer: journey.lateTimer)
+            lateTimer: journey.timerDueAfterEnd)
     }
 
     /// Returns the causes as sentences without a full stop.
@@ -120,7 +120,7 @@ extension Explanation {
     private func cutText(for absences: [ValueJourney.Absence]) -> String {
         let drops = absences.flatMap(\.mishaps).filter { $0.reason == .cut }
         guard let drop = drops.min(by: { $0.at < $1.at }),
-            let cut = journey.faults.cuts(
+            let cut = journey.faults.blockedPeriods(
                 from: drop.carrier.source, to: drop.carrier.destination, isolation: .fromAll
             ).last(where: { $0.period.start <= drop.at })
         else { return "" }

@@ -206,7 +206,7 @@ private struct AbsenceCauses {
         guard !linkSources.isEmpty else { return nil }
         if absence.forgottenAt != nil { return floods ? "a flood passes only once" : nil }
         if let first = journey.learnings.first, let last = journey.learnings.last,
-            let fault = journey.faults.obstacle(
+            let fault = journey.faults.blockage(
                 from: first.node, to: absence.node, during: first.at...last.at + .microseconds(1)),
             let node = fault.node, !floods, node == absence.node || fault.period.obstacle == .cut
         {

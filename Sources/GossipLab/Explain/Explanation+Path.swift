@@ -162,7 +162,7 @@ extension Explanation {
             hop.wait > .zero
             ? outagesText(of: source, from: hop.knownAt, to: hop.carrier.sentAt) : nil
         let delay = journey.delay(of: hop.carrier)
-        let fault = journey.faults.obstacle(
+        let fault = journey.faults.blockage(
             from: source, to: destination,
             during: min(hop.knownAt, hop.carrier.sentAt)...hop.carrier.sentAt, isolation: .fromAll)
         let cut = fault?.period.obstacle == .cut ? fault : nil

@@ -17,7 +17,7 @@ struct RunTable {
         recorded = Set(records).sorted().flatMap(ProtocolMetric.statistics).map(Metric.of)
         let usual = [
             Metric.basicColumns, Self.laterMetrics, Metric.deliveryColumns, recorded,
-            Metric.coverageColumns,
+            Metric.allCoverageMetrics,
         ]
         var keys = Set(usual.joined().map(\.name))
         asked = quantities.filter {
@@ -33,7 +33,7 @@ struct RunTable {
             ["version"], options.first.map(\.name), ["latency-map-text", "digest", "valid"],
             Metric.basicColumns.map(\.key), ["engine"], later, Metric.deliveryColumns.map(\.key),
             Self.withRecorded(options.newest.map(\.name), recorded.map(\.name)),
-            Metric.coverageColumns.map(\.key), asked.map(\.readingKey),
+            Metric.allCoverageMetrics.map(\.key), asked.map(\.readingKey),
         ]
         return Array(names.joined()).csvRow
     }
@@ -51,7 +51,7 @@ struct RunTable {
             Metric.basicColumns.map(cell),
             ["\(origin.engine.number)"], later, Metric.deliveryColumns.map(cell),
             Self.withRecorded(options.newest.map(\.value.text), recorded.map(cell)),
-            Metric.coverageColumns.map(cell), asked.map { outcome.value(of: $0)?.plain ?? "" },
+            Metric.allCoverageMetrics.map(cell), asked.map { outcome.value(of: $0)?.plain ?? "" },
         ]
         return Array(cells.joined()).csvRow
     }

@@ -17,7 +17,7 @@ extension SweepReport {
     private static func write(_ svg: String?, to path: String) throws {
         do {
             let kind = FileKind(start: TradeOffChart.svgStart)
-            var file = try AtomicFile(path: path, inPlaceOf: [kind])
+            var file = try AtomicFile(path: path, mayReplaceKinds: [kind])
             guard let svg else { return }
             try file.write(svg)
             try file.finish()
@@ -102,7 +102,7 @@ extension TradeOffChart {
     private func keyEntries(in charts: [CellChart]) -> [String] {
         var entries: [String] = []
         for (index, series) in series.enumerated() where !series.name.isEmpty {
-            let cover = charts.lazy.compactMap { $0.characterCovering(ofSeries: index) }.first
+            let cover = charts.lazy.compactMap { $0.coveringCharacter(ofSeries: index) }.first
             entries.append("\(series.sign) \(series.name)\(cover.map { " (under \($0))" } ?? "")")
         }
         if let labelOptionName {

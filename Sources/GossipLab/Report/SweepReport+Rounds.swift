@@ -6,7 +6,7 @@ import Text
 extension SweepReport {
     /// True if some combination gossips in rounds.
     var hasRounds: Bool {
-        combinations.contains { $0.scenario.broadcastProtocol.roundInterval != nil }
+        combinations.contains { $0.scenario.broadcastProtocol.intervalIfOnlyRounds != nil }
     }
 
     /// True if every run spreads a single value, or pursues its own goal, until it converges.
@@ -20,7 +20,7 @@ extension SweepReport {
         guard let scenario = failing.first?.scenario else { return nil }
         let count = failing.reduce(0) { $0 + $1.outcomes.count { !$0.isValid } }
         let time = scenario.workload.timeLimit ?? .zero
-        let rounds = scenario.broadcastProtocol.roundInterval.map {
+        let rounds = scenario.broadcastProtocol.intervalIfOnlyRounds.map {
             "\(time.microseconds / $0.microseconds) rounds"
         }
         let hasGoals = failing.map { $0.scenario.broadcastProtocol.traits.goal != nil }

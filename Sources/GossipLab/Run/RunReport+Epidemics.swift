@@ -7,7 +7,7 @@ extension RunReport {
     /// The rounds, the reach of the values, and the protocol's own results, where they apply.
     var epidemicFacts: [Fact] {
         var facts: [Fact] = []
-        let hasRounds = scenario.broadcastProtocol.roundInterval != nil
+        let hasRounds = scenario.broadcastProtocol.intervalIfOnlyRounds != nil
         if let text = hasRounds ? roundsText : endingText {
             facts.append(Fact(hasRounds ? "rounds" : "ending", text + downClause))
         }
@@ -25,7 +25,7 @@ extension RunReport {
     private var coverageFacts: [Fact] {
         let coverages = Coverage.Level.allCases.map(coverage)
         let count = coverages[0].valueCount
-        let hasRounds = scenario.broadcastProtocol.roundInterval != nil
+        let hasRounds = scenario.broadcastProtocol.intervalIfOnlyRounds != nil
         guard count == 1 || (count > 1 && hasRounds) else { return [] }
         return coverages.map { Fact("to \($0.level.rawValue) %", text(of: $0)) }
     }
@@ -98,7 +98,7 @@ extension RunReport {
     }
 
     private var roundsText: String? {
-        guard let interval = scenario.broadcastProtocol.roundInterval else { return nil }
+        guard let interval = scenario.broadcastProtocol.intervalIfOnlyRounds else { return nil }
         let progress = protocolReport.progress
         // The round that begins at the time limit has no effect.
         let count = max(0, duration.microseconds - 1) / interval.microseconds

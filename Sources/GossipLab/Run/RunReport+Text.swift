@@ -229,7 +229,7 @@ extension RunReport {
         guard !isPartial, !areAllDown, !propagation.incomplete.isEmpty else { return [] }
         let mistakes = Fact.adviceOnFile(
             in: scenario, sendsNoValues: traffic.serverSendCount > 0 && traffic.sentCopies == 0,
-            lateTimer: lateTimer)
+            lateTimer: timerDueAfterEnd)
         return mistakes.isEmpty ? [adviceOnSettings].compactMap(\.self) : mistakes
     }
 

@@ -70,7 +70,7 @@ extension SeriesReport {
     /// The metrics of coverage; none unless gossip runs in rounds, or a single value spreads.
     private var coverageMetrics: [Metric] {
         guard hasRounds || hasOneValue else { return [] }
-        return Metric.coverageColumns.filter { !values(of: $0).isEmpty }
+        return Metric.allCoverageMetrics.filter { !values(of: $0).isEmpty }
     }
 
     private var tableLines: [String] {
@@ -118,7 +118,7 @@ extension SeriesReport {
         ].compactMap(\.self)
     }
 
-    var hasRounds: Bool { scenario.broadcastProtocol.roundInterval != nil }
+    var hasRounds: Bool { scenario.broadcastProtocol.intervalIfOnlyRounds != nil }
 
     private var seedsText: String {
         guard let last = outcomes.last?.seed else { return "no run finished" }

@@ -12,8 +12,8 @@ extension MinimalRun {
             faults == 0 ? "no fault" : faults.of("fault"),
             scenario.workload.timeLimit?.spaced ?? "",
         ]
-        let first = Fact("minimal", "\(parts.joined(separator: ", ")): \(share)").line
-        let events = isTimelineUseful ? lines.map(\.whole) : []
+        let first = Fact("minimal", "\(parts.joined(separator: ", ")): \(reproducibilityText)").line
+        let events = isTimelineUseful ? timelineEntries.map(\.whole) : []
         return ([first] + events + conclusion + [Fact("repeat", command).line]).joined(
             separator: "\n")
     }

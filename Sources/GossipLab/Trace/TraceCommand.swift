@@ -82,7 +82,7 @@ struct TraceCommand: ParsableCommand {
         do {
             if let output {
                 file = try AtomicFile(
-                    path: output, inPlaceOf: NDJSONTrace.kinds + [ShiVizLog.kind])
+                    path: output, mayReplaceKinds: NDJSONTrace.kinds + [ShiVizLog.kind])
             }
         } catch {
             throw InputFailure("'--output \(output ?? "")' cannot be made: \(error).")

@@ -75,9 +75,9 @@ struct CrashReport {
         case .key(.mouse(let mouse)):
             // A `drag` is a movement with the button down. The press and the release around it are
             // enough to repeat the gesture.
-            if mouse.action == .drag { return nil }
+            if mouse.gesture == .drag { return nil }
             // `Mouse` counts columns and rows from 0, and the report from 1.
-            return "\(mouse.action)(\(mouse.column + 1),\(mouse.row + 1))"
+            return "\(mouse.gesture)(\(mouse.column + 1),\(mouse.row + 1))"
         case .key(.paste(let text)):
             return "paste(\(String(text.prefix(maxPasteLength)).debugDescription))"
         case .key(let key): return key.name

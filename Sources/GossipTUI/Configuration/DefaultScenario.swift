@@ -45,7 +45,7 @@ extension DefaultScenario {
         }
 
         // Settings that the user has not typed may not start a protocol file, a Python program.
-        let settings = options.given.typed(false)
+        let settings = options.given.markedAsTyped(false)
         scenario = try settings.interactiveScenario(base: Self.standard.scenario)
         // A preset plays in real time, and the opening scenario in slow motion.
         speed = options.presetWasGiven ? .realTime : .opening

@@ -51,8 +51,8 @@ struct DiagramExport {
             let isSVG = path.hasSuffix(".svg")
             do throws(SystemFailure) {
                 var file = try AtomicFile(
-                    path: path, inPlaceOf: [isSVG ? Self.svgFileKind : Self.mermaidFileKind],
-                    or: ownFiles)
+                    path: path, mayReplaceKinds: [isSVG ? Self.svgFileKind : Self.mermaidFileKind],
+                    orFiles: ownFiles)
                 try file.write((isSVG ? diagram.svg : mermaidDiagram.mermaid) + "\n")
                 try file.finish()
             } catch {

@@ -47,7 +47,8 @@ extension Exports {
         func write(
             _ text: String, to path: String, ownFiles: Set<FileVersion> = []
         ) throws(SystemFailure) {
-            var file = try AtomicFile(path: path, inPlaceOf: replaceableFileKinds, or: ownFiles)
+            var file = try AtomicFile(
+                path: path, mayReplaceKinds: replaceableFileKinds, orFiles: ownFiles)
             try file.write(text + "\n")
             try file.finish()
         }

@@ -28,7 +28,7 @@ struct Recorder: ~Copyable {
             throw SystemFailure("its name must end in .svg or .cast")
         }
         let file: AtomicFile = try AtomicFile(
-            path: path, inPlaceOf: [isSVG ? ScreenSVG.fileKind : Asciicast.fileKind])
+            path: path, mayReplaceKinds: [isSVG ? ScreenSVG.fileKind : Asciicast.fileKind])
         self.init(file, isSVG: isSVG)
     }
 

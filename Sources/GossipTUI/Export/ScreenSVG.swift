@@ -168,7 +168,7 @@ struct ScreenSVG {
     ) -> Int {
         // The right half of a double-width character counts as a blank.
         var cell = latestCanvas[column, row]
-        if cell.glyph == Cell.covered { cell.glyph = " " }
+        if cell.glyph == Cell.rightHalf { cell.glyph = " " }
         let appearance = latestTheme.appearance(of: cell.style)
         guard cell.glyph != " " || appearance.showsOnBlanks else { return 0 }
 

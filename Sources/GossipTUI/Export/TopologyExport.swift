@@ -41,7 +41,7 @@ struct TopologyExport {
         if graph.names.isEmpty { graph.names = snapshot.names.list }
 
         do throws(SystemFailure) {
-            var file = try AtomicFile(path: path, inPlaceOf: [], or: ownFiles)
+            var file = try AtomicFile(path: path, mayReplaceKinds: [], orFiles: ownFiles)
             try file.write(Self.isDOT(path) ? graph.dotText : graph.jsonText)
             try file.finish()
         } catch {

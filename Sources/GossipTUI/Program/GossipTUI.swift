@@ -171,11 +171,11 @@ struct GossipTUI: ParsableCommand {
 
         try screen.openDashboard(on: run, speed: speed, configuration) { model in
             if let warning = warnings.last { model.announce(Notice(warning)) }
-            model.state.run.exploration.defersAntiEntropy = defersAntiEntropy
+            model.state.run.exploration.enablesAntiEntropyAtFault = defersAntiEntropy
             // The dashboard may change how often clients broadcast, unless the user has chosen it.
             model.state.run.exploration.hasChosenPace = scenario.hasChosenPace(with: options)
             model.rememberSettingsForReset()
-            if hasIntro { model.replaceInitialRun(with: .run(.intro), speed: .realTime) }
+            if hasIntro { model.replaceInitialRun(with: .run(.playIntro), speed: .realTime) }
         }
     }
 

@@ -126,7 +126,7 @@ extension Configuration {
         speed defaultSpeed: Speed
     ) -> DashboardState {
         var state = DashboardState(
-            snapshot: run.snapshot(columns: size.columns), speed: speed ?? defaultSpeed,
+            snapshot: run.snapshot(recentValueCount: size.columns), speed: speed ?? defaultSpeed,
             glyphs: glyphs, columns: size.columns, rows: size.rows)
         state.preferences.theme = theme ?? .terminal
         state.preferences.keys = keys
@@ -140,7 +140,7 @@ extension Configuration {
 }
 
 extension ViewKind: ExpressibleByArgument {
-    static var allValueStrings: [String] { named.map(\.rawValue) }
+    static var allValueStrings: [String] { typeableKinds.map(\.rawValue) }
 }
 
 extension GlyphSet: ExpressibleByArgument {}

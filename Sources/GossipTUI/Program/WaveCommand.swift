@@ -24,7 +24,7 @@ struct WaveCommand: FirstWordCommand {
 
         try screen.openDashboard(on: run, speed: .realTime, configuration) { model in
             // The dashboard's action for the wave starts the same scene, and adds a notice.
-            model.replaceInitialRun(with: .run(.wave), speed: configuration.speed)
+            model.replaceInitialRun(with: .run(.openThousandNodes), speed: configuration.speed)
         }
     }
 }

@@ -36,7 +36,7 @@ struct DashboardState: Hashable {
     var shownTheme: Theme { display.hasColor ? preferences.theme : .monochrome }
 
     /// The way in which the map shows the time at which each node got a value.
-    var arrivalScale: ArrivalDisplay {
+    var arrivalDisplay: ArrivalDisplay {
         if shownTheme == .monochrome { return .digits }
         return display.hasFewColors ? .digitsOnColors : .colors
     }

@@ -37,7 +37,7 @@ struct RunDetails: Hashable {
     var shownValueArrivals: ValueArrivals?
     /// The arrivals of the shown value once it has reached every node. While it spreads, they
     /// are those of the latest complete value before it. Nil if there is no such value.
-    var finishedArrivals: ValueArrivals?
+    var arrivalsOfLastCompleteValue: ValueArrivals?
     /// The chain of hops by which a value reached its last node, or the selected node; nil if there
     /// is none.
     var path: ValuePath?

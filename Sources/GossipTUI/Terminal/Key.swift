@@ -119,7 +119,7 @@ struct Mouse: Hashable {
         case wheelDown
     }
 
-    let action: Gesture
+    let gesture: Gesture
     /// The cell under the pointer; the top left cell is (0, 0).
     let column: Int
     let row: Int

@@ -29,7 +29,7 @@ extension Mouse {
         guard Self.coordinateRange.contains(column), Self.coordinateRange.contains(row),
             let gesture = Self.gesture(ofButton: button, isRelease: isRelease)
         else { return nil }
-        self.init(action: gesture, column: column - 1, row: row - 1)
+        self.init(gesture: gesture, column: column - 1, row: row - 1)
     }
 
     /// Returns the gesture for a report's `button` code; nil if the dashboard does not use it.

@@ -111,7 +111,8 @@ package struct Handout {
         for (heading, next) in zip(headings, headings.dropFirst().map(\.line) + [end]) {
             let section = heading.line..<next
             let isHint =
-                !chapter.more.isEmpty && section.contains(chapter.more.line)
+                !chapter.furtherReadingOrHint.isEmpty
+                && section.contains(chapter.furtherReadingOrHint.line)
                 && (chapter.puzzle != nil || heading.text.lowercased().has("hint"))
             let lastChoice = blocks.last { $0.isTask && section.contains($0.line) }?.lines.last
             let start = lastChoice.map { $0 + 1 } ?? (isHint ? next : heading.line)

@@ -59,7 +59,7 @@ package struct LearnerProgress: Hashable, Sendable {
     package static func update(
         _ chapter: Chapter, of lesson: Lesson, at path: String, _ change: (inout Record) -> Void
     ) throws(SystemFailure) -> LearnerProgress {
-        var file = try AtomicFile(path: path, inPlaceOf: [.anything])
+        var file = try AtomicFile(path: path, mayReplaceKinds: [.anything])
         let lines = try lines(at: path).map { ($0, Record(line: $0)) }
         var progress = LearnerProgress()
         progress.records = lines.compactMap(\.1)

@@ -91,14 +91,14 @@ package struct Chapter: Hashable, Sendable {
     /// The text at the end; in a puzzle, once the best known score is reached.
     package var explanation = Prose()
     /// Further reading, or a puzzle's hint.
-    package var more = Prose()
+    package var furtherReadingOrHint = Prose()
     @Indirect package var puzzle: Puzzle?
 
     package var name: String { names[0] }
 
     /// All texts of the chapter.
     var texts: [Prose] {
-        [introduction, explanation, more]
+        [introduction, explanation, furtherReadingOrHint]
             + (question.map { [$0.text] + $0.choices.map(\.text) } ?? [])
     }
 

@@ -68,7 +68,7 @@ package struct Puzzle: Hashable, Sendable {
     }
 
     /// True if a drag between two nodes drops a message, because it cannot change a link.
-    package var dragsDrop: Bool { changes.contains(.drops) && !changes.contains(.links) }
+    package var dragDropsMessage: Bool { changes.contains(.drops) && !changes.contains(.links) }
 
     /// The reason for refusing a move that the puzzle does not allow.
     package var restriction: String {

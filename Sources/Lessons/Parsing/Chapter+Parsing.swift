@@ -120,7 +120,8 @@ extension Chapter {
         hasQuestion: Bool
     ) throws(LessonError) {
         let sections: [String: WritableKeyPath<Chapter, Prose>] = [
-            "answer": \.explanation, "explanation": \.explanation, "more": \.more, "hint": \.more,
+            "answer": \.explanation, "explanation": \.explanation, "more": \.furtherReadingOrHint,
+            "hint": \.furtherReadingOrHint,
         ]
         let names = scenes.map(\.name)
         let room = Prose.Room(rows: puzzle == nil ? Self.textRows : Self.taskRows)

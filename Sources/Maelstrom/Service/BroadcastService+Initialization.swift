@@ -52,7 +52,7 @@ extension BroadcastService {
         let topology = settings.overlay ?? .total
 
         // A topology such as a grid or a tree is built for a cluster of any size.
-        guard let fixedCount = topology.fixedNodeCount else {
+        guard let fixedCount = topology.requiredNodeCount else {
             return topology.neighbors(of: id.index, nodeCount: names.count)
         }
 

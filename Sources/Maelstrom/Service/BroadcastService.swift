@@ -44,7 +44,7 @@ public struct BroadcastService: Sendable {
         self.settings = settings
         // A protocol with version vectors needs each stored value's sequence number as well.
         let valueStore = storage.map {
-            ValueStore($0, needsSequenceNumbers: settings.broadcastProtocol.usesVectors)
+            ValueStore($0, needsSequenceNumbers: settings.broadcastProtocol.keepsVersionVectors)
         }
         host = ServiceHost(output: output, valueStore: valueStore)
     }

@@ -6,13 +6,13 @@ package struct MinimalRun: Hashable, Sendable {
     /// The time for which clients operate.
     package let length: TimeSpan
     /// The abridged timeline.
-    package let lines: [TimelineEntry]
+    package let timelineEntries: [TimelineEntry]
     /// False if the conclusion explains more than the abridged timeline.
     package var isTimelineUseful = true
     /// The number of requests before the final reads.
     package var requestCount = 0
     /// The verdict in capitals, such as `INVALID`; nil for a simulated run.
-    package var word: String?
+    package var verdictWord: String?
     /// The reason for the verdict, as a sentence.
     package let result: String
     /// The steps that prove the result, unless the timeline already shows them.
@@ -46,10 +46,11 @@ package struct MinimalRun: Hashable, Sendable {
     package var hypotheses: Set<String>?
 
     package init(
-        scenario: Scenario, length: TimeSpan, lines: [TimelineEntry], result: String,
+        scenario: Scenario, length: TimeSpan, timelineEntries lines: [TimelineEntry],
+        result: String,
         command: String
     ) {
-        (self.scenario, self.length, self.lines) = (scenario, length, lines)
+        (self.scenario, self.length, self.timelineEntries) = (scenario, length, lines)
         (self.result, self.command) = (result, command)
     }
 
@@ -57,7 +58,7 @@ package struct MinimalRun: Hashable, Sendable {
     package var isReproducible: Bool { runCount > 1 && failureCount == runCount }
 
     /// The share of runs that fail, in words.
-    package var share: String {
+    package var reproducibilityText: String {
         if path == nil { return "fails each time with this seed" }
         let share =
             runCount == 1 ? "has failed once" : "fails in \(failureCount) of \(runCount) runs"
@@ -75,7 +76,7 @@ extension MinimalRun {
         let timeline = RunTimeline(of: scenario, about: lost)
         self.init(
             scenario: scenario, length: scenario.workload.timeLimit ?? report.duration,
-            lines: timeline.briefLines,
+            timelineEntries: timeline.briefLines,
             result: lost.map { "Value \($0) never reached every node." } ?? "Values were lost.",
             command: command)
         requestCount = timeline.requestCount

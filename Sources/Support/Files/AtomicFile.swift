@@ -22,7 +22,7 @@ package struct AtomicFile: ~Copyable {
     /// Throws if that is impossible, if another program is writing the same file, or if the present
     /// file is neither of one of the `kinds` nor one of `ownFiles`, which the caller has written.
     package init(
-        path: String, inPlaceOf kinds: [FileKind], or ownFiles: Set<FileVersion> = []
+        path: String, mayReplaceKinds kinds: [FileKind], orFiles ownFiles: Set<FileVersion> = []
     ) throws(SystemFailure) {
         try Self.checkReplaceable(path, for: kinds, or: ownFiles)
         let path = FileIdentity.resolved(path)

@@ -104,7 +104,7 @@ struct GraphGeneratorTests {
         var scenario = Scenario.idle
         scenario.network.delivery = .ideal
         scenario.overlay = try Overlay.generated("scale-free").editing(.link(23, 24), nodeCount: 25)
-        var cluster = SimulatedCluster(scenario, isMeasured: true)
+        var cluster = SimulatedCluster(scenario, isTraceMeasured: true)
         cluster.apply(.broadcast(at: NodeID(3)))
         #expect(cluster.simulation.canDeliverBatchInBulk)
         cluster.run(until: .distantFuture)

@@ -12,7 +12,7 @@ struct ClusterSnapshotTests {
     ) {
         for seed in 1...4 as ClosedRange<UInt64> {
             let scenario = Scenario.faulty(nodeCount: 9, delivery, seed: seed)
-            var cluster = SimulatedCluster(scenario, isMeasured: true, isObserved: true)
+            var cluster = SimulatedCluster(scenario, isTraceMeasured: true, isObserved: true)
             for tick in 1...30 as ClosedRange<Int64> {
                 cluster.run(until: .zero + .milliseconds(400 * tick))
                 check(
@@ -76,7 +76,7 @@ struct ClusterSnapshotTests {
     @Test func withoutFaultsNoNodeIsEverOutdated() {
         var scenario = Preset.maelstromGrid.scenario
         scenario.workload.timeLimit = .seconds(5)
-        var cluster = SimulatedCluster(scenario, isMeasured: true, isObserved: true)
+        var cluster = SimulatedCluster(scenario, isTraceMeasured: true, isObserved: true)
         for tick in 1...60 as ClosedRange<Int64> {
             cluster.run(until: .zero + .milliseconds(100 * tick))
             #expect(cluster.snapshot(newest: 0).outdatedNodes.isEmpty)
@@ -96,7 +96,7 @@ struct ClusterSnapshotTests {
         var scenario = Scenario.idle
         (scenario.overlay, scenario.broadcastProtocol) = (.line, spreading)
         scenario.network.latency.meanMilliseconds = latency
-        var cluster = SimulatedCluster(scenario, isMeasured: true, isObserved: true)
+        var cluster = SimulatedCluster(scenario, isTraceMeasured: true, isObserved: true)
         cluster.apply(.broadcast(at: NodeID(3)))
         for tick in 1...80 as ClosedRange<Int64> {
             cluster.run(until: .zero + .milliseconds(230 * tick))
@@ -106,7 +106,7 @@ struct ClusterSnapshotTests {
 
     /// A value stops at a cut. After the heal, nobody sends it again.
     @Test func nodesBehindACutAreOutdatedASecondLaterAndStaySo() {
-        var cluster = SimulatedCluster(.idle, isMeasured: true, isObserved: true)
+        var cluster = SimulatedCluster(.idle, isTraceMeasured: true, isObserved: true)
         let left = NodeSet((0..<25).filter { $0 % 5 < 3 }.map(NodeID.init))
         let right = left.complement(nodeCount: 25)
         cluster.apply(

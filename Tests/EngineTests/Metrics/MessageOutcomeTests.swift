@@ -76,7 +76,7 @@ struct MessageOutcomeTests {
         var scenario = Scenario()
         scenario.network.delivery = .ideal
         scenario.workload.timeLimit = .milliseconds(100)
-        var cluster = SimulatedCluster(scenario, isMeasured: true)
+        var cluster = SimulatedCluster(scenario, isTraceMeasured: true)
         cluster.run(until: .zero + .milliseconds(99))
         cluster.apply(.message(MessageCommand(.duplicate, .number(0))))
         cluster.run(until: .distantFuture)

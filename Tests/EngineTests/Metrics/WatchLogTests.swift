@@ -9,7 +9,7 @@ struct WatchLogTests {
     func aWatchedRunShowsTheEventsOfItsTrace(delivery: NetworkModel.Delivery) {
         let scenario = Scenario.faulty(nodeCount: 9, delivery, seed: 5)
         var traced = Simulator(scenario, sink: RecordedTrace())
-        var watched = SimulatedCluster(scenario, isMeasured: true, isObserved: true)
+        var watched = SimulatedCluster(scenario, isTraceMeasured: true, isObserved: true)
         var expected = WatchLog(nodeCount: 9)
         var noted = 0
         for tick in 1...4 as ClosedRange<Int64> {

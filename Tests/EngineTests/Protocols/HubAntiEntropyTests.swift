@@ -11,7 +11,7 @@ struct HubAntiEntropyTests {
         scenario.workload.rate = 0
         scenario.workload.timeLimit = nil
         if !hasAntiEntropy { scenario.broadcastProtocol.antiEntropy = nil }
-        return SimulatedCluster(scenario, isMeasured: true)
+        return SimulatedCluster(scenario, isTraceMeasured: true)
     }
 
     @Test(arguments: [false, true], [false, true])
@@ -100,7 +100,7 @@ struct HubAntiEntropyTests {
     func `The restarts of a durable node leave two entries for each value`(node: Int) throws {
         var scenario = cluster().simulation.initialScenario
         scenario.hasDurableNodes = true
-        var cluster = SimulatedCluster(scenario, isMeasured: true)
+        var cluster = SimulatedCluster(scenario, isTraceMeasured: true)
 
         for _ in 0..<6 {
             for _ in 0..<10 { cluster.apply(.broadcast(at: NodeID(node))) }
@@ -117,7 +117,7 @@ struct HubAntiEntropyTests {
     func `A large value is not pushed to a dead node again and again`() {
         var scenario = cluster().simulation.initialScenario
         scenario.workload.valueSize = 1_000_000
-        var cluster = SimulatedCluster(scenario, isMeasured: true)
+        var cluster = SimulatedCluster(scenario, isTraceMeasured: true)
         cluster.apply(.strike(.kill(.nodes(.some(4)))))
         cluster.apply(.broadcast(at: NodeID(1)))
 
@@ -132,7 +132,7 @@ struct HubAntiEntropyTests {
             ScheduledFault(.cut(.mutual(.some(0), .some(3))), from: .zero, to: nil),
             ScheduledFault(.cut(.way(.everyone, .some(3))), from: .zero, to: .seconds(60)),
         ]
-        var cluster = SimulatedCluster(scenario, isMeasured: true)
+        var cluster = SimulatedCluster(scenario, isTraceMeasured: true)
         for _ in 0..<5_000 { cluster.apply(.broadcast(at: NodeID(1))) }
         cluster.run(until: .zero + .seconds(59))
         #expect(cluster.simulation.holdings.values(at: NodeID(3)).isEmpty)
@@ -159,7 +159,7 @@ struct HubAntiEntropyTests {
         for seed in 0..<(LongTests.areWanted ? 40 : 2) {
             var scenario = NamedScenario.defaultNode.scenario.seeded(UInt64(seed))
             scenario.workload.rate = rate
-            var cluster = SimulatedCluster(scenario, isMeasured: true)
+            var cluster = SimulatedCluster(scenario, isTraceMeasured: true)
             cluster.run(until: .distantFuture)
 
             let terms = cluster.nodes.all.map { $0.strategy(as: HubNode.self)?.leadership.term }

@@ -18,7 +18,7 @@ struct HubRestartTests {
 
     /// Returns true if all nodes end with the same values. A crash may erase a value's only copy.
     private func endsInAgreement(_ scenario: Scenario) -> Bool {
-        var cluster = SimulatedCluster(scenario, isMeasured: true)
+        var cluster = SimulatedCluster(scenario, isTraceMeasured: true)
         cluster.run(until: .distantFuture)
         return cluster.valueStates.incomplete.allSatisfy(\.holders.isEmpty)
     }

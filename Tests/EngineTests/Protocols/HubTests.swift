@@ -115,7 +115,7 @@ struct HubTests {
     private static func missingCount(
         after change: BroadcastProtocol, at milliseconds: Int64, in scenario: Scenario
     ) -> Int {
-        var cluster = SimulatedCluster(scenario, isMeasured: true)
+        var cluster = SimulatedCluster(scenario, isTraceMeasured: true)
         cluster.run(until: Instant(microseconds: milliseconds * 1_000))
         cluster.apply(.change(.broadcastProtocol(change)))
         cluster.run(until: .distantFuture)

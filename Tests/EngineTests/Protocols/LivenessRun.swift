@@ -29,12 +29,12 @@ struct LivenessRun {
         scenario.workload.rate = 0
         scenario.workload.timeLimit = nil
         nodes = (0..<scenario.nodeCount).map(NodeID.init)
-        cluster = SimulatedCluster(scenario, isMeasured: true)
+        cluster = SimulatedCluster(scenario, isTraceMeasured: true)
 
         for _ in 0...random.integer(below: 4) {
             scenario.faults.append(drawFault(kinds[random.integer(below: kinds.count)]))
         }
-        cluster = SimulatedCluster(scenario, isMeasured: true)
+        cluster = SimulatedCluster(scenario, isTraceMeasured: true)
 
         // With few writes, some nodes have no reason of their own to notice a fault.
         let writeCount = [1, 3, 30][random.integer(below: 3)]
@@ -99,13 +99,13 @@ struct LivenessRun {
     /// that holds for all paths.
     func isConverged(over links: Links) -> Bool {
         let simulation = cluster.simulation
-        let running = nodes.filter { !simulation.outages.isStopped($0) }
+        let running = nodes.filter { !simulation.outages.isPausedOrDown($0) }
         let values = nodes.map { simulation.holdings.values(at: $0) }
         return running.allSatisfy { source in
             let peers =
                 links == .ofTopology ? Array(simulation.links.neighbors(of: source)) : running
             return peers.allSatisfy { peer in
-                simulation.outages.isStopped(peer)
+                simulation.outages.isPausedOrDown(peer)
                     || simulation.network.isCut(from: source, to: peer)
                     || (links == .twoWay && simulation.network.isCut(from: peer, to: source))
                     || values[source.index].subtracting(values[peer.index]).isEmpty

@@ -96,7 +96,7 @@ struct LivenessTests {
         var scenario = NamedScenario.defaultNode.scenario
         scenario.recovery = .seconds(10_000)
         change(&scenario)
-        return SimulatedCluster(scenario, isMeasured: true)
+        return SimulatedCluster(scenario, isTraceMeasured: true)
     }
 
     @Test(.needsOptimizedEngine, arguments: [0.1, 0.3], [10_000, 1_000_000])

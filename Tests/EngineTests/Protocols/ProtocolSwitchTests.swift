@@ -25,7 +25,7 @@ struct ProtocolSwitchTests {
         scenario.workload.timeLimit = .seconds(3)
         scenario.recovery = .seconds(3)
         scenario.broadcastProtocol = spreading
-        return SimulatedCluster(scenario, isMeasured: true, isObserved: true)
+        return SimulatedCluster(scenario, isTraceMeasured: true, isObserved: true)
     }
 
     @Test(.needsOptimizedEngine, arguments: protocols.indices, protocols.indices)

@@ -80,10 +80,10 @@ struct SWIMNodeTests {
         let suspicion = try #require(run.failureRumor(about: nil, memory: .seconds(3)))
         #expect(suspicion.node == NodeID(7) && suspicion.start == .zero + .seconds(20))
         let states = run.snapshot(newest: 0).nodeStates
-        #expect(suspicion.count(.suspect, states) == 31)
+        #expect(suspicion.liveBelieverCount(.suspect, states) == 31)
         run.run(until: .zero + .seconds(32))
         let death = try #require(run.failureRumor(about: nil, memory: .seconds(10)))
-        #expect(death.count(.dead, states) == 31)
+        #expect(death.liveBelieverCount(.dead, states) == 31)
         #expect(try #require(run.memberView(of: NodeID(0))).entries.map(\.node) == [NodeID(7)])
         #expect(run.memberView(of: NodeID(7)) == nil)
         run.run(until: .zero + .seconds(60))
@@ -108,6 +108,6 @@ struct SWIMNodeTests {
         run.run(until: .zero + .seconds(37))
         let news = try #require(run.failureRumor(about: nil, memory: .seconds(10)))
         #expect(news.node == NodeID(7) && news.start == .zero + .seconds(20))
-        #expect(news.count(.alive, run.snapshot(newest: 0).nodeStates) == 31)
+        #expect(news.liveBelieverCount(.alive, run.snapshot(newest: 0).nodeStates) == 31)
     }
 }

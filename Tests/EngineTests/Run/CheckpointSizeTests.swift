@@ -10,7 +10,7 @@ import Testing
         var scenario = try #require(NamedScenario.named(preset))
         (scenario.nodeCount, scenario.workload.rate) = (40, 20)
         scenario.nemesis.families = [.partition]
-        var cluster = SimulatedCluster(scenario, isMeasured: true)
+        var cluster = SimulatedCluster(scenario, isTraceMeasured: true)
         let before = cluster.protocolBytes
         cluster.run(until: .zero + .seconds(19))
         // Every node keeps at least a few bytes about each of many others.

@@ -16,7 +16,7 @@ struct FateTests {
         scenario.workload.timeLimit = nil
         scenario.faults = faults.map { ScheduledFault($0, 1_990, nil) }
         let instant = Instant(microseconds: 2_000_000)
-        var measured = SimulatedCluster(scenario, isMeasured: true, isObserved: true)
+        var measured = SimulatedCluster(scenario, isTraceMeasured: true, isObserved: true)
         measured.run(until: instant)
         var fates: [InFlightMessage.Fate: [Int]] = [:]
         for message in measured.snapshot(newest: 8).messages {

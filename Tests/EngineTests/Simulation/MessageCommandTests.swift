@@ -85,7 +85,7 @@ struct MessageCommandTests {
         scenario.workload.rate = 10
         if index.isMultiple(of: 2) { scenario.network.delivery = .ideal }
         var watched = WatchedRun(scenario)
-        var fast = SimulatedCluster(scenario, isMeasured: true)
+        var fast = SimulatedCluster(scenario, isTraceMeasured: true)
         var random = RandomStream(seed: UInt64(index), purpose: .faults)
         for step in 1...12 {
             let instant = at(Int64(step) * 70)

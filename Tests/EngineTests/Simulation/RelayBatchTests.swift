@@ -33,11 +33,11 @@ struct RelayBatchTests {
 
     @Test(.needsOptimizedEngine, arguments: scenarios)
     func manyMessagesAtOnceAreTheSameRunAsOneByOne(scenario: Scenario) {
-        var whole = SimulatedCluster(scenario, isMeasured: true)
+        var whole = SimulatedCluster(scenario, isTraceMeasured: true)
         whole.run(until: .distantFuture)
-        var single = SimulatedCluster(scenario, isMeasured: true)
+        var single = SimulatedCluster(scenario, isTraceMeasured: true)
         while single.step(until: .distantFuture) {}
-        var mixed = SimulatedCluster(scenario, isMeasured: true)
+        var mixed = SimulatedCluster(scenario, isTraceMeasured: true)
         while mixed.phase != .finished {
             for _ in 0..<7 { _ = mixed.step(until: .distantFuture) }
             mixed.run(until: mixed.now + .milliseconds(37))
@@ -76,7 +76,7 @@ struct RelayBatchTests {
     @Test func aClockThatWentAheadDoesNotDelayTheRestOfARelayBatch() {
         var scenario = Scenario.idle
         scenario.network.delivery = .ideal
-        var cluster = SimulatedCluster(scenario, isMeasured: false)
+        var cluster = SimulatedCluster(scenario, isTraceMeasured: false)
         cluster.apply(.broadcast(at: NodeID(12)))
         cluster.run(to: Instant(microseconds: 150_000), eventCount: 1)
         #expect(cluster.now == Instant(microseconds: 150_000))

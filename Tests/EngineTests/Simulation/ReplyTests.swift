@@ -5,7 +5,7 @@ import Testing
 
 /// Replies of nodes and the clients' requests that they complete.
 struct ReplyTests {
-    private var simulation = Simulation(Scenario.idle, isMeasured: false)
+    private var simulation = Simulation(Scenario.idle, isTraceMeasured: false)
 
     private func completions() -> [Int] {
         simulation.bufferedTrace.compactMap { entry in

@@ -95,7 +95,7 @@ struct HopPartsTests {
         func fold(_ event: RunEvent, at instant: Instant) {
             for index in journeys.indices { journeys[index].fold(event, at: instant) }
         }
-        var cluster = SimulatedCluster(scenario, isMeasured: false)
+        var cluster = SimulatedCluster(scenario, isTraceMeasured: false)
         cluster.run(until: .zero + .seconds(1), fold)
         cluster.apply(LiveCommand.change(.network(network)))
         cluster.run(until: .zero + .seconds(5), fold)

@@ -81,7 +81,7 @@ struct AnswerTests {
     @Test func `The title does not explain gossip that only one side has`() throws {
         var player = try player(after: ["gossip-mode none"], options: "--gossip-interval 200ms")
         player.play(for: 1_000)
-        #expect(player.comparison?.controlResult?.sides.baseline.hasGossipShortcut == true)
+        #expect(player.comparison?.controlRunResult?.sides.baseline.hasAntiEntropyShortcut == true)
         #expect(try player.lines(of: .latency)[0] == "latency time to each node")
     }
 
@@ -91,7 +91,9 @@ struct AnswerTests {
         var gossipCount = 0
         for _ in 0..<60 {
             player.play(for: 500)
-            guard let path = player.state.run.cluster.details.finishedArrivals else { continue }
+            guard let path = player.state.run.cluster.details.arrivalsOfLastCompleteValue else {
+                continue
+            }
 
             let text = try player.text(of: .statistics)
             let isExplained =

@@ -14,7 +14,7 @@ import Testing
         player.state.preferences.hasAutomaticSpeed = true
         // A frame is never cut short.
         let instant = ContinuousClock.now
-        player.model.clock = WallClock { instant }
+        player.model.wallClock = WallClock { instant }
         return player
     }
 

@@ -33,7 +33,7 @@ struct BeforeAndSinceTests {
     ])
     func `Sides that differ in more than the setting are not compared`(line: String) throws {
         let player = try player(doing: line)
-        #expect(player.comparison?.sides == nil)
+        #expect(player.comparison?.measuredSides == nil)
         #expect(try player.text(of: .changeSummary).hasPrefix("tree4 against heap"))
     }
 }

@@ -13,7 +13,7 @@ struct ClusterRunTests {
         var run = ClusterRun(scenario)
         for command in commands { run.apply(command) }
         run.advance(to: Instant(microseconds: milliseconds * 1_000))
-        return run.snapshot(columns: 80)
+        return run.snapshot(recentValueCount: 80)
     }
 
     @Test func theOpeningSceneHasAValueOnItsWayFromTheStart() {
@@ -47,15 +47,16 @@ struct ClusterRunTests {
     @Test func statisticsStartAnewWithTheTopology() {
         var run = ClusterRun(Scenario.opening)
         run.advance(to: Instant(microseconds: 5_000_000))
-        #expect(run.snapshot(columns: 80).statistics.propagation.count > 0)
+        #expect(run.snapshot(recentValueCount: 80).statistics.propagation.count > 0)
         run.apply(.change(.topology(.star)))
-        let changed = run.snapshot(columns: 80)
+        let changed = run.snapshot(recentValueCount: 80)
         #expect(changed.scenario.topology == .star)
         #expect(changed.statistics.since == Instant(microseconds: 5_000_000))
         #expect(changed.statistics.propagation.count == 0)
         #expect(changed.statistics.traffic.serverSendCount == 0)
         run.advance(to: Instant(microseconds: 8_000_000))
-        let longest = run.snapshot(columns: 80).statistics.propagation.maximum?.inMilliseconds ?? 0
+        let longest =
+            run.snapshot(recentValueCount: 80).statistics.propagation.maximum?.inMilliseconds ?? 0
         #expect((198...215).contains(longest))
     }
 
@@ -70,12 +71,12 @@ struct ClusterRunTests {
             run.advance(by: .milliseconds(900))
         }
         run.apply(.change(.topology(.ring)))
-        let change = run.snapshot(columns: 80)
+        let change = run.snapshot(recentValueCount: 80)
         #expect(change.messages.contains { $0.content.kind == .dissemination })
         run.advance(by: .seconds(40))
         // A flood in a ring takes 26 messages per broadcast. Those of the last second are still
         // under way.
-        let traffic = run.snapshot(columns: 80).statistics.traffic
+        let traffic = run.snapshot(recentValueCount: 80).statistics.traffic
         let perBroadcast = traffic.messagesPerBroadcast ?? 0
         #expect(perBroadcast <= 26 && perBroadcast > 24.5, "\(perBroadcast)")
     }
@@ -87,9 +88,9 @@ struct ClusterRunTests {
         var run = ClusterRun(scenario)
         run.apply(.partition(.majority))
         run.advance(to: Instant(microseconds: 7_000_000))
-        #expect(run.snapshot(columns: 80).statistics.oldestIncompleteAge == .seconds(7))
+        #expect(run.snapshot(recentValueCount: 80).statistics.oldestIncompleteAge == .seconds(7))
         run.apply(.change(.topology(.line)))
-        #expect(run.snapshot(columns: 80).statistics.oldestIncompleteAge == nil)
+        #expect(run.snapshot(recentValueCount: 80).statistics.oldestIncompleteAge == nil)
     }
 
     @Test func aPartitionShowsItsSidesAndHealingSpreadsWhatWasMissed() {
@@ -98,12 +99,12 @@ struct ClusterRunTests {
         var run = ClusterRun(scenario)
         run.apply(.partition(.majority))
         run.advance(to: Instant(microseconds: 3_000_000))
-        let cut = run.snapshot(columns: 80)
+        let cut = run.snapshot(recentValueCount: 80)
         #expect(Set(cut.sides) == [0, 1])
         #expect(cut.recentValues.map(\.holderCount).allSatisfy { $0 < 25 })
         run.apply(.heal)
         run.advance(to: Instant(microseconds: 20_000_000))
-        let healed = run.snapshot(columns: 80)
+        let healed = run.snapshot(recentValueCount: 80)
         #expect(Set(healed.sides) == [0])
         #expect(healed.recentValues.map(\.holderCount) == [25])
     }
@@ -111,7 +112,7 @@ struct ClusterRunTests {
     @Test func advancingStopsWhenTheHostHasNoMoreTime() {
         var run = ClusterRun(Scenario.opening)
         run.advance(by: .seconds(1_000)) { _ in false }
-        #expect(run.snapshot(columns: 80).now == Instant(microseconds: 50))
+        #expect(run.snapshot(recentValueCount: 80).now == Instant(microseconds: 50))
     }
 }
 

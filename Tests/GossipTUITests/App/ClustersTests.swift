@@ -90,7 +90,8 @@ import Testing
         clusters.seek(to: .zero + .milliseconds(500))
         let isAnother = clusters.apply(.partition(.majority))
         #expect(isAnother)
-        let state = Scene.state(clusters.first.snapshot(columns: 80), columns: 80, rows: 24)
+        let state = Scene.state(
+            clusters.first.snapshot(recentValueCount: 80), columns: 80, rows: 24)
         #expect(clusters.first.details(for: state).earlierRun == nil)
         #expect(clusters.rivals.first?.now == clusters.first.now)
         clusters.endRace()

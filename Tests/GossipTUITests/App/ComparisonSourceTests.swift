@@ -53,7 +53,7 @@ struct ComparisonSourceTests {
             options: "--rate 0 --node-count 2 --topology line --gossip-mode push "
                 + "--gossip-interval 300s --gossip-clock synchronous",
             doing: "unlink n0 n1@1 broadcast n0@1 end@200")
-        #expect(player.comparison?.sides?.changed.backlog.blocked.deliveries == 1)
+        #expect(player.comparison?.measuredSides?.changed.backlog.blocked.deliveryCount == 1)
 
         player.play(for: 101_000)
         #expect(player.state.run.cluster.snapshot.valueStates.incomplete.isEmpty)
@@ -162,7 +162,7 @@ struct ComparisonSourceTests {
         var player = try Player(options: "--rate 5 --node-count 9 --tcp")
         player.type("batch-interval 200ms no-tcp")
         player.play(for: 2_000)
-        #expect(player.comparison?.change.id == .newRun && player.comparison?.sides != nil)
+        #expect(player.comparison?.change.id == .newRun && player.comparison?.measuredSides != nil)
         let isSame = try reopen(player).comparison == player.comparison
         #expect(isSame)
 

@@ -65,7 +65,7 @@ struct ControlRunTests {
     func `Both sides have the same gossip, so batches are no faster with it`(seed: Int) throws {
         var player = try player(pressing: "p", "p", "i", options: "--seed \(seed)")
         player.play(for: 400)
-        let sides = try #require(player.comparison?.sides)
+        let sides = try #require(player.comparison?.measuredSides)
         #expect(
             try #require(sides.baseline.maximum(.delivery)) < #require(
                 sides.changed.maximum(.delivery))
@@ -127,7 +127,7 @@ struct ControlRunTests {
         var player = try player()
         for key in keys { player.press(key) }
         player.play(for: 2_000)
-        #expect(player.comparison?.sides == nil)
+        #expect(player.comparison?.measuredSides == nil)
         #expect(try !player.text(of: .changeSummary).contains(/beats|save|pending/))
     }
 
@@ -167,7 +167,7 @@ struct ControlRunTests {
         player.play(for: 60_000)
         // The origins are those of the heap's run, so the grid's own 442 and 802 ms are only near.
         #expect(try player.histogramHeadings()[0].contains(/median 4[3-5]\d max (79|80)\d ms/))
-        let live = try #require(player.comparison?.sides?.changed.timelyLatencies(.stable))
+        let live = try #require(player.comparison?.measuredSides?.changed.timelyLatencies(.stable))
         let verdict = player.state.run.cluster.snapshot.statistics.stable
         #expect([0.5, 1].map(live.quantile) == [0.5, 1].map(verdict.quantile))
 
@@ -175,7 +175,7 @@ struct ControlRunTests {
         player.press("i")
         player.play(for: 60_000)
         let after = try #require(player.clusters.first.report.traffic.messagesPerOperation)
-        let costs = try #require(player.comparison?.controlResult?.costs)
+        let costs = try #require(player.comparison?.controlRunResult?.costs)
         #expect(abs(costs.baseline.messagesPerOperation - before) < 0.05)
         #expect(abs(costs.changed.messagesPerOperation - after) < 0.05)
     }
@@ -185,7 +185,7 @@ struct ControlRunTests {
         var player = try player(pressing: " ")
         player.model.press("i")
         #expect(try player.text(of: .changeSummary).contains("unbatched pending 50 ms pending"))
-        let start = player.model.clock.now
+        let start = player.model.wallClock.now
         #expect(
             player.model.nextTurnTime(since: start) ?? start + .seconds(1) <= start
                 + player.model.frameDuration
@@ -231,7 +231,7 @@ struct ControlRunTests {
             #expect(isSame, "at \(moment.instant)")
         }
 
-        let measuredCount = seen.count { $0.comparison?.controlResult?.values.isEmpty == false }
+        let measuredCount = seen.count { $0.comparison?.controlRunResult?.values.isEmpty == false }
         #expect(measuredCount > 0, "no moment had a control run with values")
     }
 }

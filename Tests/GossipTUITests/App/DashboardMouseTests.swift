@@ -16,7 +16,7 @@ import Testing
 
     private func mouse(_ action: Mouse.Gesture, _ index: Int, right: Int = 0) -> Action {
         let position = position(of: index)
-        return .mouse(Mouse(action: action, column: position.column + right, row: position.row))
+        return .mouse(Mouse(gesture: action, column: position.column + right, row: position.row))
     }
 
     @Test func aClickOnANodeOrItsNameSelectsItAndStartsAValue() {
@@ -66,18 +66,18 @@ import Testing
             state.run.selection.node = NodeID(0)
             func act(_ action: Mouse.Gesture) -> Effect? {
                 state.perform(
-                    .mouse(Mouse(action: action, column: position.column, row: position.row)))
+                    .mouse(Mouse(gesture: action, column: position.column, row: position.row)))
             }
             #expect(act(.press) == nil)
             #expect(act(.release) == .commands([.broadcast(at: NodeID(23))]))
             // A drag to another node cuts nothing.
             _ = act(.press)
             let other = Mouse(
-                action: .release, column: positions[0].column - 12, row: positions[0].row)
+                gesture: .release, column: positions[0].column - 12, row: positions[0].row)
             #expect(state.perform(.mouse(other)) == nil)
         }
         // The timeline is still there.
-        let click = Mouse(action: .press, column: columns / 2, row: rows - 2)
+        let click = Mouse(gesture: .press, column: columns / 2, row: rows - 2)
         state.run.cluster.timeline.end = state.run.cluster.now
         guard case .seek? = state.perform(.mouse(click)) else {
             Issue.record("a click on the time line goes there")
@@ -91,7 +91,7 @@ import Testing
         func action(_ word: String) throws -> Action? {
             let position = try #require(line.firstRange(of: word))
             let column = line.distance(from: line.startIndex, to: position.lowerBound)
-            return state.action(for: .mouse(Mouse(action: .press, column: column, row: 39)))
+            return state.action(for: .mouse(Mouse(gesture: .press, column: column, row: 39)))
         }
         for (word, expected) in [
             ("space", Action.time(.togglePause)), ("topology", .cluster(.nextTopology)),
@@ -114,7 +114,7 @@ import Testing
         var state = state
         let before = state.run.selection.node
         for (column, row) in [(100, 5), (0, 0), (119, 39), (5, 38)] {
-            _ = state.perform(.mouse(Mouse(action: .press, column: column, row: row)))
+            _ = state.perform(.mouse(Mouse(gesture: .press, column: column, row: row)))
             #expect(state.run.selection.node == before)
         }
     }
@@ -147,8 +147,8 @@ import Testing
 
     private func drag(from start: Point, to end: Point) -> Effect? {
         var state = state
-        _ = state.perform(.mouse(Mouse(action: .press, column: start.column, row: start.row)))
-        return state.perform(.mouse(Mouse(action: .release, column: end.column, row: end.row)))
+        _ = state.perform(.mouse(Mouse(gesture: .press, column: start.column, row: start.row)))
+        return state.perform(.mouse(Mouse(gesture: .release, column: end.column, row: end.row)))
     }
 
     @Test func draggingAcrossLinksCutsThem() {
@@ -189,7 +189,7 @@ import Testing
         }
         let pane = NodesView.valueSetsPane(of: state, in: ScreenLayout(state))
         let point = try #require(cells.first { pane.value(at: $0, in: area) == ValueID(1_239) })
-        _ = state.perform(.mouse(Mouse(action: .press, column: point.column, row: point.row)))
+        _ = state.perform(.mouse(Mouse(gesture: .press, column: point.column, row: point.row)))
         #expect(state.run.selection.followedValue == ValueID(1_239))
     }
 
@@ -200,7 +200,7 @@ import Testing
         let details = try #require(layout.frame(of: .latency))
         func wheel(_ action: Mouse.Gesture, _ frame: Rect) {
             _ = state.perform(
-                .mouse(Mouse(action: action, column: frame.column + 3, row: frame.row + 2)))
+                .mouse(Mouse(gesture: action, column: frame.column + 3, row: frame.row + 2)))
         }
         wheel(.wheelUp, values)
         #expect(state.run.views.values.end == state.run.cluster.snapshot.valueCount - 3)
@@ -217,7 +217,7 @@ import Testing
 
     @Test func theHelpAndALineAreDeafToTheMouse() {
         var state = state
-        let key = Key.mouse(Mouse(action: .press, column: 3, row: 3))
+        let key = Key.mouse(Mouse(gesture: .press, column: 3, row: 3))
         #expect(state.action(for: key) != nil)
         for mode in [Popup.help(HelpBrowser()), .commandLine(CommandLine())] {
             state.input.popup = mode

@@ -8,7 +8,7 @@ import Testing
 struct DashboardStateTests {
     private func state(_ scenario: Scenario = Scenario.opening) -> DashboardState {
         DashboardState(
-            snapshot: ClusterRun(scenario).snapshot(columns: 80), columns: 80, rows: 24)
+            snapshot: ClusterRun(scenario).snapshot(recentValueCount: 80), columns: 80, rows: 24)
     }
 
     @Test func everyKeyOfTheTableDoesWhatItsLineSays() {
@@ -103,7 +103,7 @@ struct DashboardStateTests {
                 let command = commands.first
             else { break }
             run.apply(command)
-            state.run.cluster.snapshot = run.snapshot(columns: 80)
+            state.run.cluster.snapshot = run.snapshot(recentValueCount: 80)
             seen.append(state.run.cluster.snapshot.scenario.broadcastProtocol.batching.interval)
         }
         let ladder: [TimeSpan?] = [50, 100, 200, 500, 20].map { .milliseconds($0) }
@@ -142,7 +142,7 @@ struct DashboardStateTests {
         var run = ClusterRun(Scenario.opening)
         var state = state()
         run.apply(.change(.topology(.tree4)))
-        state.run.cluster.snapshot = run.snapshot(columns: 80)
+        state.run.cluster.snapshot = run.snapshot(recentValueCount: 80)
         var expected = Scenario.opening
         expected.topology = .tree4
         #expect(state.perform(.run(.again)) == .restart(expected))
@@ -164,7 +164,7 @@ struct DashboardStateTests {
         var run = ClusterRun(scenario)
         run.advance(to: Instant(microseconds: 60_000_000))
         var state = state(scenario)
-        state.run.cluster.snapshot = run.snapshot(columns: 80)
+        state.run.cluster.snapshot = run.snapshot(recentValueCount: 80)
         #expect(state.perform(.cluster(.broadcast(at: nil))) == nil)
         #expect(state.notice.text?.contains("R runs it again") == true)
         #expect(state.perform(.run(.again)) == .restart(scenario))

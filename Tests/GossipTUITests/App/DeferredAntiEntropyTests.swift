@@ -11,7 +11,7 @@ import Testing
 struct DeferredAntiEntropyTests {
     private func player() -> Player {
         var player = Player(Scenario.playground.withoutAntiEntropy)
-        player.state.run.exploration.defersAntiEntropy = true
+        player.state.run.exploration.enablesAntiEntropyAtFault = true
         player.wait(4)
         return player
     }

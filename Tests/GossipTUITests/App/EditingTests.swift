@@ -19,7 +19,8 @@ struct EditingTests {
         let area = ScreenGeometry(state: player.state).clusterArea ?? Rect(columns: 0, rows: 0)
         player.press(
             .mouse(
-                Mouse(action: gesture, column: area.column + cell.column, row: area.row + cell.row))
+                Mouse(gesture: gesture, column: area.column + cell.column, row: area.row + cell.row)
+            )
         )
     }
 

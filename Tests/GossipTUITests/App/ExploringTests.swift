@@ -104,7 +104,7 @@ struct ExploringTests {
     @Test func `Links that gossip goes around are no partition`() throws {
         var player = try Player(options: "")
         for (action, row) in [(Mouse.Gesture.press, 2), (.release, 33)] {
-            player.press(.mouse(Mouse(action: action, column: 44, row: row)))
+            player.press(.mouse(Mouse(gesture: action, column: 44, row: row)))
         }
         #expect(player.notice.contains("gossip goes around the cut"))
         let suggestion = try #require(player.suggestion)

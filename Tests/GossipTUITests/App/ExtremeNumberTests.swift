@@ -30,7 +30,7 @@ import Text
         for command in ["broadcast n2", "heal"] {
             player.type(command)
             player.play(to: player.now + .seconds(1))
-            for view in ViewKind.named {
+            for view in ViewKind.typeableKinds {
                 var state = player.state
                 state.run.views.open(view)
                 #expect(render(state).text.contains("push-sum"))

@@ -64,7 +64,7 @@ struct LateDeliveryTests {
         let player = try Player(
             options: "--preset memberlist-lan --time-limit 90",
             doing: "cut n0-n14|n15-n24@28 heal@40 batch-interval 500ms@53 end@54")
-        let maximum = player.comparison?.sides?.baseline.timelyLatencies(.delivery).maximum
+        let maximum = player.comparison?.measuredSides?.baseline.timelyLatencies(.delivery).maximum
         // Without the cut, the maximum of this run is 937 ms.
         #expect(try #require(maximum) < .seconds(1))
     }
@@ -94,7 +94,8 @@ struct LateDeliveryTests {
             let previous = player.state.run.cluster.snapshot.drawnOverlay
             player.press(key)
             for share in stride(from: 0.0, through: 1, by: 0.1) {
-                player.state.run.views.transition = LayoutTransition(from: previous, share: share)
+                player.state.run.views.transition = LayoutTransition(
+                    from: previous, progress: share)
                 #expect(render(player.state).text.contains("2 parts"))
             }
         }

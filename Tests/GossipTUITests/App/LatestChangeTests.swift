@@ -10,7 +10,7 @@ import Testing
 struct LatestChangeTests {
     private static func player(columns: Int = 80, rows: Int = 24) -> Player {
         var player = Player(Scenario.playground.withoutAntiEntropy, columns: columns, rows: rows)
-        player.state.run.exploration.defersAntiEntropy = true
+        player.state.run.exploration.enablesAntiEntropyAtFault = true
         player.play(to: .zero + .seconds(1))
         return player
     }
@@ -103,7 +103,7 @@ struct LatestChangeTests {
 
     @Test func `The intro ends in the running grid`() {
         var player = Self.player()
-        player.model.replaceInitialRun(with: .run(.intro), speed: .realTime)
+        player.model.replaceInitialRun(with: .run(.playIntro), speed: .realTime)
         player.play(to: Intro.end)
         let state = player.model.update(DashboardInput()).state
         #expect(state.run.cluster.snapshot.scenario.nodeCount == 25 && state.run.isClockRunning)

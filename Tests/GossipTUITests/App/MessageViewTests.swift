@@ -58,9 +58,9 @@ struct MessageViewTests {
         let area = MessagesPane.parts(
             of: try #require(MessagesView.area(in: player.state)), in: player.state.run.mode
         ).arrows
-        player.press(.mouse(Mouse(action: .wheelDown, column: area.column, row: area.row)))
+        player.press(.mouse(Mouse(gesture: .wheelDown, column: area.column, row: area.row)))
         #expect(player.state.run.views.messages.selection == rows[3])
-        player.press(.mouse(Mouse(action: .press, column: area.column, row: area.row + 1)))
+        player.press(.mouse(Mouse(gesture: .press, column: area.column, row: area.row + 1)))
         #expect(player.state.run.views.messages.selection == rows[1])
     }
 

@@ -8,7 +8,7 @@ import Testing
 
 @Suite struct ModeTests {
     private static let ways: [[Action]] = [
-        [], [.run(.intro)], [.run(.race([Scenario(), Scenario()], names: ["one", "other"]))],
+        [], [.run(.playIntro)], [.run(.race([Scenario(), Scenario()], names: ["one", "other"]))],
         [.lesson(.openChapter(0))],
     ]
 

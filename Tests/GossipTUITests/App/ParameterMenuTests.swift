@@ -201,8 +201,8 @@ import Text
         let menu = ScreenLayout(state).popupArea.column + 3
         func click(_ column: Int, _ row: Int) -> [Key] {
             [
-                .mouse(Mouse(action: .press, column: column, row: row)),
-                .mouse(Mouse(action: .release, column: column, row: row)),
+                .mouse(Mouse(gesture: .press, column: column, row: row)),
+                .mouse(Mouse(gesture: .release, column: column, row: row)),
             ]
         }
         #expect(press(click(menu, row), in: &state) == nil)
@@ -211,7 +211,7 @@ import Text
             try press([.right], in: &state) == effect(of: "dissemination infect-and-die", in: state)
         )
         #expect(
-            press([.mouse(Mouse(action: .wheelUp, column: menu, row: row))], in: &state) == nil)
+            press([.mouse(Mouse(gesture: .wheelUp, column: menu, row: row))], in: &state) == nil)
         #expect(state.run.views.menuRow == .named("nemesis"))
         #expect(press(click(30, 30), in: &state) == nil)
         #expect(!state.input.popup.isOpen)
@@ -224,7 +224,7 @@ import Text
             bindings: state.keys.partitionMenu, in: ScreenLayout(state).popupArea)
         let first = menu.area.insideBorder
         let effect = press(
-            [.mouse(Mouse(action: .press, column: first.column + 3, row: first.row + 4))],
+            [.mouse(Mouse(gesture: .press, column: first.column + 3, row: first.row + 4))],
             in: &state)
         #expect(effect == .commands([.partition(.majority)]))
         #expect(!state.input.popup.isOpen)

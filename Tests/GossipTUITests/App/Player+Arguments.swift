@@ -15,10 +15,10 @@ extension Player {
             word.hasSuffix(".py") && !word.contains("/") ? Python.examples + word : String(word)
         }
         let options = try ScenarioOptions.parse(reading: words)
-        let scenario = try options.given.typed(true).interactiveScenario(base: .playground)
+        let scenario = try options.given.markedAsTyped(true).interactiveScenario(base: .playground)
         let defers = DefaultScenario.standard.defersAntiEntropy(in: scenario, with: options)
         self.init(defers ? scenario.withoutAntiEntropy : scenario, columns: columns, rows: rows)
-        state.run.exploration.defersAntiEntropy = defers
+        state.run.exploration.enablesAntiEntropyAtFault = defers
         state.run.exploration.hasChosenPace = scenario.hasChosenPace(with: options)
     }
 

@@ -13,7 +13,7 @@ struct Player {
         model = DashboardModel(
             run,
             DashboardState(
-                snapshot: run.snapshot(columns: columns), columns: columns, rows: rows))
+                snapshot: run.snapshot(recentValueCount: columns), columns: columns, rows: rows))
         // Steps and seeks end at once.
         model.stepBudget = .seconds(3_600)
         model.updateState(runningControlFor: nil)
@@ -74,8 +74,8 @@ struct Player {
     /// Takes a turn as the main loop does, a twentieth of a second after the last, so that the
     /// clock pauses and fast-forwards as it does for a user.
     mutating func takeTurn(pressing keys: Key...) {
-        let instant = model.clock.now + .milliseconds(50)
-        model.clock = WallClock { instant }
+        let instant = model.wallClock.now + .milliseconds(50)
+        model.wallClock = WallClock { instant }
         _ = model.update(DashboardInput(keys: keys, elapsed: .milliseconds(50)))
     }
 

@@ -117,14 +117,16 @@ private struct LatenessAudit {
         for path in paths { checkCuts(of: run, against: path, note) }
         checkMap(of: player, note)
 
-        guard let comparison = player.comparison, let sides = comparison.sides else { return }
-        if comparison.controlResult?.hasOmittedValues == true { cases.insert(.lateValueOmitted) }
+        guard let comparison = player.comparison, let sides = comparison.measuredSides else {
+            return
+        }
+        if comparison.controlRunResult?.hasOmittedValues == true { cases.insert(.lateValueOmitted) }
         let headings = try player.histogramHeadings()
         for (index, side) in sides.both.enumerated()
         where index == 1 || comparison.change.isCutOrHealing {
             var values = side.period.values.clamped(
                 to: 0..<player.state.run.cluster.snapshot.valueCount)
-            if comparison.controlResult != nil { values = values.prefix(side.valueCount) }
+            if comparison.controlRunResult != nil { values = values.prefix(side.valueCount) }
 
             // A cut also answers for the earlier values that were still spreading.
             let isSinceCut = comparison.change.isCutOrHealing && index == 1
@@ -133,7 +135,7 @@ private struct LatenessAudit {
             }
             .compactMap { $0.caught(at: side.period.start) }
             // Before a cut, a value that was still spreading at a later change is left out.
-            let change = run.latestSettingsChange.map(\.at).flatMap {
+            let change = run.latestPeriodBoundary.map(\.at).flatMap {
                 index == 0 && $0 > side.period.start ? $0 : nil
             }
             let own = paths.filter { path in
@@ -227,7 +229,7 @@ private struct LatenessAudit {
         }
 
         // Of a caught value, only the nodes that the cut affects are counted.
-        let least = lateCount + absentCount - side.backlog.pending.deliveries
+        let least = lateCount + absentCount - side.backlog.pending.deliveryCount
         let most = values.caught.reduce(least) { $0 + 25 - $1.arrivals.count }
         let heldUpCount = side.lateBlockedOrMissingCount(.delivery)
         #expect((least...most).contains(heldUpCount), note)
@@ -245,7 +247,7 @@ private struct LatenessAudit {
         let longest = caughtLatencies.reduce(Self.longest(in: paths, includesLate: true), max)
         #expect(abs(maximum - longest) <= Self.rounding(of: maximum), note)
         #expect(heldUpCount == lateCount, note)
-        return side.backlog.pending.deliveries > 0 ? nil : maximum
+        return side.backlog.pending.deliveryCount > 0 ? nil : maximum
     }
 
     /// Lets the run go on, with all cuts healed, and checks that no finished figure is exceeded.

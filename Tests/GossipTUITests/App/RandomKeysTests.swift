@@ -48,7 +48,7 @@ struct RandomKeysTests {
         var random = RandomStream(seed: seed, purpose: .faults)
         let size = [(80, 24), (120, 40), (160, 50)][Int(seed % 3)]
         var player = Player(load.scenario.seeded(seed), columns: size.0, rows: size.1)
-        player.state.run.exploration.defersAntiEntropy = load != .challenge
+        player.state.run.exploration.enablesAntiEntropyAtFault = load != .challenge
         player.state.preferences.latencyMeasure = .delivery
         player.play(to: .zero + .milliseconds(Int64(1 + random.integer(below: 2_000))))
         let frames = ScreenLayout(player.state).slots.map(\.frame)
@@ -111,10 +111,10 @@ private struct Audit {
 
         if replay.previous == nil { outcomes.append("new run") }
         let parts = [replay.previous ?? ReplayedRun(earlier).present, replay.present]
-        guard let sides = comparison?.sides else {
+        guard let sides = comparison?.measuredSides else {
             let isCut = !player.state.run.cluster.snapshot.blockedLinks.isEmpty
             #expect(answer.contains("Heal the cut with p") == isCut, note)
-            #expect(isCut || comparison?.controlResult?.hasOmittedValues == true, note)
+            #expect(isCut || comparison?.controlRunResult?.hasOmittedValues == true, note)
             return outcomes.append("waits for a value")
         }
 
@@ -157,7 +157,7 @@ private struct Audit {
     private mutating func checkHistogram(
         _ index: Int, of part: ReplayedRun.Part, includesLate: Bool = false
     ) throws {
-        let shown = try #require(player.comparison?.sides).both[index]
+        let shown = try #require(player.comparison?.measuredSides).both[index]
         var expected = LatencyHistogram()
         for latency in part.latencies(late: false) { expected.record(latency) }
         let hasSameDeliveries = shown.deliveries == expected
@@ -200,7 +200,7 @@ private struct Audit {
             /(\d+) late/, /(\d+) (?:blocked|overdue)/, /(\d+) missing/, /(\d+) held up/,
             /max \d+ (?:\+ )?(\d+)$/,
         ].reduce(0) { $0 + Int(number($1, in: heading) ?? 0) }
-        let pendingCount = shown.backlog.pending.deliveries
+        let pendingCount = shown.backlog.pending.deliveryCount
         // Of an earlier value, the nodes that the cut does not affect belong to neither side.
         let caughtCount = heldUpCount + pendingCount - late.count - part.missingCount
         let lackingCount = part.caughtPaths.reduce(0) { $0 + 25 - $1.arrivals.count }

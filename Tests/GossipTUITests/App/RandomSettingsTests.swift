@@ -67,7 +67,9 @@ struct RandomSettingsTests {
         let note: Comment = "gossip-tui \(options), then :\(line)"
         player.type(line)
         player.play(for: 3_000)
-        guard let comparison = player.comparison, let sides = comparison.sides else { return [] }
+        guard let comparison = player.comparison, let sides = comparison.measuredSides else {
+            return []
+        }
 
         try checkLabels(of: player, after: typed, over: before, note)
         checkDeliveries(of: player, note)
@@ -77,7 +79,7 @@ struct RandomSettingsTests {
         if comparison.change.id == .newRun { outcomes.append(.newRun) }
 
         // Gossip brings the values that the comparison has called missing.
-        guard sides.changed.backlog.missing.values > 0 else { return outcomes }
+        guard sides.changed.backlog.missing.valueCount > 0 else { return outcomes }
         player.type("gossip-mode push")
         player.play(for: 8_000)
         checkDeliveries(of: player, note)
@@ -192,8 +194,8 @@ struct RandomSettingsTests {
     private func checkDeliveries(of player: Player, _ note: Comment) {
         let run = player.clusters.first.history.run
         // After a crash, a node may get a value that it has had.
-        guard let values = player.comparison?.controlResult?.values,
-            let sides = player.comparison?.sides,
+        guard let values = player.comparison?.controlRunResult?.values,
+            let sides = player.comparison?.measuredSides,
             !run.faultLog.hasCrashOrRestart(after: .zero)
         else { return }
 

@@ -91,7 +91,7 @@ struct ReplayedRun {
         // Without a fault, a flood misses no node.
         let heldUp = snapshot.valueStates.incomplete.map(\.value).filter {
             let backlog = run.backlog(of: $0.index..<$0.index + 1, in: snapshot)
-            return backlog.isDisturbed
+            return backlog.expectsLateOrMissing
         }
         return Part(
             scenario: start.scenario, paths: values.compactMap { run.arrivals(of: $0.value) },

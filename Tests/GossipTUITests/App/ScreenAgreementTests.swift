@@ -93,7 +93,7 @@ struct ScreenAgreementTests {
         var scenario = Scenario.playground.withoutAntiEntropy
         scenario.nodeCount = 500
         var player = Player(scenario)
-        player.state.run.exploration.defersAntiEntropy = true
+        player.state.run.exploration.enablesAntiEntropyAtFault = true
         for (key, tenths) in [("t", 50), ("p", 30), ("p", 120), ("i", 20)] as [(Key, Int)] {
             player.press(key)
             player.wait(tenths)

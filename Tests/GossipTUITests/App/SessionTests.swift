@@ -85,7 +85,7 @@ import Testing
     }
 
     private func screen(of run: ClusterRun) -> String {
-        var state = Scene.state(run.snapshot(columns: 120), columns: 120, rows: 40)
+        var state = Scene.state(run.snapshot(recentValueCount: 120), columns: 120, rows: 40)
         state.run.cluster.timeline = run.timeline
         state.run.cluster.details = run.details(for: state)
         return render(state).text
@@ -158,7 +158,7 @@ import Testing
     private func exports() -> Exports {
         let run = run()
         return Exports(
-            screen: render(Scene.state(run.snapshot(columns: 80), columns: 80, rows: 24)),
+            screen: render(Scene.state(run.snapshot(recentValueCount: 80), columns: 80, rows: 24)),
             session: run.session, report: run.report, table: MetricsTable(run.stretches),
             theme: .terminal,
             cast: Asciicast.header(columns: 80, rows: 24))

@@ -26,7 +26,7 @@ import Testing
         #expect(next.views.log.filter.node == nil && next.clock.playback == .playing)
         #expect(next.cluster.comparison == nil && next.cluster.demonstration == nil)
         #expect(next.exploration != run.exploration)
-        #expect(run.forNewRun(small, isVariation: true).exploration == run.exploration)
+        #expect(run.forNewRun(small, keepsExploration: true).exploration == run.exploration)
     }
 
     @Test func `Undo restores the whole run`() {
@@ -47,7 +47,7 @@ import Testing
     }
 
     @Test func `A notice has its own time, whatever it replaces`() {
-        let start = Player().model.clock.now
+        let start = Player().model.wallClock.now
         var shown = ShownNotice()
         shown.show(.long("first"), at: start)
         shown.show(Notice("second"), at: start + .seconds(1))
@@ -64,9 +64,9 @@ import Testing
 
     @Test func `The time of a notice begins after its effect, however long that takes`() {
         var player = Player()
-        let start = player.model.clock.now
+        let start = player.model.wallClock.now
         let readCount = Atomic(0)
-        player.model.clock = WallClock {
+        player.model.wallClock = WallClock {
             let isBeforeEffect = readCount.add(1, ordering: .relaxed).oldValue == 0
             return isBeforeEffect ? start : start + .seconds(60)
         }

@@ -206,7 +206,7 @@ struct SteadyLoadTests {
         #expect(player.clusters.first.scenario.workload == workload)
 
         player.clusters.advance(to: player.now + .seconds(1))
-        #expect(player.clusters.first.snapshot(columns: 0).missingValues.isEmpty)
+        #expect(player.clusters.first.snapshot(recentValueCount: 0).missingValues.isEmpty)
     }
 
     // MARK: Sessions

@@ -79,7 +79,7 @@ import Text
         let start = try #require(line.firstIndex(of: "◀"))
         let end = try #require(line.lastIndex(of: "▶"))
         func click(_ column: Int) -> Effect? {
-            state.perform(.mouse(Mouse(action: .press, column: column, row: row)))
+            state.perform(.mouse(Mouse(gesture: .press, column: column, row: row)))
         }
         #expect(click(start + 1) == .seek(.zero))
         #expect(click(end - 1) == .seek(seconds(20)))
@@ -126,7 +126,7 @@ import Text
         scenario.network.delivery = .ideal
         var run = ClusterRun(scenario)
         run.advance(to: seconds(8))
-        var state = Scene.state(run.snapshot(columns: 120), columns: 120, rows: 40)
+        var state = Scene.state(run.snapshot(recentValueCount: 120), columns: 120, rows: 40)
         let statistics = state.run.cluster.snapshot.statistics
         run.seek(to: seconds(3))
         #expect(!run.timeline.isLive && run.timeline.end == seconds(8))
@@ -139,13 +139,13 @@ import Text
         run.advance(to: seconds(6))
         let isAnother = run.apply(.heal)
         #expect(!isAnother && run.details(for: state).earlierRun == earlier)
-        state.run.cluster.snapshot = run.snapshot(columns: 120)
+        state.run.cluster.snapshot = run.snapshot(recentValueCount: 120)
         state.run.cluster.details = run.details(for: state)
         #expect(render(state).text.contains("╭╮ earlier median 300 max 700, Esc hides"))
         (state.display.columns, state.display.rows) = (80, 24)
         #expect(render(state).text.contains("╭╮ earlier median 300 max 700"))
-        #expect(state.perform(.close) == .hideEarlierRun)
-        run.hideEarlierRun()
+        #expect(state.perform(.close) == .discardEarlierRun)
+        run.discardEarlierRun()
         #expect(run.details(for: state).earlierRun == nil)
     }
 
@@ -158,7 +158,7 @@ import Text
             batched.batching = .every(.milliseconds(50), sendsEmpty: false)
             _ = run.apply(.change(.broadcastProtocol(batched)))
             run.advance(to: seconds(3))
-            let before = run.history.run.latestSettingsChange?.before
+            let before = run.history.run.latestPeriodBoundary?.before
             #expect(
                 before?.deliveries.count == 24 * (before?.values.count ?? 0)
                     && before?.values.contains(0) == true)
@@ -171,10 +171,10 @@ import Text
         run.apply(.change(.topology(.ring)))
         run.advance(to: seconds(4))
         run.seek(to: seconds(1))
-        #expect(run.snapshot(columns: 80).scenario.topology == .grid)
+        #expect(run.snapshot(recentValueCount: 80).scenario.topology == .grid)
         run.advance(by: .seconds(5))
         #expect(run.now == seconds(6) && run.timeline.isLive)
-        #expect(run.snapshot(columns: 80).scenario.topology == .ring)
+        #expect(run.snapshot(recentValueCount: 80).scenario.topology == .ring)
     }
 
     @Test(.needsOptimizedEngine, arguments: StepUnit.all)
@@ -182,16 +182,16 @@ import Text
         var run = ClusterRun(Preset.allCases[0].scenario)
         run.advance(to: .zero + .milliseconds(1_234))
         if unit == .batch {
-            var batched = run.snapshot(columns: 80).scenario.broadcastProtocol
+            var batched = run.snapshot(recentValueCount: 80).scenario.broadcastProtocol
             batched.batching = .every(.milliseconds(50), sendsEmpty: false)
             run.apply(.change(.broadcastProtocol(batched)))
         }
         let hasFirst = run.step(unit)
-        let first = run.snapshot(columns: 80)
+        let first = run.snapshot(recentValueCount: 80)
         let hasSecond = run.step(unit)
-        #expect(hasFirst && hasSecond && run.snapshot(columns: 80) != first)
+        #expect(hasFirst && hasSecond && run.snapshot(recentValueCount: 80) != first)
         _ = run.stepBack(unit)
-        #expect(run.snapshot(columns: 80) == first)
+        #expect(run.snapshot(recentValueCount: 80) == first)
     }
 }
 
@@ -201,7 +201,7 @@ struct SlowFrameTests {
     func `Slow frames lower the actual speed, and the user is told`(frame: Int, isSlow: Bool) {
         var model = Player().model
         let instant = ContinuousClock.now
-        (model.clock, model.optimizedBuildAdvice) = (WallClock { instant }, "optimize it")
+        (model.wallClock, model.optimizedBuildAdvice) = (WallClock { instant }, "optimize it")
         for _ in 0..<3_200 / frame {
             _ = model.update(DashboardInput(elapsed: .milliseconds(frame)))
         }

@@ -13,7 +13,7 @@ struct TopologyEditTests {
         player.type("link n0 n24")
         #expect(player.state.run.cluster.snapshot.neighbors[0].contains(NodeID(24)))
         #expect(
-            player.clusters.first.history.run.latestSettingsChange?.before.values.count
+            player.clusters.first.history.run.latestPeriodBoundary?.before.values.count
                 == valueCount)
         player.play(to: .zero + .seconds(2))
         player.type("seek 0.5")

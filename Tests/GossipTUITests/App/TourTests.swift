@@ -11,7 +11,7 @@ struct TourTests {
     private func newcomer(columns: Int = 120, rows: Int = 40, seed: UInt64 = 42) -> Player {
         var player = Player(
             Scenario.playground.withoutAntiEntropy.seeded(seed), columns: columns, rows: rows)
-        player.state.run.exploration.defersAntiEntropy = true
+        player.state.run.exploration.enablesAntiEntropyAtFault = true
         player.state.preferences.hasAutomaticSpeed = true
         return player
     }
@@ -158,7 +158,7 @@ struct TourTests {
     @Test(arguments: ["t", "p", "i", "?", .control("i")] as [Key])
     func `The README's keys also act during the intro`(key: Key) {
         var watching = newcomer()
-        watching.model.replaceInitialRun(with: .run(.intro), speed: .realTime)
+        watching.model.replaceInitialRun(with: .run(.playIntro), speed: .realTime)
         var playing = watching
         playing.press("x")
         let untouched = render(playing.state)

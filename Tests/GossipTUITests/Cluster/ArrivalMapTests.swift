@@ -27,8 +27,8 @@ struct ArrivalMapTests {
             return path
         }
         return ArrivalMap(
-            arrivals(times), nodeCount: 25, usual: .milliseconds(800),
-            rivals: rival.map { [arrivals($0)] } ?? [])
+            arrivals(times), nodeCount: 25, initialSpan: .milliseconds(800),
+            sharingScaleWith: rival.map { [arrivals($0)] } ?? [])
     }
 
     private func ages(_ map: ArrivalMap) -> [Int] { (0..<25).compactMap { map.colorIndex(at: $0) } }

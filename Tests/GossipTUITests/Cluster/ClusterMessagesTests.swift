@@ -139,8 +139,8 @@ struct ClusterMessagesTests {
         let (canvas, area) = (render(state), try #require(ScreenGeometry(state: state).clusterArea))
         let heads = canvas.cells(styled: .useful).filter { canvas[$0].glyph == "▶" }
         let head = try #require(heads.first(where: area.contains))
-        _ = state.perform(.mouse(Mouse(action: .press, column: head.column, row: head.row)))
-        let release = Mouse(action: .release, column: head.column, row: head.row)
+        _ = state.perform(.mouse(Mouse(gesture: .press, column: head.column, row: head.row)))
+        let release = Mouse(gesture: .release, column: head.column, row: head.row)
         #expect(state.perform(.mouse(release)) == .message(.selectNumber(0)))
     }
 

@@ -68,7 +68,7 @@ struct ClusterNodesTests {
                 [0, 1, 2].map {
                     ValueArrivals.Arrival(
                         node: NodeID($0), at: .zero + .milliseconds(Int64($0) * 300))
-                }), nodeCount: 4, usual: .milliseconds(800))
+                }), nodeCount: 4, initialSpan: .milliseconds(800))
         var canvas = Canvas(columns: columns, rows: rows)
         pane.draw(on: &canvas, in: canvas.bounds)
         let layout = snapshot.layout(columns, rows)

@@ -153,7 +153,7 @@ struct GroupTests {
                 holders.map {
                     ValueArrivals.Arrival(
                         node: NodeID($0), at: .zero + .milliseconds($0 < 9 ? 0 : 90))
-                }), nodeCount: 200, usual: .milliseconds(800))
+                }), nodeCount: 200, initialSpan: .milliseconds(800))
         var canvas = Canvas(columns: 68, rows: 28)
         pane.draw(on: &canvas, in: canvas.bounds)
         let groups = try #require(layout(pane.snapshot, 68, 28).groups).groups
@@ -235,7 +235,7 @@ struct GroupTests {
         func mouse(_ action: Mouse.Gesture, down: Int) -> Action {
             .mouse(
                 Mouse(
-                    action: action, column: area.column + middle.column,
+                    gesture: action, column: area.column + middle.column,
                     row: area.row + middle.row + down))
         }
         #expect(state.perform(mouse(.press, down: -2)) == nil)

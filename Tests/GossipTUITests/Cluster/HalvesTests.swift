@@ -84,8 +84,8 @@ struct HalvesTests {
         let session = try Session(run.session.json(with: run.report))
         #expect(ClusterRun(session).session.digest == run.session.digest)
         #expect(
-            ClusterRun(session).snapshot(columns: 80).blockedLinks
-                == run.snapshot(columns: 80).blockedLinks)
+            ClusterRun(session).snapshot(recentValueCount: 80).blockedLinks
+                == run.snapshot(recentValueCount: 80).blockedLinks)
     }
 
     @Test func aSingleNodeCannotBeCut() {

@@ -103,7 +103,7 @@ struct LargeHeapTests {
 
         let pane = MapView.plainMap(of: player.state)
         #expect(pane.isAboutAllValues)
-        #expect(pane.filledNodes.complement(nodeCount: 300) == NodeSet([NodeID(126)]))
+        #expect(pane.holderNodes.complement(nodeCount: 300) == NodeSet([NodeID(126)]))
     }
 
     @Test(arguments: [(120, 40), (80, 24)])
@@ -193,7 +193,8 @@ struct LargeHeapTests {
     func `An axis of many hops ends soon after its maximum`(columns: Int) {
         for hopCount in 30...700 {
             let hop = TimeSpan.milliseconds(100)
-            let axis = LinearLatencyAxis(upTo: hop * Int64(hopCount), columns: columns, hop: hop)
+            let axis = LinearLatencyAxis(
+                upTo: hop * Int64(hopCount), columns: columns, constantHopTime: hop)
             let end = axis.barCount * axis.barMilliseconds
             #expect(axis.bar(of: hop * Int64(hopCount)) != nil)
             #expect(end <= 150 * hopCount, "\(hopCount) hops end at \(end) ms")

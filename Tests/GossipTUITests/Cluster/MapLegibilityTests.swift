@@ -34,7 +34,8 @@ struct MapLegibilityTests {
             }
             pane.arrivalDisplay = .digits
             pane.arrivalMap = ArrivalMap(
-                ValueArrivals(of: ValueID(0), arrivals), nodeCount: count, usual: .milliseconds(800)
+                ValueArrivals(of: ValueID(0), arrivals), nodeCount: count,
+                initialSpan: .milliseconds(800)
             )
             let (columns, rows) = (30 + random.integer(below: 60), 8 + random.integer(below: 24))
             var canvas = Canvas(columns: columns, rows: rows)

@@ -73,7 +73,7 @@ import Text
 
     @Test func `Only GossipSub has its settings in the menu, and no fault adds anti-entropy`() {
         var player = Player(Scenario.playground.withoutAntiEntropy)
-        player.state.run.exploration.defersAntiEntropy = true
+        player.state.run.exploration.enablesAntiEntropyAtFault = true
         let hasSettings = { (player: Player) in
             player.state.menu.rows.contains { $0.name == "d-lazy" }
         }

@@ -74,7 +74,7 @@ struct TileGridTests {
                 nodes { column, _ in column < 3 }.map { node in
                     ValueArrivals.Arrival(
                         node: NodeID(node), at: .zero + .milliseconds(Int64(node % 32 * 400)))
-                }), nodeCount: 1_024, usual: .milliseconds(3_200))
+                }), nodeCount: 1_024, initialSpan: .milliseconds(3_200))
         let colored = TerritoryPicture(
             pane, layout: pane.layoutWithoutAnimation(in: Rect(columns: columns, rows: rows)),
             columns: columns, rows: rows
@@ -149,7 +149,7 @@ struct TileGridTests {
             _ = state.perform(
                 .mouse(
                     Mouse(
-                        action: .press, column: area.column + point.column,
+                        gesture: .press, column: area.column + point.column,
                         row: area.row + point.row)))
             #expect(
                 ScreenGeometry(state: state).clusterLayout.positions[state.run.selection.node.index]

@@ -18,12 +18,14 @@ struct MetricsTableTests {
         var statistics: [RunFigures] = []
         for command in commands {
             run.advance(to: run.now + .seconds(3))
-            let shown = run.snapshot(columns: 80).statistics
+            let shown = run.snapshot(recentValueCount: 80).statistics
             run.apply(command)
-            if run.snapshot(columns: 80).statistics.since == run.now { statistics.append(shown) }
+            if run.snapshot(recentValueCount: 80).statistics.since == run.now {
+                statistics.append(shown)
+            }
         }
         run.advance(to: run.now + .seconds(3))
-        return (run, statistics + [run.snapshot(columns: 80).statistics])
+        return (run, statistics + [run.snapshot(recentValueCount: 80).statistics])
     }
 
     private static func rows(_ text: String) -> [[String: String]] {

@@ -28,7 +28,7 @@ import Testing
             let file = try TemporaryFile(text)
             defer { file.remove() }
             #expect(throws: SystemFailure.self, "\(text)") {
-                _ = try AtomicFile(path: file.path, inPlaceOf: kinds)
+                _ = try AtomicFile(path: file.path, mayReplaceKinds: kinds)
             }
         }
     }

@@ -40,7 +40,7 @@ struct Classroom {
         let row = try #require(lines.lastIndex { $0.contains(words) })
         let start = try #require(lines[row].firstRange(of: words)).lowerBound
         let column = lines[row].distance(from: lines[row].startIndex, to: start)
-        return .mouse(Mouse(action: .press, column: column, row: row))
+        return .mouse(Mouse(gesture: .press, column: column, row: row))
     }
 
     /// Drags from one node to another; a click if they are the same.
@@ -54,7 +54,7 @@ struct Classroom {
             press(
                 .mouse(
                     Mouse(
-                        action: isPress ? .press : .release, column: area.column + column,
+                        gesture: isPress ? .press : .release, column: area.column + column,
                         row: area.row + row)))
         }
     }

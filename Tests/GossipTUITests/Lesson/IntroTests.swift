@@ -66,7 +66,7 @@ import Testing
         var opening = Scene.state(
             Intro.scene.snapshot(at: .seconds(2)), columns: 80, rows: 24)
         opening.run.mode = .intro(IntroMode())
-        let mouse = Mouse(action: .press, column: 3, row: 3)
+        let mouse = Mouse(gesture: .press, column: 3, row: 3)
         for key in [Key.enter, .escape, " ", "t", "L", .up, .mouse(mouse)] {
             var state = opening
             #expect(state.action(for: key) == .run(.startPlayground))
@@ -97,8 +97,8 @@ import Testing
     @Test(.needsOptimizedEngine)
     func theWaveHasAWallThatFallsAgain() {
         var state = Scene.state(Scene.quiet(), columns: 120, rows: 40)
-        #expect(state.action(for: "w") == .run(.wave))
-        #expect(state.perform(.run(.wave)) == .start([Intro.wave]))
+        #expect(state.action(for: "w") == .run(.openThousandNodes))
+        #expect(state.perform(.run(.openThousandNodes)) == .start([Intro.wave]))
         func sides(at seconds: Int64) -> Int {
             Set(Intro.wave.snapshot(at: .seconds(seconds)).sides).count
         }

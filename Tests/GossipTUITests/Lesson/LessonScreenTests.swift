@@ -32,7 +32,7 @@ import Text
         room.play(.seconds(30))
         #expect(room.state.run.cluster.now == question.instant, "nobody has chosen")
         room.press("1")
-        #expect(room.stage == .answering)
+        #expect(room.stage == .playingToAnswer)
         #expect(room.text.contains("1  \(choices[0])"))
         room.play(.seconds(5))
         #expect(room.stage == .answered)
@@ -98,7 +98,7 @@ import Text
             room.press(key)
             stages.append(room.stage)
         }
-        #expect(stages == [.asking, .answering, .answered])
+        #expect(stages == [.asking, .playingToAnswer, .answered])
         #expect(room.state.run.mode.chapter?.choice == nil)
         room.press(.right)
         #expect(room.state.run.mode.chapter?.index == 1 && room.stage == .watching)
@@ -217,8 +217,8 @@ import Text
         let start = ContinuousClock.now
         func turns(after seconds: Int) -> Bool {
             autoplay.pollPageTimer(
-                room.state.run.mode.chapter, at: start + .seconds(seconds),
-                of: room.state.run.cluster.snapshot.now)
+                room.state.run.mode.chapter, wallTime: start + .seconds(seconds),
+                simulatedTime: room.state.run.cluster.snapshot.now)
         }
         #expect(!turns(after: 0) && autoplay.deadline == nil)
         room.play(.seconds(11))

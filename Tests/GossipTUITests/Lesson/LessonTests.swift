@@ -47,7 +47,7 @@ import Testing
         #expect(progress.stage(at: question) == .asking)
         progress.answer(nil)
         #expect(progress.nextStopTime == .zero + .milliseconds(1_250))
-        #expect(progress.stage(at: question) == .answering)
+        #expect(progress.stage(at: question) == .playingToAnswer)
     }
 
     @Test func aStepStopsAtTheCommandsOfAScene() throws {
@@ -64,7 +64,7 @@ import Testing
         scene.cues += scene.cues
         var run = ClusterRun(scene)
         run.advance(to: .zero + .seconds(1))
-        #expect(run.snapshot(columns: 80).valueCount == 2)
+        #expect(run.snapshot(recentValueCount: 80).valueCount == 2)
     }
 
     @Test func aChangedPastHasTheCommandsOfTheSceneToo() throws {

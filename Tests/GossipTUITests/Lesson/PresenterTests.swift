@@ -36,7 +36,7 @@ struct PresenterTests {
     @Test func `After a step back, the answer plays again`() {
         var room = Classroom(chapter: 2)
         room.press(.right, "1", .right, .left, "2")
-        #expect(room.stage == .answering)
+        #expect(room.stage == .playingToAnswer)
         while room.state.run.isClockRunning { room.player.takeTurn() }
         #expect(room.text.contains("✓ after 800 ms") && !room.text.contains("✗"))
     }

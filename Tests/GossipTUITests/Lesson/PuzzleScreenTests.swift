@@ -197,7 +197,7 @@ import Testing
                 room.press(
                     .mouse(
                         Mouse(
-                            action: roll.isMultiple(of: 2) ? .press : .release, column: column,
+                            gesture: roll.isMultiple(of: 2) ? .press : .release, column: column,
                             row: row - 1)))
             }
             room.play(.milliseconds(60))
@@ -239,7 +239,7 @@ import Testing
             #expect(room.stage == .answered && !room.state.run.isClockRunning)
             if chapter.puzzle == nil { expect(chapter.explanation) }
             room.press("m")
-            expect(chapter.more)
+            expect(chapter.furtherReadingOrHint)
             for (columns, rows) in [(60, 20), (24, 11), (3, 2)] {
                 (room.player.state.display.columns, room.player.state.display.rows) = (
                     columns, rows

@@ -25,7 +25,7 @@ extension ParetoSearch {
             return SweepReport.Combination(scenario: scenario, outcomes: [outcome])
         }
         var front = ParetoSearch()
-        front.show(SweepReport(combinations))
+        front.updateFront(SweepReport(combinations))
         return front
     }
 

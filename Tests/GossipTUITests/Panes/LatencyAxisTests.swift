@@ -12,8 +12,9 @@ import Text
     func `No edge between two bars divides a hop`(hop: Int64, columns: Int) {
         let (maximum, hopTime) = (TimeSpan.milliseconds(hop * 24), TimeSpan.milliseconds(hop))
         let axes: [any LatencyAxis] = [
-            LinearLatencyAxis(upTo: maximum, columns: columns, hop: hopTime),
-            LogarithmicLatencyAxis(from: hopTime, upTo: maximum, columns: columns, hop: hopTime),
+            LinearLatencyAxis(upTo: maximum, columns: columns, constantHopTime: hopTime),
+            LogarithmicLatencyAxis(
+                from: hopTime, upTo: maximum, columns: columns, constantHopTime: hopTime),
         ]
         for count in Int64(1)...24 {
             var latencies = LatencyHistogram()

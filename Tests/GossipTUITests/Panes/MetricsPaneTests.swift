@@ -113,7 +113,7 @@ import Testing
         let grid = ClusterLayout(overlay: .grid, nodeCount: 25, columns: 60, rows: 20)
         let ring = ClusterLayout(overlay: .ring, nodeCount: 25, columns: 60, rows: 20)
         func at(_ share: Double) -> [Point] {
-            ring.interpolated(LayoutTransition(from: .grid, share: share), columns: 60, rows: 20)
+            ring.interpolated(LayoutTransition(from: .grid, progress: share), columns: 60, rows: 20)
                 .positions
         }
         #expect(at(0) == grid.positions)

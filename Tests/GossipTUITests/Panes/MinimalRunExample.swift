@@ -7,7 +7,9 @@ extension MinimalRun {
     /// Two clients add to a counter at the same time.
     static var example: MinimalRun {
         var run = exampleEvents
-        (run.word, run.path, run.runCount, run.failureCount) = ("INVALID", "store/shrink", 10, 9)
+        (run.verdictWord, run.path, run.runCount, run.failureCount) = (
+            "INVALID", "store/shrink", 10, 9
+        )
         run.evidence = [
             "n1 wrote over \"n\" in seq-kv, which n0 had changed since it was read: that change is "
                 + "lost. Change shared values with cas, and read them again if it fails."
@@ -17,7 +19,7 @@ extension MinimalRun {
 
     private static let exampleEvents = MinimalRun(
         scenario: Scenario(), length: .milliseconds(500),
-        lines: [
+        timelineEntries: [
             TimelineEntry(.zero + .microseconds(161000), "a client asks n0: add 4 → ok"),
             TimelineEntry(
                 .zero + .microseconds(167000),

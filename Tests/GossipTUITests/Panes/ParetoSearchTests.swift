@@ -101,10 +101,10 @@ import Testing
     @Test func `The best is no slower than the user's own settings, and the cheapest`() throws {
         let front = try Self.finished()
         #expect(!front.isSearching && !front.showsChallengeLimits)
-        #expect(front.combinations.first?.place.x == 80)
+        #expect(front.combinations.first?.tradeOff.x == 80)
         let best = try #require(front.best)
         #expect(best.name.hasPrefix("gossip_interval 200ms, gossip_nodes 1, retransmit_mult"))
-        #expect(best.place == TradeOff(latency: 800, messages: 5))
+        #expect(best.tradeOff == TradeOff(latency: 800, messages: 5))
     }
 
     @Test func `Another cluster begins another search`() throws {

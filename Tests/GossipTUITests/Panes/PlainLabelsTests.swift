@@ -45,7 +45,7 @@ struct PlainLabelsTests {
     @Test func `A short notice covers the whole label of the timeline`() throws {
         var player = try Player(options: "")
         player.play(for: 500)
-        player.state.notice.show(Notice("heal"), at: player.model.clock.now)
+        player.state.notice.show(Notice("heal"), at: player.model.wallClock.now)
         let lines = render(player.state).text.split(separator: "\n")
         #expect(lines[lines.count - 2].hasPrefix(" heal     ◀"))
     }

@@ -169,7 +169,7 @@ struct SuspicionViewTests {
         run.advance(to: .zero + .seconds(1))
         run.apply(.strike(.kill(.nodes(.nodes(NodeSet([NodeID(2)]))))))
         run.advance(to: .zero + .seconds(22))
-        #expect(run.snapshot(columns: 80).nodeStates[2] == .down)
+        #expect(run.snapshot(recentValueCount: 80).nodeStates[2] == .down)
         let arguments = try #require(run.session.arguments)
         #expect(
             arguments.dropLast() == ["--preset", "memberlist-lan", "--node-count", "4", "--do"])

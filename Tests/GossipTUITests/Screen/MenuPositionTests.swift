@@ -8,7 +8,7 @@ struct MenuPositionTests {
     private static func state(_ columns: Int, _ rows: Int) -> DashboardState {
         let run = ClusterRun(Scenario())
         return DashboardState(
-            snapshot: run.snapshot(columns: columns), columns: columns, rows: rows)
+            snapshot: run.snapshot(recentValueCount: columns), columns: columns, rows: rows)
     }
 
     @Test(arguments: [(120, 40), (160, 50), (160, 24)])

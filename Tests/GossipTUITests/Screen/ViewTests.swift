@@ -30,7 +30,7 @@ import Text
         for view in ViewKind.allCases.reversed() {
             let line = lines(state)[21]
             let start = try #require(line.firstRange(of: view.rawValue)).lowerBound
-            _ = state.perform(.mouse(Mouse(action: .press, column: line[..<start].count, row: 21)))
+            _ = state.perform(.mouse(Mouse(gesture: .press, column: line[..<start].count, row: 21)))
             #expect(state.run.views.current == view)
         }
     }

@@ -72,7 +72,9 @@ import Testing
                     known.updateValue(place.area, forKey: place.node) ?? place.area == place.area)
             }
             let edges = places.compactMap { place in
-                picture.tree.parent(of: place.node).flatMap { known[$0] }.map { ($0, place.area) }
+                picture.treeSoFar.parent(of: place.node).flatMap { known[$0] }.map {
+                    ($0, place.area)
+                }
             }
             for (parent, child) in edges {
                 #expect(parent.row < child.row)
@@ -130,8 +132,8 @@ import Testing
             places(of: try picture(of: player.state), in: area).first { $0.node == NodeID(9) })
         let (column, row) = (area.column + place.area.column, area.row + place.area.row)
         let valueCount = player.state.run.cluster.snapshot.valueCount
-        player.press(.mouse(Mouse(action: .press, column: column, row: row)))
-        player.press(.mouse(Mouse(action: .release, column: column, row: row)))
+        player.press(.mouse(Mouse(gesture: .press, column: column, row: row)))
+        player.press(.mouse(Mouse(gesture: .release, column: column, row: row)))
         player.play(to: player.now + .milliseconds(10))
         #expect(player.state.run.selection.node == NodeID(9))
         #expect(player.state.run.cluster.snapshot.valueCount == valueCount)
@@ -167,8 +169,8 @@ import Testing
         let picture = try picture(of: player.state)
         for lines in 3...20 {
             let scale = HopScale([picture.finalTree], lines: lines)
-            #expect(scale.line(ofHop: picture.tree.hops.count - 1) < lines, "\(lines)")
-            let count = scale.rows(of: picture.tree).map(\.nodeCount).reduce(0, +)
+            #expect(scale.line(ofHop: picture.treeSoFar.hops.count - 1) < lines, "\(lines)")
+            let count = scale.rows(of: picture.treeSoFar).map(\.nodeCount).reduce(0, +)
             #expect(count == player.state.run.cluster.snapshot.nodeStates.count)
         }
     }

@@ -129,11 +129,11 @@ struct KeyInputTests {
     @Test(
         "Reports of the mouse",
         arguments: [
-            ("[<0;12;3M", [.mouse(Mouse(action: .press, column: 11, row: 2))]),
-            ("[<0;250;1m", [.mouse(Mouse(action: .release, column: 249, row: 0))]),
-            ("[<32;12;3M", [.mouse(Mouse(action: .drag, column: 11, row: 2))]),
-            ("[<64;12;3M", [.mouse(Mouse(action: .wheelUp, column: 11, row: 2))]),
-            ("[<65;1;1M", [.mouse(Mouse(action: .wheelDown, column: 0, row: 0))]),
+            ("[<0;12;3M", [.mouse(Mouse(gesture: .press, column: 11, row: 2))]),
+            ("[<0;250;1m", [.mouse(Mouse(gesture: .release, column: 249, row: 0))]),
+            ("[<32;12;3M", [.mouse(Mouse(gesture: .drag, column: 11, row: 2))]),
+            ("[<64;12;3M", [.mouse(Mouse(gesture: .wheelUp, column: 11, row: 2))]),
+            ("[<65;1;1M", [.mouse(Mouse(gesture: .wheelDown, column: 0, row: 0))]),
             ("[<2;12;3M", []), ("[<66;12;3M", []), ("[<0;0;3M", []), ("[<0;3M", []),
             ("[<0;1;2;3M", []), ("[<0;99999999999999999999;2M", []),
             ("[<0;9223372036854775807;4611686018427387904M", []), ("[<0;65536;1M", []),
@@ -158,7 +158,7 @@ struct KeyInputTests {
     @Test(
         "A sequence or a report that arrives in pieces is what it is as a whole",
         arguments: [
-            ("[<0;12;3m", .mouse(Mouse(action: .release, column: 11, row: 2))), ("[5~", .pageUp),
+            ("[<0;12;3m", .mouse(Mouse(gesture: .release, column: 11, row: 2))), ("[5~", .pageUp),
             ("OA", .up),
         ] as [(String, Key)])
     func pieces(sequence: String, key: Key) {

@@ -7,7 +7,7 @@ package struct LayoutTransition: Hashable, Sendable {
     /// The part of the movement that is done, 0...1.
     package var progress: Double
 
-    package init(from: Overlay, share: Double) {
+    package init(from: Overlay, progress share: Double) {
         self.from = from
         self.progress = share
     }

@@ -33,9 +33,11 @@ extension ClusterLayout {
 
             // For longer names, first try the sizes that hold them in full. The sizes for the
             // default names come last, and shorten them.
-            let forLongNames = nameColumns > defaultNameColumns ? NodeSize.named(nameColumns) : []
+            let forLongNames =
+                nameColumns > defaultNameColumns ? NodeSize.sizesForNameColumns(nameColumns) : []
             let withWholeNames = forLongNames.filter { $0.columns >= nameColumns }
-            let sizes = withValueSets + withWholeNames + NodeSize.named(defaultNameColumns)
+            let sizes =
+                withValueSets + withWholeNames + NodeSize.sizesForNameColumns(defaultNameColumns)
             return hasOnlyNames ? sizes.filter { $0.rows == 1 } : sizes
         }
     }
@@ -48,7 +50,7 @@ extension ClusterLayout {
         /// then get equal areas, so that the eye can compare how far a value has spread.
         var isSideBySide = false
 
-        package init(hasOnlyNames: Bool = false, hasRivals: Bool = false) {
+        package init(hasOnlyNames: Bool = false, isSideBySide hasRivals: Bool = false) {
             self.hasOnlyNames = hasOnlyNames
             self.isSideBySide = hasRivals
         }
@@ -70,12 +72,12 @@ extension ClusterLayout {
         init(_ snapshot: ClusterSnapshot, bounds: Rect, options: Options) {
             self.options = options
             overlay = snapshot.drawnOverlay
-            neighbors = snapshot.drawnLinks
+            neighbors = snapshot.mapLinks
             center = snapshot.protocolState.center
             names = snapshot.names
             latencyMap = snapshot.scenario.network.latencyMap
             serviceCount = snapshot.services.count
-            ignoresLinks = snapshot.ignoresLinks
+            ignoresLinks = snapshot.valuesIgnoreOverlayLinks
             hasValues = snapshot.hasSpreadingWorkload
             self.bounds = bounds
         }

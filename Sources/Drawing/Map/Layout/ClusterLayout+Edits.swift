@@ -61,7 +61,8 @@ extension ClusterLayout {
         -> ClusterLayout?
     {
         let edits = overlay.edits
-        guard let nodeCount = overlay.fixedNodeCount, edits.contains(where: \.changesNodes) else {
+        guard let nodeCount = overlay.requiredNodeCount, edits.contains(where: \.changesNodes)
+        else {
             return self
         }
         guard edits.count(where: { $0 == .addNode }) <= Self.maxAddedNodes else { return nil }

@@ -41,7 +41,7 @@ extension ClusterLayout {
         private static func fixedWidthForms(sizes: [NodeSize], nodeCount: Int) -> [NodeForm] {
             // The narrowest size just holds a name, without those two cells.
             let sizesWithRoomForBlanks = sizes.filter(\.hasValueSet).dropLast()
-            let maxCoverage = nodeCount <= largestSmallCluster ? 0.5 : 0.35
+            let maxCoverage = nodeCount <= maxSmallClusterNodeCount ? 0.5 : 0.35
             return sizesWithRoomForBlanks.map { size in
                 NodeForm(
                     size: size, labelColumns: size.columns - 2, estimatedGap: wideGap,

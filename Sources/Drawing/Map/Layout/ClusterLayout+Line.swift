@@ -8,21 +8,21 @@
 /// n5───n4───n3        ╰n6───n7───n8
 /// ```
 ///
-/// A `Region` has the nodes' `size`. Its `columns` and `rows` count the cells at which a node's top
+/// A `Region` has the nodes' `nodeSize`. Its `columns` and `rows` count the cells at which a node's top
 /// left corner may be. A node may show a "value set", such as `{0-4}`, in a second row. A "dot" is
 /// a node of a single cell. A "run" is a row of nodes, as opposed to a row of cells.
 extension ClusterLayout.Region {
     /// Returns the top left cells of the nodes, in as few runs as leave room for the links.
     func serpentine() -> [Point] {
         // There can be at most one run for each row of cells at which a node may start.
-        let maxRuns = rows
+        let maxRuns = startRowCount
 
         // Tall nodes get as many runs as they need. The caller rejects them if they are too close.
-        if size.rows > 1 { return winding(inAtMost: maxRuns) }
+        if nodeSize.rows > 1 { return winding(inAtMost: maxRuns) }
 
         // Nodes of one row first try spaced runs, with a free row of cells between them.
         let maxSpacedRuns = (maxRuns + 1) / 2
-        let isTooNarrowForSideTurns = columns <= 2
+        let isTooNarrowForSideTurns = startColumnCount <= 2
         if fits(inRuns: maxSpacedRuns) || isTooNarrowForSideTurns {
             return winding(inAtMost: maxSpacedRuns)
         }
@@ -30,7 +30,7 @@ extension ClusterLayout.Region {
         // The runs may have to touch, as on the right of the picture above. Keep the first and the
         // last column free for the turns.
         var inner = self
-        inner.columns -= 2
+        inner.startColumnCount -= 2
         return inner.winding(inAtMost: maxRuns).map { $0.moved(.right) }
     }
 
@@ -40,7 +40,8 @@ extension ClusterLayout.Region {
     /// move. If they do not get them, `withFixedOutline` rejects their size, and a smaller one is
     /// tried.
     private var preferredGap: Int {
-        let needsLongLinks = size.hasValueSet && nodeCount > ClusterLayout.largestSmallCluster
+        let needsLongLinks =
+            nodeSize.hasValueSet && nodeCount > ClusterLayout.maxSmallClusterNodeCount
         return needsLongLinks ? ClusterLayout.messageColumns : ClusterLayout.shortestLineLink
     }
 
@@ -55,15 +56,15 @@ extension ClusterLayout.Region {
     /// Returns true if `limit` runs hold the nodes without moving them too close together. Dots
     /// may be as close as one column; other nodes need their `preferredGap`.
     private func fits(inRuns limit: Int) -> Bool {
-        let leastGap = size == .dot ? 1 : preferredGap
+        let leastGap = nodeSize == .dot ? 1 : preferredGap
         return runCount(gap: leastGap) <= limit
     }
 
     /// Returns the number of runs if nodes are `gap` columns apart.
     private func runCount(gap: Int) -> Int {
         // The first node starts in column 0, and each further node one `pitch` to the right.
-        let lastStartColumn = columns - 1
-        let pitch = size.columns + gap
+        let lastStartColumn = startColumnCount - 1
+        let pitch = nodeSize.columns + gap
         let nodesPerRun = 1 + lastStartColumn / pitch
         return (nodeCount + nodesPerRun - 1) / nodesPerRun
     }

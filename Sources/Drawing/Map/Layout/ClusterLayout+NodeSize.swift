@@ -23,7 +23,7 @@ extension ClusterLayout {
 
         /// Returns the sizes of nodes without value sets whose longest name has this width, largest
         /// first.
-        static func named(_ nameColumns: Int) -> [NodeSize] {
+        static func sizesForNameColumns(_ nameColumns: Int) -> [NodeSize] {
             let bare = roundedUpToOdd(nameColumns)
             let withName = [
                 NodeSize(columns: bare + 4, rows: 3), NodeSize(columns: bare + 2, rows: 3),
@@ -51,7 +51,7 @@ extension ClusterLayout {
         /// limits would show longer sets, and leave shorter links for the messages.
         private static func maxValueSetColumns(nodeCount: Int, in area: Rect) -> Int {
             let usualLimit = 11
-            guard nodeCount <= largestSmallCluster else {
+            guard nodeCount <= maxSmallClusterNodeCount else {
                 // Many nodes: at most a tenth of the picture's width each.
                 return min(usualLimit, area.columns / 10)
             }

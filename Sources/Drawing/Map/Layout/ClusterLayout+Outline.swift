@@ -37,7 +37,7 @@ extension ClusterLayout {
         else { return nil }
 
         // 2. Spread the nodes.
-        region.hasMargins = !size.hasValueSet || area.rows >= minRowsForMargins
+        region.prefersMargins = !size.hasValueSet || area.rows >= minRowsForMargins
         // In the heap topology, links lead from the leaves back up the tree. They are written as
         // labels below the leaves, such as `→n6`, which need rows of their own.
         region.hasLabels = size != .dot && overlay.hasLinksOutsideTree
@@ -90,7 +90,7 @@ extension ClusterLayout {
         let narrowGap: NodeGap = (columns: 1, rows: 1)
 
         // A small cluster accepts short links, unless its nodes are wide.
-        if positions.count <= Self.largestSmallCluster {
+        if positions.count <= Self.maxSmallClusterNodeCount {
             let widestWithShortLinks = 9
             return nodeSize.columns <= widestWithShortLinks ? narrowGap : roomForMessages
         }

@@ -9,24 +9,24 @@ extension ClusterLayout {
     /// middle cells.
     struct Region {
         let nodeCount: Int
-        let size: NodeSize
+        let nodeSize: NodeSize
         /// The numbers of columns and rows in which a node can start and still be inside the
         /// picture. For nodes of 3 rows in a picture of 10, `rows` is 8.
-        var columns: Int
-        let rows: Int
+        var startColumnCount: Int
+        let startRowCount: Int
         /// True if up to three rows or columns of nodes keep a distance from the picture's edges;
         /// false to spread them from edge to edge.
-        var hasMargins = true
+        var prefersMargins = true
         /// True to leave rows below the leaves of a tree, for labels that stand for links: `→n6`.
         var hasLabels = false
 
         /// Nil if the area has no room for a single node.
         init?(nodeCount: Int, size: NodeSize, area: Rect) {
             self.nodeCount = nodeCount
-            self.size = size
-            columns = area.columns - size.columns + 1
-            rows = area.rows - size.rows + 1
-            if columns < 1 || rows < 1 { return nil }
+            self.nodeSize = size
+            startColumnCount = area.columns - size.columns + 1
+            startRowCount = area.rows - size.rows + 1
+            if startColumnCount < 1 || startRowCount < 1 { return nil }
         }
 
         /// Returns the middle cells of all nodes.
@@ -43,16 +43,16 @@ extension ClusterLayout {
         }
 
         /// Returns the middle cell of a node whose top left cell is `corner`.
-        func middle(of corner: Point) -> Point {
-            Point(column: corner.column + size.columns / 2, row: corner.row + size.rows / 2)
+        func middle(ofNodeWithTopLeft corner: Point) -> Point {
+            Point(column: corner.column + nodeSize.columns / 2, row: corner.row + nodeSize.rows / 2)
         }
 
-        private var center: Point { Point(column: columns / 2, row: rows / 2) }
+        private var center: Point { Point(column: startColumnCount / 2, row: startRowCount / 2) }
 
         /// Returns points on an ellipse, the first one at the top, clockwise.
         private func ellipse(of count: Int) -> [Point] {
-            let radiusAcross = Double(columns - 1) / 2
-            let radiusDown = Double(rows - 1) / 2
+            let radiusAcross = Double(startColumnCount - 1) / 2
+            let radiusDown = Double(startRowCount - 1) / 2
             return (0..<count).map { index in
                 let angle = 2 * Double.pi * Double(index) / Double(count)
                 return Point(
@@ -65,14 +65,15 @@ extension ClusterLayout {
         /// right to left.
         func inRows(of length: Int, turning: Bool = false) -> [Point] {
             // One or two nodes in a row always keep their margins.
-            let hasSideMargins = hasMargins || length <= 2
-            let across = Self.evenly(length, over: columns, hasMargins: hasSideMargins)
+            let hasSideMargins = prefersMargins || length <= 2
+            let across = Self.evenly(length, over: startColumnCount, hasMargins: hasSideMargins)
 
             // A turning line needs cells between its rows for the turns. It gives up the margins
             // above and below unless there are three cells for each row of nodes.
             let rowCount = (nodeCount + length - 1) / length
-            let isTightLine = turning && rows < 3 * rowCount
-            let down = Self.evenly(rowCount, over: rows, hasMargins: hasMargins && !isTightLine)
+            let isTightLine = turning && startRowCount < 3 * rowCount
+            let down = Self.evenly(
+                rowCount, over: startRowCount, hasMargins: prefersMargins && !isTightLine)
 
             return (0..<nodeCount).map { index in
                 let (row, position) = index.quotientAndRemainder(dividingBy: length)

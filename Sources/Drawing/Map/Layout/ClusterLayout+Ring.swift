@@ -24,7 +24,7 @@ extension ClusterLayout {
     /// at which a node's top left corner may be.
     init?(rectangularRingIn region: Region) {
         let count = region.nodeCount
-        let size = region.size
+        let size = region.nodeSize
 
         // The nodes that are not on the sides are divided between the top and the bottom row, which
         // include the corners. If their number is odd, the top row gets the extra node.
@@ -33,8 +33,8 @@ extension ClusterLayout {
 
         /// Returns the length of the shortest link in columns; a cell is twice as high as wide.
         func shortestLink(_ sideCount: Int) -> Int {
-            let across = (region.columns - 1) / (topCount(sideCount) - 1) - size.columns
-            let down = (region.rows - 1) / (sideCount + 1) - size.rows
+            let across = (region.startColumnCount - 1) / (topCount(sideCount) - 1) - size.columns
+            let down = (region.startRowCount - 1) / (sideCount + 1) - size.rows
             return min(across, 2 * down)
         }
 
@@ -50,9 +50,11 @@ extension ClusterLayout {
 
         /// Returns the top left cells of `length` nodes that span a row from edge to edge.
         func edge(of length: Int, inRow row: Int) -> [Point] {
-            (0..<length).map { Point(column: $0 * (region.columns - 1) / (length - 1), row: row) }
+            (0..<length).map {
+                Point(column: $0 * (region.startColumnCount - 1) / (length - 1), row: row)
+            }
         }
-        let rows = Region.evenly(sideCount + 2, over: region.rows, hasMargins: false)
+        let rows = Region.evenly(sideCount + 2, over: region.startRowCount, hasMargins: false)
         let top = edge(of: topCount(sideCount), inRow: rows[0])
         let bottom = edge(of: bottomCount(sideCount), inRow: rows[sideCount + 1])
         let sideRows = rows[1..<sideCount + 1]
@@ -60,7 +62,7 @@ extension ClusterLayout {
         // Clockwise: the right half of the top, the right side, the bottom, the left side, and the
         // left half of the top.
         var points = Array(top[(top.count / 2)...])
-        points += sideRows.map { Point(column: region.columns - 1, row: $0) }
+        points += sideRows.map { Point(column: region.startColumnCount - 1, row: $0) }
         points += bottom.reversed()
         points += sideRows.reversed().map { Point(column: 0, row: $0) }
         points += top[..<(top.count / 2)]

@@ -8,11 +8,11 @@
 /// ```
 ///
 /// Positions are the top left cells of nodes, within `0...lastColumn` and `0...lastRow`. In a
-/// picture that is too small, nodes overlap; the caller then tries a smaller node `size`.
+/// picture that is too small, nodes overlap; the caller then tries a smaller node `nodeSize`.
 extension ClusterLayout.Region {
     /// The last column and row in which a node can start and still be inside the picture.
-    private var lastColumn: Int { columns - 1 }
-    private var lastRow: Int { rows - 1 }
+    private var lastColumn: Int { startColumnCount - 1 }
+    private var lastRow: Int { startRowCount - 1 }
 
     /// Returns the top left cells of the nodes of a tree with `arity` children per node.
     func tree(arity: Int) -> [Point] {
@@ -46,7 +46,7 @@ extension ClusterLayout.Region {
         let isShallow = count <= Self.maxShallowLayers
         let layersShareRows = step <= 0
         if isShallow || layersShareRows {
-            return Self.evenly(count, over: rows, hasMargins: hasMargins)
+            return Self.evenly(count, over: startRowCount, hasMargins: prefersMargins)
         }
 
         // Layers are `step` rows apart, and each of the last `spare` layers one row more. Five
@@ -61,11 +61,11 @@ extension ClusterLayout.Region {
     /// below, so that a low picture gets what matters most.
     private func rowsAboveLabels(_ layers: [Range<Int>], arity: Int) -> [Int] {
         let gapCount = layers.count - 1
-        var gaps = LayerGaps(count: gapCount, spare: max(0, lastRow - gapCount * size.rows))
+        var gaps = LayerGaps(count: gapCount, spare: max(0, lastRow - gapCount * nodeSize.rows))
 
         // 1. The forks, from the bottom up. In a deep tree, the root's fork waits for step 4,
         //    because the root's links can also leave at its sides.
-        let forkRows = size.rows > 1 ? 2 : 1
+        let forkRows = nodeSize.rows > 1 ? 2 : 1
         let isDeep = layers.count > Self.maxShallowLayers
         for index in (0..<gapCount).dropFirst(isDeep ? 1 : 0).reversed() {
             gaps.widen(index, toAtLeast: forkRows)
@@ -87,7 +87,7 @@ extension ClusterLayout.Region {
         // The rows that are still left centre the tree.
         var layerRows = [gaps.spare / 2]
         for gap in gaps.heights {
-            layerRows.append(layerRows[layerRows.count - 1] + size.rows + gap)
+            layerRows.append(layerRows[layerRows.count - 1] + nodeSize.rows + gap)
         }
         return layerRows
     }
@@ -99,7 +99,7 @@ extension ClusterLayout.Region {
     // MARK: Columns
 
     /// The least distance between the columns of two nodes of a layer: a node and a blank cell.
-    private var separation: Int { size.columns + 1 }
+    private var separation: Int { nodeSize.columns + 1 }
 
     /// Entry i is the column of node i.
     ///
@@ -115,7 +115,7 @@ extension ClusterLayout.Region {
         if !fitsTidily, widestCount > 1, widestLayerFits {
             return squeezed(tree, layers, arity: arity)
         }
-        return tree.columns(over: columns)
+        return tree.columns(over: startColumnCount)
     }
 
     /// Returns columns that keep the nodes apart and inside the picture, with parents as near to

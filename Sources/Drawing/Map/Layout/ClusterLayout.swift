@@ -55,7 +55,7 @@ package struct ClusterLayout: Hashable, Sendable {
         let area = Rect(columns: max(1, columns), rows: max(1, rows))
         // A topology may be made for a fixed number of nodes, while a real cluster has another
         // number. Those nodes are drawn as a ring.
-        let matchesTopology = (overlay.fixedNodeCount ?? nodeCount) == nodeCount
+        let matchesTopology = (overlay.requiredNodeCount ?? nodeCount) == nodeCount
         let overlay = matchesTopology ? overlay : .ring
 
         let layout = Self.largestFitting(overlay, nodeCount: nodeCount, content: content, in: area)
@@ -143,7 +143,7 @@ package struct ClusterLayout: Hashable, Sendable {
             layout.serviceAreas = services
             return layout
         }
-        if snapshot.isLargeTree, !options.isSideBySide, rows >= minRowsWithHopBar {
+        if snapshot.isLargeTreeTopology, !options.isSideBySide, rows >= minRowsWithHopBar {
             var layout = placeNodes(leavingRows: HopBar.rows)
             layout.hopBarArea = Rect(columns: columns, rows: rows).bottomRows(HopBar.rows)
             return layout
@@ -207,7 +207,7 @@ package struct ClusterLayout: Hashable, Sendable {
 
     /// The largest cluster whose nodes show their value sets, such as `{0-4}`, even if that leaves
     /// little room for links.
-    static let largestSmallCluster = 9
+    static let maxSmallClusterNodeCount = 9
     /// The least length of a link on which a message, an arrowhead with a tail, is seen to move.
     static let messageColumns = 5
 
@@ -233,5 +233,5 @@ package struct ClusterLayout: Hashable, Sendable {
 
     /// True if the nodes are in groups, and are so tall that each is drawn smaller than its
     /// `area(of:)`: the top row and a column on either side stay free.
-    var hasTileMargins: Bool { isGrouped && nodeSize.rows > 2 }
+    var hasMarginsAroundGroupedNodes: Bool { isGrouped && nodeSize.rows > 2 }
 }

@@ -13,7 +13,7 @@ import Text
 struct GroupFrames {
     typealias Group = GroupLayout.Group
 
-    /// The groups with their `frame` and `position` set.
+    /// The groups with their `frame` and `gridPosition` set.
     let groups: [Group]
     /// True if the gaps between the frames have room for links.
     let isLinked: Bool
@@ -86,7 +86,7 @@ struct GroupFrames {
                 // Each row is centred.
                 let left = (picture.columns - length * width - (length - 1) * columnGap) / 2
                 for column in 0..<length {
-                    placed[next].position = Point(column: column, row: row)
+                    placed[next].gridPosition = Point(column: column, row: row)
                     placed[next].frame = Rect(
                         column: left + column * (width + columnGap),
                         row: top + row * (height + rowGap), columns: width, rows: height)

@@ -30,7 +30,7 @@ struct GroupLayout: Hashable {
         var frame = Rect(columns: 0, rows: 0)
         /// The place among the frames, counted in frames rather than cells: the first frame of the
         /// second row is at column 0 and row 1.
-        var position = Point(column: 0, row: 0)
+        var gridPosition = Point(column: 0, row: 0)
 
         /// The inside of the frame, less a blank column at the left and the right.
         fileprivate var areaForNames: Rect { PaneFrame.contentArea(of: frame) }
@@ -114,7 +114,7 @@ struct GroupLayout: Hashable {
     /// Returns the largest size of named nodes that fits all groups; nil if no size fits.
     /// `nameColumns` is the width of the longest node name.
     static func nodeSize(in groups: [Group], nameColumns: Int) -> NodeSize? {
-        NodeSize.named(nameColumns).first { size in
+        NodeSize.sizesForNameColumns(nameColumns).first { size in
             groups.allSatisfy { rowCount(of: $0.nodes.count, size, in: $0.areaForNames) != nil }
         }
     }

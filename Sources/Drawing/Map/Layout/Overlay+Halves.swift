@@ -23,7 +23,7 @@ extension Overlay {
         if isBuiltIn { return firstHalfOfOutline(nodeCount: nodeCount) }
 
         // A graph that is made for another number of nodes says nothing about this cluster.
-        if let fixedNodeCount, fixedNodeCount != nodeCount {
+        if let requiredNodeCount, requiredNodeCount != nodeCount {
             return Self.firstHalfByIndex(nodeCount: nodeCount)
         }
 

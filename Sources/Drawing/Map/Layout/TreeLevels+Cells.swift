@@ -43,7 +43,7 @@ extension TreeLevels: Territory {
             let nodes = nodes(of: level, withSlotsAt: cell, in: band)
             guard let first = nodes.first else { return nil }
 
-            let fillsSlots = level >= forkedLevelCount && level == band.lowestLevel
+            let fillsSlots = level >= forkedLevelCount && level == band.deepestLevel
             if fillsSlots { return nodes }
 
             // Nodes that share a cell have the same middle column.
@@ -58,7 +58,7 @@ extension TreeLevels: Territory {
         guard let band = bands.first(where: { cell.row < $0.area.endRow }),
             band.area.columnRange.contains(cell.column)
         else { return nil }
-        return nodes(of: band.lowestLevel, withSlotsAt: cell, in: band).first
+        return nodes(of: band.deepestLevel, withSlotsAt: cell, in: band).first
     }
 
     /// Returns the nodes of `level` whose slots cover a cell of its band.

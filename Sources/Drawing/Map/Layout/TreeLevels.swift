@@ -23,7 +23,7 @@ struct TreeLevels: Hashable, Sendable {
         let levels: Range<Int>
         let area: Rect
 
-        var lowestLevel: Int { levels.upperBound - 1 }
+        var deepestLevel: Int { levels.upperBound - 1 }
     }
 
     /// The number of children per node.
@@ -106,7 +106,7 @@ struct TreeLevels: Hashable, Sendable {
     /// Draws the forks, and the number of nodes beside each level.
     func drawOutline(on canvas: inout Canvas) {
         for band in bands {
-            let count = levels[band.lowestLevel].count
+            let count = levels[band.deepestLevel].count
             let label = count.compactText.rightAligned(to: Self.labelColumns - 1)
             let row = band.area.row
             let unit = row == 0 ? " node" : ""  // The root's label says what the numbers count.

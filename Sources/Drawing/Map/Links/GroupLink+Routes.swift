@@ -11,7 +11,7 @@
 /// ```
 ///
 /// A route is a list of adjacent cells from the first group to the second. The first group is
-/// always the earlier one in reading order. A group's `position` is its place in the grid of
+/// always the earlier one in reading order. A group's `gridPosition` is its place in the grid of
 /// groups, and its `frame` is in cells.
 extension GroupLink {
     /// Returns the candidate routes between two groups, best first. They may be empty or blocked.
@@ -21,7 +21,7 @@ extension GroupLink {
     ) -> [[Point]] {
         let start = first.frame
         let end = second.frame
-        if first.position.row == second.position.row {
+        if first.gridPosition.row == second.gridPosition.row {
             let level = (start.endColumn..<end.column).map {
                 Point(column: $0, row: start.middle.row)
             }
@@ -70,12 +70,12 @@ extension GroupLink {
         from first: GroupLayout.Group, to second: GroupLayout.Group,
         among groups: [GroupLayout.Group]
     ) -> [[Point]] {
-        guard second.position.row == first.position.row + 1 else { return [] }
+        guard second.gridPosition.row == first.gridPosition.row + 1 else { return [] }
 
         // The exits are spread evenly over the group's width, in the order of the other groups.
         func exitColumn(of group: GroupLayout.Group, to other: GroupLayout.Group) -> Int {
-            let exitCount = groups.count { $0.position.row == other.position.row }
-            let offset = group.frame.columns * (other.position.column + 1) / (exitCount + 1)
+            let exitCount = groups.count { $0.gridPosition.row == other.gridPosition.row }
+            let offset = group.frame.columns * (other.gridPosition.column + 1) / (exitCount + 1)
             return group.frame.column + offset
         }
         let start = exitColumn(of: first, to: second)

@@ -106,8 +106,9 @@ struct GroupLink: Hashable {
         let doAllLinksFit = groups.count <= Self.maxFullyLinkedGroups
         let load = doAllLinksFit ? 0 : Self.load(between: one.nodes, other.nodes, of: snapshot)
 
-        let rowsApart = other.position.row - one.position.row
-        let passesAboveGroup = rowsApart == 0 && other.position.column - one.position.column > 1
+        let rowsApart = other.gridPosition.row - one.gridPosition.row
+        let passesAboveGroup =
+            rowsApart == 0 && other.gridPosition.column - one.gridPosition.column > 1
         let length = passesAboveGroup ? groups.count : rowsApart
         return (-load, length, firstGroup, secondGroup)
     }
@@ -122,7 +123,7 @@ struct GroupLink: Hashable {
 
         func arcs(from sources: NodeSet, to destinations: NodeSet) -> Int {
             sources.reduce(0) {
-                $0 + snapshot.drawnLinks[$1.index].count(where: destinations.contains)
+                $0 + snapshot.mapLinks[$1.index].count(where: destinations.contains)
             }
         }
         return arcs(from: one, to: other) + arcs(from: other, to: one)

@@ -20,7 +20,7 @@ extension LinkPlan {
         var arity: Int?
         /// Entry i is the place of node i in heap order, which differs from i after a node has been
         /// removed. If the array is empty, each node's place is its index.
-        var heapOrderIndices: [Int] = []
+        var placesInTree: [Int] = []
         /// True for the heap topology, in which node i sends to (2i+1) mod n and (2i+2) mod n. It
         /// counts as directed even if it is so small that each arc has a reverse.
         var isHeap = false
@@ -30,11 +30,11 @@ extension LinkPlan {
         /// even where other arcs are left out.
         var addedArcs: Set<Arc> = []
         /// True while the nodes glide to a new layout. Then all lines are straight, and may pass
-        /// behind nodes. This takes precedence over `isVolatile`.
+        /// behind nodes. This takes precedence over `linksMayChangeEachFrame`.
         var isMoving = false
         /// True if the links may change from frame to frame. The plan then makes no detours, whose
         /// course depends on the other lines, and would jump as those come and go.
-        var isVolatile = false
+        var linksMayChangeEachFrame = false
     }
 
     /// One direction of a link, between the nodes with these indices.

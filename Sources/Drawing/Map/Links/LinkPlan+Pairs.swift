@@ -104,7 +104,7 @@ extension LinkPlan {
 
     /// Returns the place of a node in the tree, counted level by level from the root, which is 0.
     private func placeInTree(of node: Int) -> Int {
-        input.heapOrderIndices.isEmpty ? node : input.heapOrderIndices[node]
+        input.placesInTree.isEmpty ? node : input.placesInTree[node]
     }
 
     /// True if an edit of the topology has added one of the pair's arcs.

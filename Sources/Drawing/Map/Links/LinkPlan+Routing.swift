@@ -31,7 +31,7 @@ extension LinkPlan {
 
         if usesDirectRoutes { return routeDirectly(rest) }
         // If the links may change in every frame, detours would jump about.
-        if input.isVolatile { return routeWithoutDetours(rest) }
+        if input.linksMayChangeEachFrame { return routeWithoutDetours(rest) }
 
         if isTree { rest = routeBranches(rest, leavingRoomForLabelsIn: labelRows) }
         rest = routeStraight(rest)

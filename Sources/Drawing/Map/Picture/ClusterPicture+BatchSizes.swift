@@ -8,7 +8,7 @@ import Text
 /// ```
 ///
 /// A size moves with its batch along the line of the link, whose cells are called *steps*. A batch
-/// `standsOut` if it is in colour, and not grey. In a picture with many messages (`isBusy`), grey
+/// `standsOut` if it is in colour, and not grey. In a picture with many messages (`hasManyMessages`), grey
 /// batches stay at the receiving end of their line, so that the eye can follow those in colour.
 extension ClusterPicture {
     /// The forms of a batch, widest first: `[5]`, `5` and `■`.
@@ -31,13 +31,13 @@ extension ClusterPicture {
 
         // Many sizes would fill a busy picture, which therefore shows only the important ones.
         let isImportant = batch.standsOut && message.role == .useful
-        if isBusy && !isImportant { return false }
+        if hasManyMessages && !isImportant { return false }
 
         if plan.showsMessagesOnlyAtEnds(from: message.source, to: message.destination) {
             return false
         }
 
-        guard let place = place(of: message, isProminent: true) else { return false }
+        guard let place = place(of: message, keepsExactPlace: true) else { return false }
         let shape = makeShape(of: batch, .bracketed, at: place.head, heading: place.heading)
         return put(shape.text, at: shape.start, for: batch)
     }
@@ -53,7 +53,7 @@ extension ClusterPicture {
         let endsStraight = steps[steps.count - 1].isStraight
         if !link.isMutual, steps.count > 1, endsStraight { steps.removeLast() }
 
-        let staysAtReceiver = isBusy && !batch.standsOut
+        let staysAtReceiver = hasManyMessages && !batch.standsOut
         // The part of the way that the batch has covered, from 0 to 1.
         let share = staysAtReceiver ? 1 : message.progress(at: snapshot.now)
         let wanted = Self.position(at: share, count: steps.count)
@@ -112,7 +112,7 @@ extension ClusterPicture {
         let isHorizontal =
             steps[0].cell.row == steps[steps.count - 1].cell.row && steps[0].forward.isHorizontal
         // In a busy picture, a two-way link is expected to carry a batch in each direction.
-        let isSharedByTwoBatches = link.isMutual && isBusy
+        let isSharedByTwoBatches = link.isMutual && hasManyMessages
 
         // On a horizontal link, the size lies along the line. For example, the 9 cells of
         // `◂[2]─[5]▸` are one of visible line, and four for each batch: its head and its size.

@@ -32,7 +32,7 @@ extension ClusterPicture {
     /// Draws the batches among the messages at `indices`, which are ordered by importance. Entry i
     /// of `ranks` is the importance of `messages[i]`. Returns the indices that are left to be drawn
     /// as plain arrowheads or dots: messages that are not batches, and batches that found no room.
-    mutating func drawBatches(among indices: [Int], ranks: [Rank]) -> [Int] {
+    mutating func drawBatches(among indices: [Int], ranks: [ImportanceRank]) -> [Int] {
         var shownArcs = Set<LinkPlan.Arc>()
         var rest: [Int] = []
         let hasFocus = pane.focus != nil
@@ -60,7 +60,7 @@ extension ClusterPicture {
     }
 
     /// Returns the style of a batch. `.batch` is the colour for the value in focus.
-    private static func batchStyle(for rank: Rank, hasFocus: Bool) -> Style {
+    private static func batchStyle(for rank: ImportanceRank, hasFocus: Bool) -> Style {
         switch rank {
         case .selected: .selected
         // It has the value in focus, and brings its receiver something new. Without a focus,

@@ -34,13 +34,13 @@ extension ClusterPicture {
     private func cell(forEmptyBatch message: InFlightMessage) -> Point? {
         guard plan.label(from: message.source, to: message.destination) == nil else { return nil }
         guard let link = plan.link(from: message.source, to: message.destination) else {
-            guard let cell = place(of: message, isProminent: false)?.head else { return nil }
-            return leavesLineVisible(cell) ? cell : nil
+            guard let cell = place(of: message, keepsExactPlace: false)?.head else { return nil }
+            return isVacantAndUncluttered(cell) ? cell : nil
         }
 
         let steps = plan.links[link].route(from: message.source).steps
         let wanted = Self.position(at: message.progress(at: snapshot.now), count: steps.count)
         return steps.indices.ordered(from: wanted).lazy.map { steps[$0].cell }
-            .first(where: leavesLineVisible)
+            .first(where: isVacantAndUncluttered)
     }
 }

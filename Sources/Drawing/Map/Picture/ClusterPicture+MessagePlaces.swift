@@ -14,7 +14,7 @@ extension ClusterPicture {
 
     /// Returns the place of a message; nil if it is hidden or will be stopped by a blocked link.
     /// A prominent message, such as the selected one, keeps its exact place on a crowded link.
-    func place(of message: InFlightMessage, isProminent: Bool) -> MessagePlace? {
+    func place(of message: InFlightMessage, keepsExactPlace isProminent: Bool) -> MessagePlace? {
         guard message.fate != .cut else { return nil }
         let source = message.source
         let destination = message.destination

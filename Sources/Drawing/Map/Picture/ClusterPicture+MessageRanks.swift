@@ -4,11 +4,11 @@ import Engine
 ///
 /// The value in focus is the value whose spread the picture shows in colour; there may be none. A
 /// message is *useful* if it has something that its receiver lacks, and otherwise *redundant*. A
-/// *repair* brings values that its receiver has missed. A picture with many messages `isBusy`.
+/// *repair* brings values that its receiver has missed. A picture with many messages `hasManyMessages`.
 extension ClusterPicture {
     /// The importance of a message, highest first. If several share a cell, the most important one
     /// is shown.
-    enum Rank: Int, CaseIterable {
+    enum ImportanceRank: Int, CaseIterable {
         case selected
         /// It is one of the useful messages that the eye should follow: those with the value in
         /// focus or, in a picture that has no focus and is not busy, all of them.
@@ -24,13 +24,13 @@ extension ClusterPicture {
 
         /// True for the ranks from `selected` to `carryingFocus`, which keep their full form in a
         /// busy picture.
-        var isProminent: Bool { rawValue <= Rank.carryingFocus.rawValue }
+        var isProminent: Bool { rawValue <= ImportanceRank.carryingFocus.rawValue }
     }
 
     var focusValue: ValueID? { pane.focus?.value }
 
     /// Returns the rank of a message.
-    func importanceRank(_ message: InFlightMessage) -> Rank {
+    func importanceRank(_ message: InFlightMessage) -> ImportanceRank {
         if message.number == pane.selectedMessageNumber { return .selected }
         if message.fate == .lost { return .lost }
         if message.role == .repair { return .repair }
@@ -40,7 +40,7 @@ extension ClusterPicture {
 
         guard let focus = focusValue else {
             if message.role == .redundant { return .redundant }
-            return isBusy ? .useful : .featured
+            return hasManyMessages ? .useful : .featured
         }
         guard message.content.carries(focus) else {
             return message.role == .useful ? .useful : .redundant
@@ -49,14 +49,14 @@ extension ClusterPicture {
     }
 
     /// Returns the head of a message.
-    func headCell(of message: InFlightMessage, _ rank: Rank, heading: Direction) -> Cell {
+    func headCell(of message: InFlightMessage, _ rank: ImportanceRank, heading: Direction) -> Cell {
         switch rank {
         case .selected: Cell(glyph: glyphs.head(heading), style: .selected)
         case .featured:
             Cell(glyph: glyphs.head(heading), style: focusValue == nil ? .useful : .focus)
         case .repair: Cell(glyph: glyphs.repair, style: .repair)
         case .carryingFocus: Cell(glyph: glyphs.hollowHead(heading), style: .focus)
-        case .useful: Cell(glyph: glyphs.useful, style: isBusy ? .faint : .label)
+        case .useful: Cell(glyph: glyphs.useful, style: hasManyMessages ? .faint : .label)
         case .redundant where message.content.isControl: Cell(glyph: glyphs.control, style: .label)
         case .redundant where isAntiEntropy(message.content.kind):
             Cell(glyph: glyphs.repair, style: .redundant)

@@ -1,7 +1,7 @@
 import Engine
 
 /// The messages in flight. Each has a head, a tail and, if there is room, the number of its value.
-/// Its `Rank` is its importance, and decides on its head. An `index` is a position in `messages`.
+/// Its `ImportanceRank` is its importance, and decides on its head. An `index` is a position in `messages`.
 ///
 /// ```
 /// ──·7▶───   the value in focus       ──·8•───   another value
@@ -14,7 +14,7 @@ extension ClusterPicture {
     /// The tail of a message whose head has been drawn.
     private struct PendingTail {
         let index: Int
-        let rank: Rank
+        let rank: ImportanceRank
         let place: MessagePlace
         let style: Style
     }
@@ -41,7 +41,7 @@ extension ClusterPicture {
         guard !messages.isEmpty else { return }
         let ranks = messages.map(importanceRank)
         let allButEmptyBatches = ranks.indices.filter { !isUnselectedEmptyBatch(messages[$0]) }
-        let mostImportantFirst = Rank.allCases.flatMap { rank in
+        let mostImportantFirst = ImportanceRank.allCases.flatMap { rank in
             allButEmptyBatches.filter { ranks[$0] == rank }
         }
 
@@ -49,7 +49,7 @@ extension ClusterPicture {
         let needingHeads = drawBatches(among: mostImportantFirst, ranks: ranks)
         let tails = drawHeads(of: needingHeads, ranks: ranks)
 
-        let isCrowdedWithBatches = isBusy && sendsBatches
+        let isCrowdedWithBatches = hasManyMessages && sendsBatches
         if !isCrowdedWithBatches {
             for tail in tails {
                 drawTail(of: tail.index, tail.rank, at: tail.place, style: tail.style)
@@ -62,7 +62,7 @@ extension ClusterPicture {
 
     /// Draws the heads of the messages at `indices`, where there is room, and returns their tails.
     /// Entry i of `ranks` is that of `messages[i]`.
-    private mutating func drawHeads(of indices: [Int], ranks: [Rank]) -> [PendingTail] {
+    private mutating func drawHeads(of indices: [Int], ranks: [ImportanceRank]) -> [PendingTail] {
         let duplicated = duplicatedNumbers
         var tails: [PendingTail] = []
         for index in indices {
@@ -76,10 +76,12 @@ extension ClusterPicture {
                 continue
             }
 
-            guard let place = place(of: message, isProminent: rank.isProminent) else { continue }
+            guard let place = place(of: message, keepsExactPlace: rank.isProminent) else {
+                continue
+            }
             var head = headCell(of: message, rank, heading: place.heading)
             if duplicated.contains(message.number) { head.glyph = glyphs.duplication }
-            let hasRoom = isQuiet ? leavesLineVisible(place.head) : isVacant(place.head)
+            let hasRoom = isQuiet ? isVacantAndUncluttered(place.head) : isVacant(place.head)
             guard hasRoom else { continue }
             put(head, at: place.head, for: index)
             if !isQuiet {
@@ -91,8 +93,8 @@ extension ClusterPicture {
 
     /// Returns true if a message must take little room: it gets no tail, and is left out where it
     /// would obscure a line.
-    private func isQuiet(_ message: InFlightMessage, _ rank: Rank) -> Bool {
-        if isBusy && !rank.isProminent { return true }
+    private func isQuiet(_ message: InFlightMessage, _ rank: ImportanceRank) -> Bool {
+        if hasManyMessages && !rank.isProminent { return true }
         // An example is anti-entropy between nodes that agree.
         return rank == .redundant && message.content.valueCount > 1
     }
@@ -118,7 +120,7 @@ extension ClusterPicture {
 
     /// True if a message in `cell` would hide no bend, fork or arrowhead, and touch no other
     /// message.
-    func leavesLineVisible(_ cell: Point) -> Bool {
+    func isVacantAndUncluttered(_ cell: Point) -> Bool {
         guard isVacant(cell), message(near: cell) == nil else { return false }
 
         // A box-drawing character is a bend or a fork unless it joins just two opposite sides.

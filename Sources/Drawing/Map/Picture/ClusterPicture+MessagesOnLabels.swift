@@ -14,7 +14,7 @@ import Engine
 extension ClusterPicture {
     /// Shows `messages[index]` on its label, if it has one, and at its receiver. A *quiet* message
     /// is an unimportant one, which at most colours its label.
-    mutating func drawMessageOnLabel(for index: Int, _ rank: Rank, isQuiet: Bool) {
+    mutating func drawMessageOnLabel(for index: Int, _ rank: ImportanceRank, isQuiet: Bool) {
         let message = messages[index]
         guard message.fate != .cut else { return }
 
@@ -25,7 +25,9 @@ extension ClusterPicture {
     }
 
     /// Shows `messages[index]` on `label`, unless an earlier message is already shown there.
-    private mutating func light(_ label: LinkLabel, for index: Int, _ rank: Rank, isQuiet: Bool) {
+    private mutating func light(
+        _ label: LinkLabel, for index: Int, _ rank: ImportanceRank, isQuiet: Bool
+    ) {
         // The `markCell` is the label's arrow or, in a label without one (`6`), its first cell.
         guard !hasMessage(at: label.markCell) else { return }
         let head = legibleHead(of: messages[index], rank, heading: .right)
@@ -45,7 +47,7 @@ extension ClusterPicture {
 
     /// Draws the head of `messages[index]` at its receiver's port, if the message brings something
     /// new or is selected.
-    private mutating func markPort(for index: Int, _ rank: Rank) {
+    private mutating func markPort(for index: Int, _ rank: ImportanceRank) {
         let message = messages[index]
         guard message.role != .redundant || message.number == pane.selectedMessageNumber,
             let port = entryPort(of: message.destination), isVacant(port.cell)
@@ -54,8 +56,9 @@ extension ClusterPicture {
     }
 
     /// Returns the head of a message, adjusted so that it can be seen next to a label or a name.
-    private func legibleHead(of message: InFlightMessage, _ rank: Rank, heading: Direction) -> Cell
-    {
+    private func legibleHead(
+        of message: InFlightMessage, _ rank: ImportanceRank, heading: Direction
+    ) -> Cell {
         var head = headCell(of: message, rank, heading: heading)
         // A link's label at rest is dim, so a dim message takes the brighter grey of ordinary text.
         let isDim = head.style == .redundant || head.style == .faint

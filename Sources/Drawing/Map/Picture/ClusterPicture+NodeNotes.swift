@@ -23,7 +23,8 @@ extension ClusterPicture {
     /// Draws the number of values that are queued for the node's next batch, such as `(3)`. Returns
     /// false if it draws nothing, as in a picture with many messages or very small nodes.
     private mutating func drawQueueLength(at index: Int) -> Bool {
-        guard !isBusy, !layout.shortensNamesToNumbers, index < snapshot.queuedValueCounts.count,
+        guard !hasManyMessages, !layout.shortensNamesToNumbers,
+            index < snapshot.queuedValueCounts.count,
             snapshot.queuedValueCounts[index] > 0
         else { return false }
         return annotate(index, with: "(\(snapshot.queuedValueCounts[index]))", style: .label)
@@ -47,7 +48,7 @@ extension ClusterPicture {
     @discardableResult
     mutating func annotate(_ index: Int, with text: String, style: Style) -> Bool {
         let tile = layout.area(of: index)
-        if layout.hasTileMargins {
+        if layout.hasMarginsAroundGroupedNodes {
             // The top row of the node's area is an empty margin, which takes the text.
             canvas.write(
                 text, column: tile.column + 1, row: tile.row, style: style, width: tile.columns - 1)

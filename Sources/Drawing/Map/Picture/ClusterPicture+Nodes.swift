@@ -32,7 +32,7 @@ extension ClusterPicture {
 
     /// Draws a node that is a single cell.
     private mutating func drawDot(of index: Int, _ appearance: NodeAppearance) {
-        let filledGlyph = appearance.digit ?? glyphs.fullNode
+        let filledGlyph = appearance.arrivalDigit ?? glyphs.fullNode
         let glyph = appearance.sign ?? (appearance.isFilled ? filledGlyph : glyphs.emptyNode)
         let hasArrivalColor = appearance.isFilled && appearance.colorIndex != nil
         let style = hasArrivalColor ? appearance.fillStyle : appearance.glyphStyle
@@ -43,7 +43,7 @@ extension ClusterPicture {
     /// Draws a node's background, its name and `values` below it. A sign, such as that of an
     /// outage, goes to the left of the name if it fits, and the followed value's hop to the right.
     private mutating func drawTile(of index: Int, values: String?, _ appearance: NodeAppearance) {
-        let margin = layout.hasTileMargins ? 1 : 0
+        let margin = layout.hasMarginsAroundGroupedNodes ? 1 : 0
         let area = layout.area(of: index).droppingRows(margin).inset(columns: margin)
         let style = styleOfText(appearance)
         canvas.fill(area, with: background(appearance))
@@ -108,7 +108,9 @@ extension ClusterPicture {
         let right = Point(column: area.endColumn, row: area.row)
         let above = Point(column: area.middle.column, row: area.row - 1)
         // A tile with margins has an empty row above it, whose right end takes the sign.
-        if layout.hasTileMargins { return Point(column: area.endColumn - 1, row: above.row) }
+        if layout.hasMarginsAroundGroupedNodes {
+            return Point(column: area.endColumn - 1, row: above.row)
+        }
 
         // Between two close tiles, a sign could belong to either.
         let hasCloseLeftNeighbor = isCovered(left.moved(.left))

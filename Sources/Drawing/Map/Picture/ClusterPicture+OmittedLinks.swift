@@ -55,7 +55,7 @@ extension ClusterPicture {
     }
 
     /// Returns the nodes to which `node` has a link, with or without a line.
-    private func linkTargets(of node: NodeID) -> [NodeID] { snapshot.drawnLinks[node.index] }
+    private func linkTargets(of node: NodeID) -> [NodeID] { snapshot.mapLinks[node.index] }
 
     /// Draws a one-way link that has no line in the plan. It passes behind the plan's lines, and
     /// behind whatever covers a cell (`isCovered`), such as a node or a label.

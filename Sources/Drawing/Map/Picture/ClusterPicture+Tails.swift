@@ -4,7 +4,7 @@ import Engine
 ///
 /// Tails are drawn after all heads, into the cells that are still vacant. In `·7▶`, the 7 is in the
 /// `nearTail` cell and the dot in the `farTail` cell. An `index` is a position in `messages`, and a
-/// `Rank` is a message's importance.
+/// `ImportanceRank` is a message's importance.
 extension ClusterPicture {
     /// True if the nodes are dots that forward to a mesh of peers, as in GossipSub. Among such
     /// dots, a tail without a line would look like one more node.
@@ -12,10 +12,10 @@ extension ClusterPicture {
 
     /// Draws the tail of a message and, unless it is redundant or one of many, its value's number.
     mutating func drawTail(
-        of index: Int, _ rank: Rank, at place: MessagePlace, style: Style
+        of index: Int, _ rank: ImportanceRank, at place: MessagePlace, style: Style
     ) {
         let hasFullTail = rank == .selected || rank == .featured
-        let deservesNumber = hasFullTail || (rank == .useful && !isBusy)
+        let deservesNumber = hasFullTail || (rank == .useful && !hasManyMessages)
         // Where nodes show only their numbers (`12` for n12), a value would look like a node.
         let layoutAllowsNumber = !layout.shortensNamesToNumbers && layout.nodeSize != .dot
         if deservesNumber, layoutAllowsNumber, let value = singleValue(of: messages[index]) {

@@ -245,7 +245,7 @@ extension ClusterGlyphs {
     }
 
     /// A sample of a trail outside the links.
-    package var extraTrailSample: String {
+    package var offLinkTrailSample: String {
         let dots = pick("⠒", "·", ".")
         return "\(dots)\(dots)\(arrows[0])"
     }

@@ -26,7 +26,7 @@ struct ClusterPicture {
     let isolatedNodes: NodeSet
     /// The nodes that have the value in focus or, without one, are up to date. They are stored
     /// here because the pane computes them again on each access.
-    let filledNodes: NodeSet
+    let holderNodes: NodeSet
     let layout: ClusterLayout
     /// The picture so far.
     var canvas: Canvas
@@ -47,11 +47,11 @@ struct ClusterPicture {
     /// `drawRepairs` sets them, and `drawNodes` gives them a colour of their own.
     var endsOfUnroutedRepair = NodeSet()
 
-    /// The largest number of messages for which a picture is not `isBusy`.
+    /// The largest number of messages for which a picture is not `hasManyMessages`.
     static let maxProminentMessages = 24
 
     /// True if there are so many messages that the unimportant ones must take little room.
-    var isBusy: Bool { nonemptyMessageCount > Self.maxProminentMessages }
+    var hasManyMessages: Bool { nonemptyMessageCount > Self.maxProminentMessages }
 
     init(_ pane: ClusterPane, layout: ClusterLayout, columns: Int, rows: Int) {
         self.pane = pane
@@ -63,7 +63,7 @@ struct ClusterPicture {
         wall = layout.isGrouped ? nil : Self.wall(in: pane.snapshot, plan)
         isolatedNodes =
             wall == nil ? Self.isolatedNodes(in: pane.snapshot, layout, plan) : NodeSet()
-        filledNodes = pane.filledNodes
+        holderNodes = pane.holderNodes
 
         canvas = plan.canvas
         // The plan ends above the chart of hops, which the pane later draws into this canvas.

@@ -47,7 +47,7 @@ struct CutWall: Sendable {
         // A link between two nodes of the same side should not look cut. So where the wall has to
         // cross such a link, the wall gets a hole. But if the links can change from frame to frame,
         // the holes would come and go with them, so the wall then gets none.
-        let linksCanChange = plan.input.isVolatile
+        let linksCanChange = plan.input.linksMayChangeEachFrame
         if !linksCanChange {
             for cell in plan.cellsOfLinks(within: sides) { cells[cell] = nil }
         }

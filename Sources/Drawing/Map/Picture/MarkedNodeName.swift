@@ -27,7 +27,8 @@ struct MarkedNodeName {
 
     /// Writes the name into `row` of the box `area`, and leaves room for `symbol`, if there is one.
     func draw(
-        on canvas: inout Canvas, in area: Rect, row: Int, style: Style, symbol: Unicode.Scalar?
+        on canvas: inout Canvas, in area: Rect, row: Int, style: Style,
+        leavingRoomFor symbol: Unicode.Scalar?
     ) {
         let sharesRowWithSymbol = symbol != nil && area.rows <= 2
         let room = area.columns - (sharesRowWithSymbol ? 1 : 0)

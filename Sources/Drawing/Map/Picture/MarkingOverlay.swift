@@ -25,7 +25,7 @@ struct MarkingOverlay {
         .heard5, .heard4, .heard2, .heard0, .holder, .heard6, .heard7, .heard8, .heard9,
     ]
 
-    init(_ marking: Marking, scale colorSupport: ArrivalDisplay) {
+    init(_ marking: Marking, colorSupport: ArrivalDisplay) {
         self.marking = marking
         hasAllColors = colorSupport == .colors
     }
@@ -90,7 +90,7 @@ struct MarkingOverlay {
             let nameRow = area.rows == 2 ? area.row : area.middle.row
             let name = MarkedNodeName(of: node, in: layout, of: pane)
             let symbol = showsSymbols ? mark.symbol : nil
-            name.draw(on: &canvas, in: area, row: nameRow, style: textStyle, symbol: symbol)
+            name.draw(on: &canvas, in: area, row: nameRow, style: textStyle, leavingRoomFor: symbol)
             if showsSymbols { canvas[area.endColumn - 1, area.row] = cell(of: mark) }
 
             // The node's values, or else its number, go below the name if they fit.

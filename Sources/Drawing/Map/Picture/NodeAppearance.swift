@@ -22,7 +22,7 @@ struct NodeAppearance {
     /// if the node shows no arrival time.
     var colorIndex: Int?
     /// The arrival time as a digit, in a terminal that has too few colours for it; otherwise nil.
-    var digit: Unicode.Scalar?
+    var arrivalDigit: Unicode.Scalar?
     /// The style of a filled tile, and of a filled dot that shows an arrival time.
     var fillStyle = Style.holder
     /// The style of any other dot, and of a `sign` beside a tile.
@@ -37,7 +37,7 @@ struct NodeAppearance {
     private(set) var hasGreyBackground = false
 
     /// True if the arrival time is known, but the terminal has too few colours to show it.
-    var needsArrivalAsText: Bool { digit != nil }
+    var needsArrivalAsText: Bool { arrivalDigit != nil }
 
     /// The least width at which a node in a group, such as a data centre, shows a repair's sign.
     private static let minColumnsForRepairSign = 4
@@ -47,7 +47,7 @@ struct NodeAppearance {
         // Real nodes whose workload broadcasts no values, such as a counter, have `answers`. Unless
         // a value is in focus, these answers to clients say whether a node is up to date.
         let decidingAnswers = picture.pane.focus == nil ? snapshot.answers : nil
-        let isHolder = decidingAnswers?.isCurrent(at: node) ?? picture.filledNodes.contains(node)
+        let isHolder = decidingAnswers?.isCurrent(at: node) ?? picture.holderNodes.contains(node)
         let outage = snapshot.nodeStates[node.index].sign(in: picture.glyphs)
         isFilled = isHolder && outage == nil
         isPresumed = picture.pane.focus?.presumedHolders.contains(node) ?? false
@@ -70,7 +70,7 @@ struct NodeAppearance {
         self.colorIndex = colorIndex
         fillStyle = ArrivalMap.backgroundStyle(colorIndex: colorIndex, picture.arrivalDisplay)
         if !picture.hasAllColors {
-            digit = picture.pane.arrivalMap?.digit(at: node.index, colorIndex: colorIndex)
+            arrivalDigit = picture.pane.arrivalMap?.digit(at: node.index, colorIndex: colorIndex)
         }
         showRepair(at: node, in: picture)
     }

@@ -114,7 +114,7 @@ struct SeparatingLine {
 
             // Links that can change from frame to frame are ignored, so that the line stays still.
             let isOnLink = plan.router.strokes[here] != nil
-            if isOnLink, !plan.input.isVolatile {
+            if isOnLink, !plan.input.linksMayChangeEachFrame {
                 return intactCells.contains(here) ? intactCrossingCost : cutCrossingCost
             }
 

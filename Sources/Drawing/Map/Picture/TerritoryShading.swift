@@ -34,7 +34,7 @@ struct TerritoryShading {
         isTree = layout.levels != nil
         isAboutAllValues = pane.isAboutAllValues
         self.lackingFill = lackingFill
-        holders = pane.filledNodes
+        holders = pane.holderNodes
         states = snapshot.nodeStates
         arrivalMap = pane.arrivalMap
         arrivalDisplay = pane.arrivalDisplay(in: layout)

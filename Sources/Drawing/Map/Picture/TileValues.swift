@@ -120,7 +120,7 @@ extension ClusterPane {
             return nil
         }
 
-        let marginColumns = layout.hasTileMargins ? 2 : 0
+        let marginColumns = layout.hasMarginsAroundGroupedNodes ? 2 : 0
         return TileValues(
             snapshot, heldRanges: heldRanges, columns: layout.nodeSize.columns - marginColumns,
             allowsSets: valueForm == .sets)

@@ -31,7 +31,7 @@ extension FaultLog {
         /// Returns the end of a blocked link that should be described as cut off: the end that is
         /// separated from more nodes or, in a tie, the destination. Returns nil if neither end is
         /// separated from as many nodes as `isolation` requires.
-        func cutOffEnd(from source: NodeID, to destination: NodeID, _ isolation: Isolation)
+        func isolatedEnd(from source: NodeID, to destination: NodeID, _ isolation: Isolation)
             -> NodeID?
         {
             let nodeCount = links.sourceSetIndex.count

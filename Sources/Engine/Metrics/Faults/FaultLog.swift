@@ -1,7 +1,7 @@
 /// The cuts, crashes, pauses and dropped messages of a run, which say why a value was late or lost.
 ///
 /// `Measurements` and `ValueJourney` each keep a log, and pass it events through `record`. It has
-/// two main queries: `stoppedState` says why a value no longer spreads, and `obstacle` finds the
+/// two main queries: `stoppedState` says why a value no longer spreads, and `blockage` finds the
 /// fault to blame for a slow hop.
 ///
 /// A *cut* is a set of blocked links, and an *outage* is a crash or a pause of one node.
@@ -47,7 +47,7 @@ package struct FaultLog: Sendable {
     // MARK: Recording
 
     /// Records a cut, a change of nodes or a dropped message, and ignores other events. A drop is
-    /// only recorded for the values for which `reserveDropRecords` has made room.
+    /// only recorded for the values for which `trackDrops` has made room.
     mutating func record(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .cut(let links):
@@ -108,7 +108,7 @@ package struct FaultLog: Sendable {
     }
 
     /// Makes room for the drops of the values below `count`.
-    mutating func reserveDropRecords(valueCount count: Int) {
+    mutating func trackDrops(ofValuesBelow count: Int) {
         while drops.count < count { drops.append([]) }
     }
 
@@ -140,12 +140,12 @@ package struct FaultLog: Sendable {
     ///
     /// `node` is the link's isolated node. It is nil unless the same node was isolated throughout
     /// the period.
-    package func cuts(from source: NodeID, to destination: NodeID, isolation: Isolation)
+    package func blockedPeriods(from source: NodeID, to destination: NodeID, isolation: Isolation)
         -> [(node: NodeID?, period: Period)]
     {
         var found: [(node: NodeID?, period: Period)] = []
         for cut in cuts where cut.links.contains(from: source, to: destination) {
-            let isolatedNode = cut.cutOffEnd(from: source, to: destination, isolation)
+            let isolatedNode = cut.isolatedEnd(from: source, to: destination, isolation)
             if let last = found.last, last.period.end == cut.period.start {
                 // One cut has replaced another without a break, so join their periods.
                 if last.node != isolatedNode { found[found.count - 1].node = nil }
@@ -202,11 +202,11 @@ package struct FaultLog: Sendable {
     /// The candidates are the cuts of the link and the outages of the two nodes. The one that
     /// overlaps `times` the most is blamed, provided that it covers more than a quarter of `times`;
     /// otherwise the result is nil. For a cut, `node` is the link's isolated node, if it has one.
-    package func obstacle(
+    package func blockage(
         from source: NodeID, to destination: NodeID, during times: ClosedRange<Instant>,
         isolation: Isolation = .fromHalf
     ) -> (node: NodeID?, period: Period)? {
-        var candidates = cuts(from: source, to: destination, isolation: isolation)
+        var candidates = blockedPeriods(from: source, to: destination, isolation: isolation)
         for node in [destination, source] { candidates += outages(of: node).map { (node, $0) } }
 
         let longest = candidates.max {

@@ -23,7 +23,7 @@ extension LateDeliveryLog {
         // Leave out the nodes that hold the value, and those that will be late in any case: an
         // earlier fault has cost them time, or they have missed the value in a crash that is over.
         let entry = self[spread.value] ?? Entry()
-        let missedBeforeRestart = crashedNodes(for: spread).subtracting(downNodes)
+        let missedBeforeRestart = nodesDownOrRestarted(during: spread).subtracting(downNodes)
         let candidates = spread.holders.union(entry.expectedLate).union(missedBeforeRestart)
             .complement(nodeCount: nodeCount)
         guard !candidates.isEmpty else { return }
@@ -57,7 +57,7 @@ extension LateDeliveryLog {
     /// Moves each node that the `previous` faults have blocked to `unblockedInTime` if those faults
     /// have cost it no time, and otherwise to `expectedLate`.
     mutating func releaseBlockedNodes(
-        of spread: ValueSpread, after previous: Obstacles, at instant: Instant
+        of spread: ValueSpread, blockedBy previous: Obstacles, at instant: Instant
     ) {
         guard let entry = self[spread.value], !entry.blocked.isEmpty else { return }
 

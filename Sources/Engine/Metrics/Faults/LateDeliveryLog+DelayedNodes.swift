@@ -10,7 +10,7 @@ extension LateDeliveryLog {
     func faultDelayedNodes(of spread: ValueSpread, in state: ValueState, at now: Instant) -> NodeSet
     {
         // Cause 1.
-        var nodes = crashedNodes(for: spread)
+        var nodes = nodesDownOrRestarted(during: spread)
         guard let entry = self[spread.value] else { return nodes.subtracting(spread.holders) }
 
         // Cause 2. For one hop after the block began, a message that was under way may still take
@@ -35,7 +35,7 @@ extension LateDeliveryLog {
     /// Returns the nodes that may have lost or missed a value in a crash: those that are down, and
     /// those that have restarted since the value was accepted, unless they were back before it
     /// would have reached them.
-    func crashedNodes(for spread: ValueSpread) -> NodeSet {
+    func nodesDownOrRestarted(during spread: ValueSpread) -> NodeSet {
         let restarted = restarts.reversed().prefix { $0.at > spread.acceptedAt }
             .reduce(NodeSet()) { $0.union($1.nodes) }
         let backInTime = self[spread.value]?.unblockedInTime ?? NodeSet()

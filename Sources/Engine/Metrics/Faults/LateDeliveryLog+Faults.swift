@@ -5,7 +5,7 @@
 ///
 /// With a failure detector, a fault outlasts its end: nodes keep avoiding the peers that they have
 /// declared dead. Such a cluster is *recovering* until the values that existed at the fault's end,
-/// the first `valueCountToRecover` values, have reached all live nodes.
+/// the first `valueCountAtLastFaultChange` values, have reached all live nodes.
 extension LateDeliveryLog {
     /// Records that a node has accepted a new value from a client.
     mutating func recordAcceptance(_ spread: ValueSpread, _ ledger: SpreadLedger) {
@@ -13,7 +13,7 @@ extension LateDeliveryLog {
 
         // During a recovery, a value can be slow although no node is blocked. The deadline makes
         // its deliveries late if they take longer than values usually do.
-        let isRecovering = ledger.firstPossiblyIncomplete < valueCountToRecover
+        let isRecovering = ledger.firstPossiblyIncomplete < valueCountAtLastFaultChange
         if isRecovering { setDeadline(of: spread) }
     }
 
@@ -30,10 +30,12 @@ extension LateDeliveryLog {
 
         // A fault may have just ended. With a failure detector, the recovery starts from here.
         let hadFaults = !previous.isEmpty
-        if routes.keepAvoidingDeadPeers, hadFaults { valueCountToRecover = ledger.valueCount }
+        if routes.keepAvoidingDeadPeers, hadFaults {
+            valueCountAtLastFaultChange = ledger.valueCount
+        }
 
         for spread in ledger.incompleteSpreads() {
-            releaseBlockedNodes(of: spread, after: previous, at: instant)
+            releaseBlockedNodes(of: spread, blockedBy: previous, at: instant)
             markBlockedNodes(of: spread, at: instant)
         }
     }

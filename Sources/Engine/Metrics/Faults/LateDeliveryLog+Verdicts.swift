@@ -14,32 +14,32 @@
 /// the nodes that a fault delays, as with random losses or random peers.
 extension LateDeliveryLog {
     /// Records that `node` gets the value of `spread`, which does not include it yet. Returns true
-    /// if the delivery is late. `latestMessage` must describe the message that brings the value.
+    /// if the delivery is late. `messageBeingDelivered` must describe the message that brings the value.
     mutating func classifyDelivery(
         _ spread: ValueSpread, to node: NodeID, from source: NodeID?, at instant: Instant,
         _ faults: FaultLog
     ) -> Bool {
         // Rule 1.
-        let hasCrashed = crashedNodes(for: spread).contains(node)
+        let hasCrashed = nodesDownOrRestarted(during: spread).contains(node)
         guard hasCrashed || isAffectedByFault(spread.value) else { return false }
 
         let latestOutageEnd = faults.outages(of: node).last?.end ?? .zero
-        let wasStoppedSinceSending = latestOutageEnd > latestMessage.sentAt
+        let wasStoppedSinceSending = latestOutageEnd > messageBeingDelivered.sentAt
 
         var wasDelayed = false
         var isLate = false
-        update(spread.value) { [latestMessage] entry in
+        update(spread.value) { [messageBeingDelivered] entry in
             // Rule 2.
             wasDelayed = entry.isDelayed(node)
             let hasEscapedFault =
-                latestMessage.sentAt < entry.firstBlockedAt && !wasStoppedSinceSending
+                messageBeingDelivered.sentAt < entry.firstBlockedAt && !wasStoppedSinceSending
             let wasHeldUp = wasDelayed && !hasEscapedFault
 
             // Rule 3.
             let isOverdue = entry.dueTime(at: node) < instant
 
             // Rule 4.
-            let isRepair = latestMessage.kind != .dissemination
+            let isRepair = messageBeingDelivered.kind != .dissemination
             let isLateRepair = isRepair && entry.repairDeadline < instant
 
             // Rule 5.

@@ -13,7 +13,7 @@
 /// Sometimes the log cannot tell which nodes a fault delays, as when a message is lost or peers are
 /// chosen at random. It then falls back on time limits, such as the `usualLatency`. It does not
 /// trace the `delay` command for a single message, nor any effect of an ended fault on new values
-/// other than that of `valueCountToRecover`.
+/// other than that of `valueCountAtLastFaultChange`.
 ///
 /// This file has the log's state: the active faults, and an `Entry` for each value that a fault has
 /// affected. The extensions record the faults and judge the deliveries.
@@ -39,7 +39,7 @@ struct LateDeliveryLog: Sendable {
     }
 
     /// The message that brought the values whose deliveries are judged next. The cluster sets it.
-    var latestMessage = (sentAt: Instant.zero, kind: Message.Kind.dissemination)
+    var messageBeingDelivered = (sentAt: Instant.zero, kind: Message.Kind.dissemination)
 
     let nodeCount: Int
     /// The active faults.
@@ -50,7 +50,7 @@ struct LateDeliveryLog: Sendable {
     /// The number of values that existed when a fault last ended or changed; 0 unless the nodes
     /// have a failure detector. Such nodes keep avoiding the peers that they have declared dead. So
     /// until these values have reached every live node, new values get a time limit too.
-    var valueCountToRecover = 0
+    var valueCountAtLastFaultChange = 0
 
     /// The longest latency, with some tolerance, of the values under the present settings that no
     /// fault has affected; nil if there is none.

@@ -19,7 +19,7 @@ package struct PartitionRecovery: Hashable, Sendable {
     /// True if one of the `valuesSpreadingAtCut` has had a late delivery.
     package private(set) var hasDelayedEarlierValue = false
     /// The number of values that the run had when the partition healed; nil until then.
-    package private(set) var valueCount: Int?
+    package private(set) var countAtHealing: Int?
     /// The latest time after the healing at which a value from before the healing became complete;
     /// nil if none has.
     package private(set) var latestCompletionAt: Instant?
@@ -33,7 +33,8 @@ package struct PartitionRecovery: Hashable, Sendable {
     init(dividing period: RunPeriod, at instant: Instant, openValues: Range<Int>) {
         let firstValueOfPartition = openValues.upperBound
         let sincePartition = RunPeriod(
-            of: period.scenario, start: instant, firstValue: firstValueOfPartition, isExact: true)
+            of: period.scenario, start: instant, firstValue: firstValueOfPartition,
+            hasExactQuantiles: true)
         periods = Pair(baseline: period, changed: sincePartition)
 
         // The baseline takes no values from the partition on.
@@ -42,10 +43,10 @@ package struct PartitionRecovery: Hashable, Sendable {
     }
 
     /// True until the partition heals.
-    var isStillPartitioned: Bool { valueCount == nil }
+    var isStillPartitioned: Bool { countAtHealing == nil }
 
     /// Records that the partition has healed, at a moment when the run has `valueCount` values.
-    mutating func heal(valueCount: Int) { self.valueCount = valueCount }
+    mutating func heal(valueCount: Int) { self.countAtHealing = valueCount }
 
     /// Records new settings, under which the period since the partition runs on.
     mutating func recordSettings(_ scenario: Scenario) { periods.changed.scenario = scenario }
@@ -78,7 +79,7 @@ package struct PartitionRecovery: Hashable, Sendable {
         }
 
         // The recovery is about values from before the healing that complete after it.
-        guard let countAtHealing = valueCount, completion.value.index < countAtHealing
+        guard let countAtHealing, completion.value.index < countAtHealing
         else { return }
         latestCompletionAt = instant
         if replacesSlowest(completion) { slowest = completion }

@@ -27,7 +27,7 @@ package struct FailureRumor: Hashable, Sendable {
 
     /// Returns the number of observers that believe `status` and are not down. Entry i of `states`
     /// is the state of observer i.
-    package func count(_ status: MemberStatus, _ states: [NodeState]) -> Int {
+    package func liveBelieverCount(_ status: MemberStatus, _ states: [NodeState]) -> Int {
         zip(beliefs, states).count { belief, state in belief?.status == status && state != .down }
     }
 }

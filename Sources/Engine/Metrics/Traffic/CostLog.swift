@@ -136,7 +136,8 @@ struct CostLog: Sendable {
     ///   - hasSpread: Returns true for a value that has finished spreading, false for a value that
     ///     is still spreading, and nil for a value that does not belong to `traffic`.
     func meanCost(
-        of traffic: TrafficCounts, isSinceChange: Bool, isOver: Bool, hasSpread: (ValueID) -> Bool?
+        of traffic: TrafficCounts, isSinceChange: Bool, isOver: Bool,
+        countsInMean hasSpread: (ValueID) -> Bool?
     ) -> ValueCost? {
         let (sample, spreading) = sumNewestValues(isOver: isOver, hasSpread: hasSpread)
 

@@ -45,7 +45,7 @@ package struct Uplink: Hashable, Sendable {
     }
 
     /// The most copies that are listed. The queue of an overloaded uplink grows without bound.
-    static let maxCopyCount = 128
+    static let maxListedCopyCount = 128
 
     /// The start of the period, and the time at which its last byte leaves.
     package let start: Instant
@@ -62,7 +62,7 @@ package struct Uplink: Hashable, Sendable {
         end = period.end
         earlierCount = period.discardedCount
 
-        copies = period.copies.prefix(Self.maxCopyCount).map { copy in
+        copies = period.copies.prefix(Self.maxListedCopyCount).map { copy in
             let receiver = copy.message.destination
             let isNoLongerNeeded =
                 copy.status == .stillNeeded

@@ -8,7 +8,7 @@
 /// time in the uplink too, but the dashboard does not list them.
 ///
 /// A long period discards its oldest copies once they have left the uplink. Of the copies that it
-/// keeps, the dashboard lists the first `Uplink.maxCopyCount`. Only these *listed* copies are
+/// keeps, the dashboard lists the first `Uplink.maxListedCopyCount`. Only these *listed* copies are
 /// updated when they arrive or are lost.
 struct UplinkLog: Sendable {
     /// The time from the first copy in an idle uplink until the last copy has left.
@@ -21,7 +21,9 @@ struct UplinkLog: Sendable {
         var discardedCount = 0
 
         /// The indices in `copies` of the listed copies.
-        fileprivate var listedIndices: Range<Int> { copies.indices.prefix(Uplink.maxCopyCount) }
+        fileprivate var listedIndices: Range<Int> {
+            copies.indices.prefix(Uplink.maxListedCopyCount)
+        }
     }
 
     /// The number of copies at which a period begins to discard its oldest. Only copies that have
@@ -112,7 +114,7 @@ struct UplinkLog: Sendable {
         _ status: Uplink.Status, ofMessage number: Int, from source: NodeID, at now: Instant
     ) {
         guard source.index < periods.count else { return }
-        let index = periods[source.index].copies.prefix(Uplink.maxCopyCount)
+        let index = periods[source.index].copies.prefix(Uplink.maxListedCopyCount)
             .firstIndex { $0.message.number == number }
         guard let index else { return }
         periods[source.index].copies[index].status = status

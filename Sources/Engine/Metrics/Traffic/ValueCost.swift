@@ -10,7 +10,7 @@ package struct ValueCost: Hashable, Sendable {
     /// The number of copies per value that reached a node which had the value already, again
     /// without the values that are still spreading. It is nil where it is not computed, such as
     /// under requests at a rate; the metric `settled-duplicates` then averages over all values.
-    var redundantCount: Double?
+    var redundantCopiesPerValue: Double?
 
     /// Creates a cost.
     package init(messageCount: Double, usefulCount: Double) {

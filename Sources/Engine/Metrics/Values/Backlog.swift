@@ -12,8 +12,8 @@ package struct Backlog: Hashable, Sendable {
     /// The size of a group. A value counts in only one group: in `missing` if it has stopped, in
     /// `blocked` if any of its deliveries is blocked, and otherwise in `pending`.
     package struct Count: Hashable, Sendable {
-        package var deliveries = 0
-        package var values = 0
+        package var deliveryCount = 0
+        package var valueCount = 0
     }
 
     /// The deliveries that are under way, perhaps on a detour.
@@ -25,20 +25,22 @@ package struct Backlog: Hashable, Sendable {
     /// The number of pending deliveries that must go around a fault. They will be late, too.
     package private(set) var detourCount = 0
     /// The number of values that have a pending delivery without a detour.
-    package private(set) var spreadingCount = 0
+    package private(set) var spreadingValueCount = 0
 
     package init() {}
 
     /// True if a delivery will be late, or will never happen.
-    package var isDisturbed: Bool { blocked.values + missing.values + detourCount > 0 }
+    package var expectsLateOrMissing: Bool {
+        blocked.valueCount + missing.valueCount + detourCount > 0
+    }
 
     /// Adds a value that `lackingCount` nodes lack. A fault delays it for `delayedCount` of those
     /// nodes, which include `detourCount` nodes that it can reach by a detour. If the value
     /// `hasStopped`, it will reach none of the nodes that lack it.
     mutating func add(lackingCount: Int, delayedCount: Int, detourCount: Int, hasStopped: Bool) {
         if hasStopped {
-            missing.deliveries += lackingCount
-            missing.values += 1
+            missing.deliveryCount += lackingCount
+            missing.valueCount += 1
             return
         }
 
@@ -46,11 +48,11 @@ package struct Backlog: Hashable, Sendable {
         // blocked, and 7 are pending: the 6 that are not delayed, and the detour.
         let blockedCount = delayedCount - detourCount
         self.detourCount += detourCount
-        pending.deliveries += lackingCount - blockedCount
-        blocked.deliveries += blockedCount
-        if blockedCount > 0 { blocked.values += 1 } else { pending.values += 1 }
+        pending.deliveryCount += lackingCount - blockedCount
+        blocked.deliveryCount += blockedCount
+        if blockedCount > 0 { blocked.valueCount += 1 } else { pending.valueCount += 1 }
 
         let undelayedCount = lackingCount - delayedCount
-        if undelayedCount > 0 { spreadingCount += 1 }
+        if undelayedCount > 0 { spreadingValueCount += 1 }
     }
 }

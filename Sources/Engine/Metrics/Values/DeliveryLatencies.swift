@@ -7,7 +7,7 @@ struct DeliveryLatencies: Sendable {
     /// Entry i is the time at which value i was accepted; nil before.
     private var acceptanceTimes = ValueTable<Instant?>()
     /// The number of deliveries to nodes that were down when the value was accepted.
-    private(set) var catchUpCount = 0
+    private(set) var catchUpDeliveryCount = 0
     /// Entry i holds the values that node i has lost in crashes. The array reaches only as far as
     /// the highest node that has crashed.
     private var lostValues: [ValueSet] = []
@@ -28,7 +28,7 @@ struct DeliveryLatencies: Sendable {
         let mayHaveCrashed = node.index < lostValues.count
         if mayHaveCrashed {
             if lostValues[node.index].contains(value) { return nil }
-            if faults.isDown(node, at: acceptedAt) { catchUpCount += 1 }
+            if faults.isDown(node, at: acceptedAt) { catchUpDeliveryCount += 1 }
         }
         return latency(of: value, at: instant)
     }

@@ -14,7 +14,7 @@ struct RoundClock: Hashable, Sendable {
 
     /// Creates the clock of a protocol; nil unless the protocol spreads values in rounds alone.
     init?(_ spreading: BroadcastProtocol) {
-        guard let interval = spreading.roundInterval else { return nil }
+        guard let interval = spreading.intervalIfOnlyRounds else { return nil }
         self.interval = interval
 
         // The rounds come from the dissemination rule, whose rounds are synchronous, or else from
@@ -27,14 +27,14 @@ struct RoundClock: Hashable, Sendable {
     /// number of rounds that have begun in between. Otherwise it is the time divided by `interval`.
     func rounds(from start: Instant, to end: Instant) -> Double {
         guard isSynchronous else { return (end - start).inSeconds / interval.inSeconds }
-        return Double(end.round(of: interval) - start.round(of: interval))
+        return Double(end.roundIndex(interval: interval) - start.roundIndex(interval: interval))
     }
 
     /// Returns the number of the round that includes `instant`, counted from `start`, and the time
     /// at which that round ends.
     func round(at instant: Instant, since start: Instant) -> (number: Int, end: Instant) {
         if isSynchronous {
-            let end = Instant.zero + interval * (instant.round(of: interval) + 1)
+            let end = Instant.zero + interval * (instant.roundIndex(interval: interval) + 1)
             return (Int(rounds(from: start, to: instant)), end)
         }
 

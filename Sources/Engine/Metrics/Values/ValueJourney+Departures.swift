@@ -4,7 +4,7 @@ extension ValueJourney {
     /// *uplink*, its sender's outgoing queue under a bandwidth limit, and behind which messages.
     ///
     /// Those facts are known when the carrier is sent, but the journey needs them when it arrives
-    /// or is lost. So they are kept here from `sendCarrier` until `take`.
+    /// or is lost. So they are kept here from `sendCarrier` until `takeDeparture`.
     struct Departures: Sendable {
         /// The uplinks of all nodes; nil without a scenario or a bandwidth limit.
         private var uplinks: UplinkReplay?
@@ -39,7 +39,7 @@ extension ValueJourney {
         /// `duplicates` are the numbers of the carriers that the network has duplicated. A
         /// duplicate has its original's number, so the first of the two to end its flight takes the
         /// departure, and the second gets nil.
-        mutating func take(of message: Message, at now: Instant, duplicates: [Int])
+        mutating func takeDeparture(of message: Message, at now: Instant, duplicates: [Int])
             -> Carrier.Departure?
         {
             guard var departure = inFlight.removeValue(forKey: message.number) else { return nil }

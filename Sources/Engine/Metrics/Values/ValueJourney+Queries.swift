@@ -9,7 +9,7 @@ extension ValueJourney {
 
     /// True if `node` holds the value now.
     public func isHeld(by node: NodeID) -> Bool {
-        guard let latest = nodes[node.index].learning else { return false }
+        guard let latest = nodes[node.index].latestLearningIndex else { return false }
         return learnings[latest].forgottenAt == nil
     }
 
@@ -49,7 +49,7 @@ extension ValueJourney {
         var absences = nodes.indices.filter { !isHeld(by: NodeID($0)) }.map { index in
             Absence(
                 node: NodeID(index),
-                forgottenAt: nodes[index].learning.flatMap { learnings[$0].forgottenAt },
+                forgottenAt: nodes[index].latestLearningIndex.flatMap { learnings[$0].forgottenAt },
                 underWayCount: nodes[index].underWayCount)
         }
 

@@ -54,7 +54,7 @@ public struct ValueJourney: Sendable {
     /// The course of the scenario's script.
     package var scriptResult: ScriptResult?
     /// A timer that was due too late for the run, and might have sent the value.
-    package var lateTimer: LateTimer?
+    package var timerDueAfterEnd: LateTimer?
     /// The hash that identifies the run.
     package internal(set) var digest: UInt64?
 
@@ -82,7 +82,7 @@ public struct ValueJourney: Sendable {
     struct NodeRecord: Sendable {
         /// The index in `learnings` of the latest event of this node; nil if it never learned the
         /// value.
-        var learning: Int?
+        var latestLearningIndex: Int?
         /// The number of messages with the value that are in flight to the node, duplicates
         /// included.
         var underWayCount = 0
@@ -148,7 +148,7 @@ public struct ValueJourney: Sendable {
     private mutating func recordInFaultLog(_ event: RunEvent) {
         // The log ignores the drops of a value until it has room for them.
         if case .dropped = event, isBroadcast {
-            faults.reserveDropRecords(valueCount: value.index + 1)
+            faults.trackDrops(ofValuesBelow: value.index + 1)
         }
         faults.record(event, at: now)
     }
@@ -189,13 +189,15 @@ public struct ValueJourney: Sendable {
         }
         carriers.countSent(carrier)
         nodes[carrier.destination.index].underWayCount += 1
-        if let index = nodes[carrier.source.index].learning { learnings[index].sentCount += 1 }
+        if let index = nodes[carrier.source.index].latestLearningIndex {
+            learnings[index].sentCount += 1
+        }
     }
 
     /// Returns a carrier that has arrived or is lost, and moves its departure into it.
     private mutating func takeCarrier(_ message: Message) -> Carrier {
         var carrier = Carrier(message)
-        if let departure = departures.take(of: message, at: now, duplicates: duplicates) {
+        if let departure = departures.takeDeparture(of: message, at: now, duplicates: duplicates) {
             carrier.departure = departure
         }
         return carrier
@@ -241,7 +243,7 @@ public struct ValueJourney: Sendable {
             node: node, at: now, carrier: carrier, parent: parent,
             hop: parent.map { learnings[$0].hop + 1 } ?? 0,
             behind: forerunner(of: carrier, at: node))
-        nodes[node.index].learning = learnings.count
+        nodes[node.index].latestLearningIndex = learnings.count
         learnings.append(learning)
 
         if carrier != nil { carriers.usefulCount += 1 }
@@ -292,7 +294,9 @@ public struct ValueJourney: Sendable {
         checker.crash(crashed, holders: findHolders)
         liveCount -= crashed.count
         for node in crashed where isHeld(by: node) {
-            if let index = nodes[node.index].learning { learnings[index].forgottenAt = now }
+            if let index = nodes[node.index].latestLearningIndex {
+                learnings[index].forgottenAt = now
+            }
             holderCount -= 1
         }
         extendCurve()
@@ -317,7 +321,7 @@ public struct ValueJourney: Sendable {
     /// Returns the index in `learnings` of the event by which `node` knew the value at `instant`. A
     /// node that has crashed since then may have a later learning too.
     private func learningIndex(of node: NodeID, asOf instant: Instant) -> Int? {
-        guard let latest = nodes[node.index].learning else { return nil }
+        guard let latest = nodes[node.index].latestLearningIndex else { return nil }
         if learnings[latest].at <= instant { return latest }
         return learnings[..<latest].lastIndex { $0.node == node && $0.at <= instant }
     }

@@ -12,10 +12,10 @@ package struct ValueStates: Hashable, Sendable {
         package let holders: NodeSet
         package var state: ValueState
         /// The nodes to which a message is bringing it.
-        package internal(set) var receivers = NodeSet()
+        package internal(set) var receiversOfMessagesInFlight = NodeSet()
 
         /// The nodes that hold the value, or to which a message is bringing it.
-        fileprivate var reachedNodes: NodeSet { holders.union(receivers) }
+        fileprivate var reachedNodes: NodeSet { holders.union(receiversOfMessagesInFlight) }
 
         package init(_ value: ValueID, holders: NodeSet, state: ValueState = .unknown) {
             self.value = value
@@ -64,7 +64,9 @@ package struct ValueStates: Hashable, Sendable {
     /// Returns the kind of fault that keeps a value from `node`, although the value is under way
     /// elsewhere; nil if there is none.
     private func obstacle(keeping entry: Entry, from node: NodeID) -> ValueState.Obstacle? {
-        guard entry.state.isUnderWay, !entry.receivers.contains(node) else { return nil }
+        guard entry.state.isUnderWay, !entry.receiversOfMessagesInFlight.contains(node) else {
+            return nil
+        }
         guard let part = isolatedParts.firstIndex(where: { $0.contains(node) }) else { return nil }
 
         // No message enters a part, so the value can reach `node` only from within the part.
@@ -99,7 +101,7 @@ package struct ValueStates: Hashable, Sendable {
     }
 
     /// The number of incomplete values in each state, the highest count first.
-    package var countsByState: [StateCount] {
+    package var incompleteCountsByState: [StateCount] {
         var counts: [StateCount] = []
         for entry in incomplete {
             if let index = counts.firstIndex(where: { $0.state == entry.state }) {
@@ -130,6 +132,6 @@ extension ClusterSnapshot {
     /// The values to report as missing, counted by state. During the run, these are the values that
     /// have stopped, are blocked, or wait for a repair. At its end, they are all incomplete values.
     package var missingValues: [ValueStates.StateCount] {
-        valueStates.countsByState.filter { $0.state.isStranded || phase == .finished }
+        valueStates.incompleteCountsByState.filter { $0.state.isStranded || phase == .finished }
     }
 }

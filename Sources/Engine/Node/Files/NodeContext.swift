@@ -40,7 +40,7 @@ package struct StoredNode: Sendable {
     package var history: [UInt8] = []
     /// The `NodeContext.heldValueBits` of the latest event, so that only their changes need to be
     /// passed to Python.
-    package var heldValueBits: [UInt64] = []
+    package var previousHeldValueBits: [UInt64] = []
     /// The runner's reference to the live Python object, which saves rebuilding it. Another copy of
     /// the run may have moved that object on to a different state.
     package var cache: (any AnyObject & Sendable)?

@@ -26,7 +26,7 @@ struct MonitoredCluster {
     /// The time between two tests for convergence.
     let roundLength: TimeSpan
     /// True if the dashboard shows the run, so that a monitor should keep samples for its charts.
-    let isWatched: Bool
+    let isObserved: Bool
     /// Returns the messages in flight. O(messages).
     let messagesInFlight: () -> [Message]
     /// True if results count the nodes that are down like live nodes (`--legacy-convergence`).
@@ -86,7 +86,9 @@ struct MonitoredCluster {
 
     /// Returns the newest values that have finished spreading since the last change of settings:
     /// only one or, under load, enough for a steady mean.
-    func latestValues(where isFinished: @escaping (ValueSpread) -> Bool) -> [ValueSpread] {
+    func latestValueOrSampleUnderLoad(where isFinished: @escaping (ValueSpread) -> Bool)
+        -> [ValueSpread]
+    {
         // A higher count makes the mean steadier, but slower to follow a change.
         let countUnderLoad = 50
         let count = isUnderLoad ? countUnderLoad : 1

@@ -20,7 +20,7 @@ extension SimulatedCluster {
     /// topology or the tree that their `chosen` links form. Nil keeps the scenario's topology.
     ///
     /// If the nodes have chosen no links, the links that their messages have used count instead.
-    func overlayOfFile(chosen: [[NodeID]]?) -> Overlay? {
+    func overlayOfChosenOrUsedLinks(chosen: [[NodeID]]?) -> Overlay? {
         guard let chosen else { return watchLog.usedLinks?.sparseOverlay(at: now) }
         guard chosen.count <= Self.maxRecognizedNodes else { return nil }
 

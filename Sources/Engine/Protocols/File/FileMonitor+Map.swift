@@ -21,7 +21,7 @@ extension FileMonitor {
 
     /// Returns the mark, the links and the `featured` number of each live node. `symbols` holds the
     /// marks that have appeared so far.
-    func readMap(
+    func readMarkingAndLinks(
         of cluster: MonitoredCluster, _ census: NodeCensus, _ symbols: [Unicode.Scalar],
         featuring featured: NodeCensus.Summary?
     ) -> NodeMap {
@@ -52,7 +52,7 @@ extension FileMonitor {
     // MARK: Colours
 
     /// Returns the symbols of all marks so far, in the order in which they first appeared.
-    func symbolsSoFar(including census: NodeCensus) -> [Unicode.Scalar] {
+    func markSymbolsSoFar(including census: NodeCensus) -> [Unicode.Scalar] {
         var symbols: [Unicode.Scalar] = []
         for mark in (history + [census]).flatMap(\.marks) where !symbols.contains(mark.symbol) {
             symbols.append(mark.symbol)

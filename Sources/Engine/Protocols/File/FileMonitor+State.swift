@@ -18,7 +18,8 @@ extension FileMonitor {
     private func stateWithValues(of cluster: MonitoredCluster, _ census: NodeCensus)
         -> ProtocolState
     {
-        var map = readMap(of: cluster, census, symbolsSoFar(including: census), featuring: nil)
+        var map = readMarkingAndLinks(
+            of: cluster, census, markSymbolsSoFar(including: census), featuring: nil)
         // The nodes keep the colours that show when a value arrived.
         map.marking.hasColors = false
 
@@ -34,11 +35,11 @@ extension FileMonitor {
     private func stateWithoutValues(of cluster: MonitoredCluster, _ census: NodeCensus)
         -> ProtocolState
     {
-        let symbols = symbolsSoFar(including: census)
+        let symbols = markSymbolsSoFar(including: census)
         let featured = census.summaries.first { $0.count > 0 }
         let headline = headline(about: census, featuring: featured)
 
-        var map = readMap(of: cluster, census, symbols, featuring: featured)
+        var map = readMarkingAndLinks(of: cluster, census, symbols, featuring: featured)
         map.marking.caption = Marking.Caption(versions: headline.captions)
         // Marks decide the colours if there have been any, and otherwise the featured number does.
         if let featured, symbols.isEmpty { colorOnScale(&map.marking, by: featured) }

@@ -195,7 +195,7 @@ struct FileNode: DisseminationStrategy {
 
         // Python is sent only the change in the node's values since the previous event. Remember
         // the present values for the next event, as the runner would.
-        context.state.heldValueBits = context.heldValueBits
+        context.state.previousHeldValueBits = context.heldValueBits
     }
 
     /// Fills in the context for the next event.

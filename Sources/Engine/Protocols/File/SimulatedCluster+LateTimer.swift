@@ -4,7 +4,7 @@ extension SimulatedCluster {
     /// A timer of a protocol file is late if it is still pending at the end, and its delay exceeds
     /// the recovery period: the time that a run leaves for repairs before its final reads. Reports
     /// name such a timer when values have not reached all nodes.
-    var lateTimer: LateTimer? {
+    var timerDueAfterEnd: LateTimer? {
         let runsFile = simulation.currentScenario.broadcastProtocol.traits.file != nil
         guard phase == .finished, runsFile else { return nil }
 

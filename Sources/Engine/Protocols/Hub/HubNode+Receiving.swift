@@ -102,7 +102,7 @@ extension HubNode {
         roundTrip = Self.initialRoundTrip
         latestBatchArrival = nil
         batchCount = 0
-        latestBatchTime = nil
+        latestBatchSendTime = nil
         reportsAwaitingReceipt = []
         isHubIdle = false
 

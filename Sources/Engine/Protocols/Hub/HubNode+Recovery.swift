@@ -104,7 +104,7 @@ extension HubNode {
     /// node also asks the hub for the values that it lacks.
     mutating func announceRestart(on host: inout some NodeHost) {
         restartAnnouncement.begin(at: id, nodeCount: nodeCount)
-        sendHellos(on: &host)
+        sendRestartAnnouncements(on: &host)
 
         let hasHeardFromHub = latestBatchArrival != nil
         if !hasHeardFromHub { gaps.mayHaveUnknownGaps = true }
@@ -113,7 +113,7 @@ extension HubNode {
 
     /// Announces the restart (`hello`) to some of the nodes that have not replied `welcome` yet,
     /// and sets the timer to repeat that.
-    mutating func sendHellos(on host: inout some NodeHost) {
+    mutating func sendRestartAnnouncements(on host: inout some NodeHost) {
         let receivers = restartAnnouncement.nextReceivers()
         for node in receivers { host.send(message(.hello), to: node) }
         if !receivers.isEmpty { host.set(Timer.announcement, at: host.now + reportTimeout * 2) }

@@ -25,14 +25,14 @@ extension HubNode {
 
     /// Returns when the hub should send its next batch or, if nothing is queued, a heartbeat.
     private func batchTime(_ now: Instant) -> Instant {
-        let previous = latestBatchTime ?? now
+        let previous = latestBatchSendTime ?? now
         if queuedEntries.isEmpty { return previous + heartbeatInterval }
         if queuedEntries.count >= Self.earlySendEntryCount { return now }
 
         // Wait a moment for further reports. If the previous batch had values, also wait until a
         // whole interval has passed since that batch.
         let earliest = now + min(Self.timingMargin, batchInterval)
-        let wasIdle = latestBatchTime == nil || isHubIdle
+        let wasIdle = latestBatchSendTime == nil || isHubIdle
         return wasIdle ? earliest : max(earliest, previous + batchInterval)
     }
 
@@ -118,7 +118,7 @@ extension HubNode {
         queuedEntries = []
         reportsAwaitingReceipt = []
         batchCount += 1
-        latestBatchTime = now
+        latestBatchSendTime = now
     }
 
     /// Sends the queued entries towards the hub, and starts the time-out unless it is running.

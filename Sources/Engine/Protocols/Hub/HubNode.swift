@@ -53,7 +53,7 @@ struct HubNode: DisseminationStrategy {
     /// The number of batches that the node has sent as the hub of this term.
     var batchCount = 0
     /// The time of the latest of those batches; nil before the first.
-    var latestBatchTime: Instant?
+    var latestBatchSendTime: Instant?
     /// The reports since the latest batch. The next batch has a receipt for each.
     var reportsAwaitingReceipt: [(source: NodeID, number: Int, arrival: Instant)] = []
 
@@ -177,7 +177,7 @@ struct HubNode: DisseminationStrategy {
         if timer == Timer.timeout {
             handleTimeout(on: &host)
         } else if timer == Timer.announcement, restartAnnouncement.hasBegun {
-            sendHellos(on: &host)
+            sendRestartAnnouncements(on: &host)
         } else {
             // This is `Timer.sending`, or a timer of the previous protocol.
             sendBatchOrReport(on: &host)

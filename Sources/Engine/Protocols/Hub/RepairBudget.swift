@@ -90,7 +90,7 @@ struct RepairBudget: Sendable {
     mutating func recordMiss() { missedCount += 1 }
 
     /// Records that no comparison is within its time any more, so that the next reply is late.
-    mutating func markReplyOverdue() { timeout.markReplyOverdue() }
+    mutating func recordAllComparisonsTimedOut() { timeout.markReplyOverdue() }
 
     /// Records the peer's reply to a comparison. It shows that this node's messages reach the peer,
     /// so we assume that the answers have arrived too, and renew the budget.

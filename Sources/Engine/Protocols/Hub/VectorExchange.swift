@@ -88,7 +88,7 @@ struct VectorExchange: Sendable {
         for peer in silentPeers {
             self[budgetOf: peer].recordMiss()
             let hasLaterComparison = outstanding.contains { $0.peer == peer }
-            if !hasLaterComparison { self[budgetOf: peer].markReplyOverdue() }
+            if !hasLaterComparison { self[budgetOf: peer].recordAllComparisonsTimedOut() }
         }
         return silentPeers
     }

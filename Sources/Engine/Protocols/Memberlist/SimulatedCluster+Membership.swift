@@ -29,7 +29,7 @@ extension SimulatedCluster {
         // The log's `alarms` are the latest rumours, oldest first.
         let active = log.alarms.filter { rumor in
             let hasChangedLately = simulation.now - rumor.lastChangedAt <= memory
-            return hasChangedLately || rumor.count(.suspect, states) > 0
+            return hasChangedLately || rumor.liveBelieverCount(.suspect, states) > 0
         }
         return active.last { $0.node == favorite } ?? active.first
     }

@@ -16,7 +16,7 @@ struct PlumtreeMonitor: ProtocolMonitor {
     private func headline(about cluster: MonitoredCluster) -> ProtocolState.Headline {
         let liveCount = cluster.liveCount
         // One value or several, newest first.
-        let finished = cluster.latestValues { $0.holderCount >= liveCount }
+        let finished = cluster.latestValueOrSampleUnderLoad { $0.holderCount >= liveCount }
         let redundantCounts = finished.compactMap { spread -> Int? in
             // The count of an old value may no longer be kept.
             guard let copyCount = cluster.copyCount(spread.value) else { return nil }

@@ -91,7 +91,7 @@ extension PushSumMonitor {
         }
 
         // 2. Some nodes are down, and the others agree on a wrong value.
-        if snapshot.downCount > 0, latest.isSettled {
+        if snapshot.excludedDownCount > 0, latest.isSettled {
             let result = latest.middle.fixed(2)
             let versions = [
                 "the live nodes settle at \(result), but their mean is \(mean)",
@@ -102,7 +102,7 @@ extension PushSumMonitor {
 
         // 3. Lost or added mass has shifted the value that the estimates approach. That value is
         // not known while nodes are down, because the messages to them keep losing mass.
-        if snapshot.downCount == 0, snapshot.isMassChanged,
+        if snapshot.excludedDownCount == 0, snapshot.isMassChanged,
             let eventual = snapshot.eventualEstimate,
             abs(eventual - snapshot.trueMean) > PushSumSnapshot.tolerance * snapshot.trueMean
         {

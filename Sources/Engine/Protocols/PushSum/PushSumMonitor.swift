@@ -49,7 +49,7 @@ struct PushSumMonitor: ProtocolMonitor {
         let snapshot = PushSumSnapshot(cluster, messages: [])
         guard let latest = snapshot.latest else { return nil }
 
-        if cluster.isWatched {
+        if cluster.isObserved {
             if history.count == Self.historyLength { history.removeFirst() }
             history.append(latest)
         }
@@ -69,7 +69,9 @@ struct PushSumMonitor: ProtocolMonitor {
 
     /// Returns the number of rounds that have begun since push-sum started or an input changed.
     func roundCount(in cluster: MonitoredCluster) -> Int {
-        Int(cluster.now.round(of: cluster.roundLength) - startTime.round(of: cluster.roundLength))
+        Int(
+            cluster.now.roundIndex(interval: cluster.roundLength)
+                - startTime.roundIndex(interval: cluster.roundLength))
     }
 
     func metrics(of snapshot: PushSumSnapshot) -> ProtocolMetricValues {
@@ -101,7 +103,7 @@ struct PushSumMonitor: ProtocolMonitor {
     private func verdict(
         on latest: PushSumSnapshot.EstimateRange, of snapshot: PushSumSnapshot, partCount: Int
     ) -> String {
-        let hasDownNodes = snapshot.downCount > 0
+        let hasDownNodes = snapshot.excludedDownCount > 0
         let meanName = hasDownNodes ? "the live nodes' mean" : "the true mean"
         if latest.isWithinTolerance { return "\(Self.goal.condition) of \(meanName)" }
 
@@ -121,10 +123,10 @@ struct PushSumMonitor: ProtocolMonitor {
     private func lines(about snapshot: PushSumSnapshot, isSplit: Bool) -> [ProtocolField] {
         var meanText = snapshot.trueMean.fixed(4)
         let hasEstimates = snapshot.latest != nil
-        if snapshot.downCount > 0, hasEstimates {
+        if snapshot.excludedDownCount > 0, hasEstimates {
             let nodeCount = snapshot.estimates.count
             meanText +=
-                " of the \((nodeCount - snapshot.downCount).grouped("live node")), "
+                " of the \((nodeCount - snapshot.excludedDownCount).grouped("live node")), "
                 + "\(snapshot.meanOfAll.fixed(4)) of all \(nodeCount.grouped)"
         }
         let range = snapshot.latest.map {

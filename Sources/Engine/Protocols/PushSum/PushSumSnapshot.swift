@@ -45,7 +45,7 @@ struct PushSumSnapshot {
     /// The mean of all inputs, including those of nodes that are down.
     let meanOfAll: Double
     /// The number of nodes that are down; 0 if the results count them like live nodes.
-    let downCount: Int
+    let excludedDownCount: Int
     /// The mass that neither a live node nor a message holds. It is negative if duplicates have
     /// added more than was lost.
     let lostMass: PushSumMass
@@ -65,12 +65,13 @@ struct PushSumSnapshot {
         estimates = totals.estimates
 
         // 1. The true mean, which leaves out the inputs of `downCount` nodes.
-        downCount = cluster.countsDownNodes ? 0 : totals.downCount
-        let leavesOutDownNodes = downCount > 0
-        let areAllDown = downCount == cluster.nodes.count
+        excludedDownCount = cluster.countsDownNodes ? 0 : totals.downCount
+        let leavesOutDownNodes = excludedDownCount > 0
+        let areAllDown = excludedDownCount == cluster.nodes.count
         meanOfAll = totals.inputs / nodeCount
         if leavesOutDownNodes && !areAllDown {
-            trueMean = (totals.inputs - totals.inputsOfDownNodes) / (nodeCount - Double(downCount))
+            trueMean =
+                (totals.inputs - totals.inputsOfDownNodes) / (nodeCount - Double(excludedDownCount))
         } else {
             trueMean = meanOfAll
         }

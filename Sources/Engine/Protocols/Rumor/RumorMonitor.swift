@@ -24,7 +24,7 @@ struct RumorMonitor: ProtocolMonitor {
 
         // A rumour is finished once it has reached all live nodes, or has died out. The headline
         // is about the latest such rumour, or about several if rumours overlap in time.
-        let finished = cluster.latestValues { spread in
+        let finished = cluster.latestValueOrSampleUnderLoad { spread in
             if spread.holderCount >= liveCount { return true }
             let hasSpreaders = spreaders[spread.value] != nil
             return !hasSpreaders && !cluster.isOnItsWay(spread.value)

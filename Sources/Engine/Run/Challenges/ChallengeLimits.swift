@@ -63,7 +63,7 @@ public struct ChallengeLimits: Hashable, Sendable {
     /// True if `scenario` has the cluster and the load for which the limits are meant.
     public static func areMeant(for scenario: Scenario) -> Bool {
         // Both challenges prescribe the same cluster and load, so the rules of either will do.
-        let differences = challenge3d.rules.gapsInLoad(of: scenario)
+        let differences = challenge3d.rules.gapsInClusterAndLoad(of: scenario)
         return differences.isEmpty
     }
 }

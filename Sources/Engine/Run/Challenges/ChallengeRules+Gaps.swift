@@ -10,7 +10,7 @@ extension ChallengeRules {
     }
 
     /// Returns the differences in the cluster's size, the clients and the links.
-    func gapsInLoad(of scenario: Scenario) -> [Gap] {
+    func gapsInClusterAndLoad(of scenario: Scenario) -> [Gap] {
         var gaps: [Gap] = []
         let workload = scenario.workload
         if !suffices(scenario.nodeCount, for: requiredScenario.nodeCount) {

@@ -27,7 +27,7 @@ package struct ChallengeRules: Sendable {
     /// Returns the verdict: not passed if there is any failure, or else not judged if there is any
     /// gap, or else passed.
     package func verdict(on run: ChallengeEvidence) -> ChallengeVerdict {
-        let setupGaps: [Gap] = gapsInLoad(of: run.scenario) + gapsInFaults(of: run)
+        let setupGaps: [Gap] = gapsInClusterAndLoad(of: run.scenario) + gapsInFaults(of: run)
         let timeGaps = gapsInTime(of: run.scenario)
 
         var failures = run.failures

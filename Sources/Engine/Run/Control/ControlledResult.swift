@@ -22,9 +22,9 @@ package struct ControlledResult: Hashable, Sendable {
         package fileprivate(set) var backlog = Backlog()
         /// True if some value that has made its last delivery reached a node by way of
         /// anti-entropy, rather than by the protocol's own forwarding alone.
-        package fileprivate(set) var hasGossipShortcut = false
+        package fileprivate(set) var hasAntiEntropyShortcut = false
         /// True if the slowest value has reached its last node by way of anti-entropy.
-        package fileprivate(set) var isSlowestByGossip = false
+        package fileprivate(set) var isSlowestByAntiEntropy = false
     }
 
     @Indirect package private(set) var sides: Pair<SideResult>
@@ -53,7 +53,8 @@ package struct ControlledResult: Hashable, Sendable {
         sides = change.difference(in: scenario).scenarios.map { scenario in
             SideResult(
                 period: RunPeriod(
-                    of: scenario, start: change.start, firstValue: firstValue, isExact: true))
+                    of: scenario, start: change.start, firstValue: firstValue,
+                    hasExactQuantiles: true))
         }
     }
 
@@ -109,7 +110,7 @@ extension ControlledResult.SideResult {
 
     private mutating func addFinished(_ record: ValueRecord) {
         for latency in record.latencies { period.recordDeliveries(1, after: latency) }
-        if !record.reachedByGossip.isEmpty { hasGossipShortcut = true }
+        if !record.reachedByAntiEntropy.isEmpty { hasAntiEntropyShortcut = true }
 
         let lackingCount = record.receiverCount - record.latencies.count
         switch record.outcome {
@@ -128,7 +129,7 @@ extension ControlledResult.SideResult {
             stableLatency: record.stableLatency, timelyLatencies: [])
 
         let isSlowestSoFar = period.slowest?.value == record.value
-        if isSlowestSoFar { isSlowestByGossip = record.isLastByGossip }
+        if isSlowestSoFar { isSlowestByAntiEntropy = record.isLastByAntiEntropy }
     }
 }
 

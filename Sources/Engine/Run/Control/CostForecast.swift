@@ -19,7 +19,7 @@ struct CostForecast: Sendable {
 
     /// Grants the whole allowance again, because the work so far may have gone into values that do
     /// not count. The forecast keeps its samples. `work` is the total so far.
-    mutating func renewWorkAllowance(at work: Int) { workAtRenewal = work }
+    mutating func renewWorkAllowance(workSoFar work: Int) { workAtRenewal = work }
 
     /// Returns true if another sample fits, after `valueCount` values and a total of `work`.
     func hasRoom(afterValues valueCount: Int, work: Int) -> Bool {

@@ -13,7 +13,7 @@ extension ExperimentSide {
     ///
     /// Under a heavy load, the first sample is longer. A comparison of only a few values would name
     /// a different winner from frame to frame.
-    mutating func valueGroupSpan(isFirstSample: Bool) -> TimeSpan {
+    mutating func valueGroupSpan(isFirstGroup isFirstSample: Bool) -> TimeSpan {
         let workload = cluster.simulation.currentScenario.workload
         let burstLength = ValuePacer.burst.gap * Int64(Workload.burstSize)
 

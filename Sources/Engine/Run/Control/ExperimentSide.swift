@@ -2,7 +2,7 @@
 /// watches, and a `ValueRecord` for each of its values.
 ///
 /// `PairedRun` advances each side with `run`, closes the records of values that no longer spread
-/// with `giveUpIdleValues`, and removes records with `takeRecords` once `hasSettled` is true.
+/// with `giveUpIdleValues`, and removes records with `takeRecords` once `haveOldestValuesSettled` is true.
 ///
 /// A value that meets a *fault* is marked as disturbed and left out of the comparison. Faults are
 /// cuts, pauses and the like, and the user's commands for single messages, such as "drop the next
@@ -36,7 +36,7 @@ struct ExperimentSide: Sendable {
     /// Starts `scenario`.
     init(_ scenario: Scenario) {
         self.init(
-            SimulatedCluster(scenario, isMeasured: false),
+            SimulatedCluster(scenario, isTraceMeasured: false),
             checker: SetFullChecker(nodeCount: scenario.nodeCount))
     }
 
@@ -88,7 +88,7 @@ struct ExperimentSide: Sendable {
     private mutating func updateConditions() {
         let broadcastProtocol = cluster.simulation.currentScenario.broadcastProtocol
         let hasFaultOtherThanKill = cluster.simulation.activeFaults.contains {
-            $0.killedNodes == nil
+            $0.killedGroup == nil
         }
         // A command such as "drop" may still be waiting for its message.
         let hasMessageCommand = !cluster.simulation.pendingMessageCommands.isEmpty
@@ -142,7 +142,7 @@ struct ExperimentSide: Sendable {
                 holders: cluster.simulation.holdings.holders(of: $0.value))
         }
         return ValueSurvey.states(
-            of: spreads, among: spreads.count, in: cluster, faults: FaultLog())
+            of: spreads, acceptedCount: spreads.count, in: cluster, faults: FaultLog())
     }
 
     /// Returns the time without a delivery after which a value in `state` counts as stalled. Values
@@ -165,7 +165,7 @@ struct ExperimentSide: Sendable {
 
     /// Returns true if the first `count` values have their outcomes, and if their last nodes have
     /// had the time to send their own batches by `now`.
-    mutating func hasSettled(_ count: Int, at now: Instant) -> Bool {
+    mutating func haveOldestValuesSettled(_ count: Int, at now: Instant) -> Bool {
         let wait = batchWait
         return recorder.records.prefix(count).allSatisfy {
             $0.outcome != .spreading && $0.lastDeliveryAt + wait <= now

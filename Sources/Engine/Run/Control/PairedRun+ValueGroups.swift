@@ -47,7 +47,7 @@ extension PairedRun {
         guard let start = changed.recorder.records.first?.requestedAt else { return false }
 
         // A group has the values that begin within a short span, usually that of one burst.
-        let end = start + changed.valueGroupSpan(isFirstSample: valueGroups.isEmpty)
+        let end = start + changed.valueGroupSpan(isFirstGroup: valueGroups.isEmpty)
         let count = changed.recorder.records.prefix { $0.requestedAt < end }.count
 
         // Periodic messages, such as those of anti-entropy, are charged to the newest value. So the
@@ -57,7 +57,8 @@ extension PairedRun {
 
         // Values have *settled* once they have stopped spreading, and their last nodes have had the
         // time to send their own batches.
-        guard hasWholeCost, changed.hasSettled(count, at: now), baseline.hasSettled(count, at: now)
+        guard hasWholeCost, changed.haveOldestValuesSettled(count, at: now),
+            baseline.haveOldestValuesSettled(count, at: now)
         else { return false }
 
         let records = Pair(
@@ -78,7 +79,7 @@ extension PairedRun {
         // The warm-up counts neither towards the costs nor against the forecast's allowance.
         var costs = valueGroups.last?.cumulativeCosts ?? Pair { _ in SpreadingCost() }
         if isInWarmUp(start) {
-            costForecast.renewWorkAllowance(at: work)
+            costForecast.renewWorkAllowance(workSoFar: work)
         } else {
             for record in records.baseline { costs.baseline.add(record.cost) }
             for record in records.changed { costs.changed.add(record.cost) }

@@ -160,7 +160,7 @@ struct PairedRun: Sendable {
         if let counterpart = counterpart(of: command) { baseline.apply(counterpart) }
 
         // The command may end a long partition, whose omitted values have used up the allowance.
-        costForecast.renewWorkAllowance(at: work)
+        costForecast.renewWorkAllowance(workSoFar: work)
 
         let isLastOfChange = appliedCommandCount == change.commandIndices.upperBound
         guard isLastOfChange else { return }

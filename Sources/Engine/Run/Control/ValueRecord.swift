@@ -34,9 +34,9 @@ struct ValueRecord: Hashable, Sendable {
     /// complete.
     var stableLatency = TimeSpan.zero
     /// The nodes whose path from the origin includes a message of anti-entropy.
-    var reachedByGossip = NodeSet()
+    var reachedByAntiEntropy = NodeSet()
     /// True if the path to the latest node that got the value includes anti-entropy.
-    var isLastByGossip = false
+    var isLastByAntiEntropy = false
     var cost = SpreadingCost(valueCount: 1)
 
     /// The time at which it reached its latest node; the time of the request if no node has it.

@@ -108,9 +108,9 @@ struct ValueRecorder: Sendable {
             // If the sender is unknown (`source` is nil), the result is only a guess.
             let sender = source ?? node
             let isByAntiEntropy =
-                isLatestDeliveryAntiEntropy || records[index].reachedByGossip.contains(sender)
-            if isByAntiEntropy { records[index].reachedByGossip.insert(node) }
-            records[index].isLastByGossip = isByAntiEntropy
+                isLatestDeliveryAntiEntropy || records[index].reachedByAntiEntropy.contains(sender)
+            if isByAntiEntropy { records[index].reachedByAntiEntropy.insert(node) }
+            records[index].isLastByAntiEntropy = isByAntiEntropy
         } else {
             records[index].acceptedAt = instant
         }

@@ -32,7 +32,9 @@ extension Condition {
     /// It uses the worse end of the left side's 95 % confidence interval, so that favourable seeds
     /// do not decide the result; with `isOptimistic`, the better end. `=` and `~` use the estimate
     /// itself.
-    package func limitRatio(isOptimistic: Bool = false, of estimate: (Quantity) -> MeanEstimate)
+    package func limitRatio(
+        isOptimistic: Bool = false, estimatedBy estimate: (Quantity) -> MeanEstimate
+    )
         -> Double
     {
         let left = estimate(quantity)

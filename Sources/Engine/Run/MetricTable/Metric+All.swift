@@ -21,7 +21,7 @@ extension Metric {
     /// All metrics, in the order of the guide.
     package static let all: [Metric] =
         [
-            timeMetrics, coverageColumns, deliveryMetrics, trafficMetrics, messageOutcomeMetrics,
+            timeMetrics, allCoverageMetrics, deliveryMetrics, trafficMetrics, messageOutcomeMetrics,
             messageKindMetrics, reachMetrics, protocolDefinedMetrics, detectorMetrics, graphMetrics,
             puzzleMoveMetrics,
         ].flatMap { (metrics: [Metric]) in metrics }

@@ -4,7 +4,7 @@
 extension Metric {
     /// The rows of all levels. Files of runs have had them since version 0.11.0, and their order is
     /// part of the format of those files.
-    package static let coverageColumns: [Metric] = Coverage.Level.allCases.flatMap(coverage)
+    package static let allCoverageMetrics: [Metric] = Coverage.Level.allCases.flatMap(coverage)
 
     /// Returns the time, the rounds and the messages until `level`.
     package static func coverage(_ level: Coverage.Level) -> [Metric] {

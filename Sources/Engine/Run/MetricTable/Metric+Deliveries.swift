@@ -48,7 +48,7 @@ extension Metric {
             guard run.nodeCount > 0 else { return nil }
 
             // The mean over the *settled* values, whose duplicates are taken to have arrived.
-            if let duplicatesPerValue = run.valueCost?.redundantCount {
+            if let duplicatesPerValue = run.valueCost?.redundantCopiesPerValue {
                 return duplicatesPerValue / Double(run.nodeCount)
             }
 

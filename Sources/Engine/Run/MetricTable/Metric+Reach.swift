@@ -22,7 +22,9 @@ extension Metric {
     /// The goal's time is ignored, although only a goal for the end of a run reads a variant.
     package var demandsReachAsGoal: Bool {
         // These count nodes and values, or measure the way to 90 % or 95 % of the live nodes.
-        if Self.reachMetrics.contains(self) || Self.coverageColumns.contains(self) { return true }
+        if Self.reachMetrics.contains(self) || Self.allCoverageMetrics.contains(self) {
+            return true
+        }
 
         if Self.variantsWithMisses[self] != nil { return true }
 

@@ -41,7 +41,7 @@ package struct LiveSimulation: Sendable {
     /// Services have the numbers after those of the nodes.
     package init(_ scenario: Scenario, serviceCount: Int = 0) {
         simulation = Simulation(
-            scenario, isMeasured: false, serviceCount: serviceCount, hasRealNodes: true)
+            scenario, isTraceMeasured: false, serviceCount: serviceCount, hasRealNodes: true)
         nodes = RemoteNodes(count: scenario.nodeCount)
         simulation.start(&nodes)
     }

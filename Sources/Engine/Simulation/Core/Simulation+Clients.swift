@@ -57,7 +57,7 @@ extension Simulation {
         }
 
         guard let operation = clients.beginOperation() else {
-            isOperationOverdue = true
+            isOperationWaitingForClient = true
             return
         }
         invoke(operation, &nodes)
@@ -150,7 +150,9 @@ extension Simulation {
     /// Delivers the request to its node. A durable node, which keeps its clients' values on disk,
     /// first takes `storingTime` to store a value.
     mutating func serve(_ operation: ClientOperation, _ nodes: inout some ClusterNodes) {
-        if outages.isStopped(operation.node) { return handleAtStoppedNode(.request(operation)) }
+        if outages.isPausedOrDown(operation.node) {
+            return handleAtStoppedNode(.request(operation))
+        }
 
         let isDurable = !durableStores.isEmpty
         if isDurable, case .broadcast = operation.action {
@@ -162,7 +164,9 @@ extension Simulation {
 
     /// Continues a request whose value has been persisted, unless the node is down or paused.
     mutating func finishStoring(_ operation: ClientOperation, _ nodes: inout some ClusterNodes) {
-        if outages.isStopped(operation.node) { return handleAtStoppedNode(.request(operation)) }
+        if outages.isPausedOrDown(operation.node) {
+            return handleAtStoppedNode(.request(operation))
+        }
         passToNode(operation, &nodes)
     }
 
@@ -206,14 +210,14 @@ extension Simulation {
     /// Continues whatever has waited for a client to become idle: the end of the operations, an
     /// overdue operation, or the end of the run.
     private mutating func continueAfterOperation() {
-        if isEndOfOperationsOverdue {
+        if isAwaitingLastReplies {
             // The time limit has passed. With real nodes, as in Maelstrom, the recovery before the
             // final reads begins only when no client waits for a reply any more.
             if clients.openRegularOperationCount == 0 { queue.insert(.endOfOperations, at: now) }
-        } else if isOperationOverdue {
+        } else if isOperationWaitingForClient {
             // An operation was due while all clients were busy. It starts now, and the random gap
             // until the following operation counts from now.
-            isOperationOverdue = false
+            isOperationWaitingForClient = false
             clients.beginGap(at: now)
             nextOperationTime = now
             queue.insert(.operation, at: now)

@@ -40,7 +40,7 @@ extension Simulation {
         _ node: NodeID, from stoppage: ActiveFault.Stoppage, _ nodes: inout some ClusterNodes
     ) {
         // The work below is O(nodes), and a `restart` of all nodes calls this for each of them.
-        guard outages.isStopped(node) else { return }
+        guard outages.isPausedOrDown(node) else { return }
 
         for index in activeFaults.indices {
             activeFaults[index].release(node, from: stoppage, nodeCount: initialScenario.nodeCount)
@@ -68,7 +68,7 @@ extension Simulation {
             buildLinks()
         }
         putIntoEffect(change, &nodes)
-        adaptRounds(after: previousProtocol)
+        adaptConvergenceTests(previousProtocol: previousProtocol)
     }
 
     /// Passes a change of `currentScenario` on to the part of the simulation that it concerns.
@@ -99,7 +99,7 @@ extension Simulation {
         clients.setRate(currentScenario.workload.rate, at: now)
 
         // An overdue operation begins when a client becomes idle, and then schedules the next.
-        if phase == .operating && !isOperationOverdue { scheduleOperation() }
+        if phase == .operating && !isOperationWaitingForClient { scheduleOperation() }
     }
 
     /// Tells every running node about a change. Paused nodes learn of it when they resume, and
@@ -109,7 +109,7 @@ extension Simulation {
             let node = NodeID(index)
             switch outages.states[index] {
             case .running: notifyOfProtocol(node, of: &nodes)
-            case .paused: outdatedNodes.insert(node)
+            case .paused: nodesAwaitingSettings.insert(node)
             case .down: break
             }
         }

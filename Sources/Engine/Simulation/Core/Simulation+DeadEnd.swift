@@ -33,7 +33,7 @@ extension Simulation {
         // 3. A message in flight may bring the value to another node.
         let isOnItsWay = messagesInFlight().messages.contains { transfer in
             let receiver = transfer.message.destination
-            let isStoppedForGood = areFaultsPermanent && outages.isStopped(receiver)
+            let isStoppedForGood = areFaultsPermanent && outages.isPausedOrDown(receiver)
             return transfer.message.content.carries(value) && !holders.contains(receiver)
                 && !isStoppedForGood
         }

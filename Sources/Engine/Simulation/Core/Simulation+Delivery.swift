@@ -139,7 +139,7 @@ extension Simulation {
     @inline(__always)
     mutating func deliver(_ message: QueuedMessage, to nodes: inout some ClusterNodes) {
         let receiver = message.destination
-        if outages.isStopped(receiver) { return handleAtStoppedNode(.message(message)) }
+        if outages.isPausedOrDown(receiver) { return handleAtStoppedNode(.message(message)) }
         makeActingNode(receiver, of: &nodes)
 
         // Nearly all messages carry a single value, which `message` holds itself. Any other content

@@ -12,12 +12,12 @@ extension Simulation {
     mutating func postToInbox(_ message: QueuedMessage, due: Instant) {
         let receiver = message.destination
         let isThreadIdle = inboxes[receiver.index].insert(message, due: due)
-        if isThreadIdle { wakeIdleThread(receiver) }
+        if isThreadIdle { wakeDeliveryThread(receiver) }
     }
 
     /// Wakes the idle thread of `node`, so that it takes a message.
     @inline(never)
-    mutating func wakeIdleThread(_ node: NodeID) {
+    mutating func wakeDeliveryThread(_ node: NodeID) {
         guard let instant = takeNext(for: node, wasIdle: true) else { return }
         scheduleDelivery(to: node, at: instant)
     }

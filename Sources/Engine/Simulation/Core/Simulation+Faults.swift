@@ -23,7 +23,7 @@ extension Simulation {
     /// over.
     mutating func handle(_ event: FaultEvent, _ nodes: inout some ClusterNodes) {
         // While the end of the operations is overdue, the faults stay as they are.
-        guard phase == .operating, !isEndOfOperationsOverdue else { return }
+        guard phase == .operating, !isAwaitingLastReplies else { return }
         switch event {
         case .beginning(let number):
             begin(initialScenario.faults[number].fault, cause: .schedule(number), &nodes)
@@ -83,7 +83,7 @@ extension Simulation {
 
         let changesCuts = changed.contains { $0.blockedLinks != nil }
         let changesImpairments = changed.contains { $0.impairment != nil }
-        let changesNodes = changed.contains { $0.killedNodes != nil || $0.pausedNodes != nil }
+        let changesNodes = changed.contains { $0.killedGroup != nil || $0.pausedGroup != nil }
         if changesCuts { applyCuts() }
         if changesImpairments { applyImpairments() }
         if changesNodes { applyNodeFaults(&nodes) }
@@ -126,8 +126,8 @@ extension Simulation {
         // Maelstrom, the recovery begins only when no client waits for a reply. Until then the end
         // is overdue; the last reply or time-out queues it again.
         if hasRealNodes {
-            isEndOfOperationsOverdue = clients.openRegularOperationCount > 0
-            if isEndOfOperationsOverdue { return }
+            isAwaitingLastReplies = clients.openRegularOperationCount > 0
+            if isAwaitingLastReplies { return }
             queue.insert(.finalReads, at: now + initialScenario.recovery)
         }
         beginRecovery(&nodes)
@@ -139,7 +139,7 @@ extension Simulation {
         // The statistics leave these nodes out.
         if initialScenario.recovery == .zero {
             convergence.nodesDownUntilFinalReads = nodeSet(
-                of: activeFaults.compactMap(\.killedNodes))
+                unionOf: activeFaults.compactMap(\.killedGroup))
         }
 
         if !keepsFaultsForFinalReads {

@@ -15,7 +15,7 @@ extension Simulation {
         // that are down or paused, which could not reply.
         let skipsStoppedNodes = keepsFaultsForFinalReads
         let outages = outages
-        let reads = clients.beginFinalReads { !(skipsStoppedNodes && outages.isStopped($0)) }
+        let reads = clients.beginFinalReads { !(skipsStoppedNodes && outages.isPausedOrDown($0)) }
         for read in reads { invoke(read, &nodes) }
 
         // If that leaves no read, no reply would end the run, so it ends here.

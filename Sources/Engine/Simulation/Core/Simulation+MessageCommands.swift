@@ -108,7 +108,7 @@ extension Simulation {
             if inboxes[receiver.index].taken?.message == message {
                 // It is the inbox's next delivery. Cancel that, and let the inbox take another.
                 removeFirstEvent { event, _ in event == .inboxDelivery(receiver) }
-                return wakeIdleThread(receiver)
+                return wakeDeliveryThread(receiver)
             }
             if inboxes[receiver.index].withdraw(message) { return }
         }

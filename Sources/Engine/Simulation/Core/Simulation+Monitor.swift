@@ -14,7 +14,7 @@ extension Simulation {
         // buffered trace, if a protocol written in Python declares quantities to record.
         let file = currentScenario.broadcastProtocol.traits.file
         let recordNames = file?.declarations?.recordNames ?? []
-        let needsSamples = isObserved || (!isMeasured && !recordNames.isEmpty)
+        let needsSamples = isObserved || (!isTraceMeasured && !recordNames.isEmpty)
         let firstSampleTime = needsSamples ? convergence.monitor?.nextSample : nil
         convergence.nextSampleTime = firstSampleTime ?? .distantFuture
     }
@@ -46,7 +46,7 @@ extension Simulation {
     /// A broadcast at time zero is the one that opens the run, and is not reported.
     mutating func reportManualBroadcast(at node: NodeID, _ nodes: inout some ClusterNodes) {
         let isAfterStart = now > .zero
-        guard isAfterStart, !outages.isStopped(node) else { return }
+        guard isAfterStart, !outages.isPausedOrDown(node) else { return }
         nodes.handleManualBroadcast(at: node)
         convergence.monitor?.restart(at: now)
     }
@@ -63,13 +63,13 @@ extension Simulation {
 
         return MonitoredCluster(
             now: now, broadcastProtocol: currentScenario.broadcastProtocol, nodes: nodes.all,
-            nodeStates: outages.states, roundLength: roundLength, isWatched: isObserved,
+            nodeStates: outages.states, roundLength: roundLength, isObserved: isObserved,
             messagesInFlight: { messagesInFlight().messages.map(\.message) },
             // Runs stored by older versions wait even for the nodes that are down.
             countsDownNodes: initialScenario.workload.hasLegacyConvergence,
             dormantNodes: nodesAwaitingInput,
             // Once no fault is due to end: the groups of nodes that can still reach each other.
-            permanentComponents: { areFaultsPermanent ? liveParts() : nil },
+            permanentComponents: { areFaultsPermanent ? liveComponents() : nil },
             hasValues: hasValues,
             inFlightCount: max(0, measurements.traffic.inFlightCount),
             hasTimeLimit: initialScenario.workload.timeLimit != nil,

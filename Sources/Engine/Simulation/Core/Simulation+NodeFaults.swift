@@ -7,8 +7,8 @@ extension Simulation {
     /// so.
     mutating func applyNodeFaults(_ nodes: inout some ClusterNodes) {
         let changes = outages.setStates(
-            down: nodeSet(of: activeFaults.compactMap(\.killedNodes)),
-            paused: nodeSet(of: activeFaults.compactMap(\.pausedNodes)))
+            down: nodeSet(unionOf: activeFaults.compactMap(\.killedGroup)),
+            paused: nodeSet(unionOf: activeFaults.compactMap(\.pausedGroup)))
         connectionVersion += 1
 
         if !changes.killed.isEmpty { kill(changes.killed, of: &nodes) }
@@ -25,7 +25,7 @@ extension Simulation {
     }
 
     /// Returns the nodes that belong to any of `groups`.
-    func nodeSet(of groups: [NodeGroup]) -> NodeSet {
+    func nodeSet(unionOf groups: [NodeGroup]) -> NodeSet {
         groups.reduce(NodeSet()) { $0.union($1.nodes(nodeCount: initialScenario.nodeCount)) }
     }
 
@@ -42,7 +42,7 @@ extension Simulation {
             // The node will restart from scratch, so a start or a change of settings that it was
             // still waiting for no longer applies.
             dormantNodes.remove(node)
-            outdatedNodes.remove(node)
+            nodesAwaitingSettings.remove(node)
             for timer in 0..<timers.count { timers[timer, of: node] = nil }
         }
         for item in outages.takeWaiting(for: killed) { dropAtDownNode(item) }
@@ -71,8 +71,8 @@ extension Simulation {
         nodes.carryOut(.resumed, of: resumed, in: currentScenario)
 
         for node in resumed {
-            if outdatedNodes.contains(node) {
-                outdatedNodes.remove(node)
+            if nodesAwaitingSettings.contains(node) {
+                nodesAwaitingSettings.remove(node)
                 notifyOfProtocol(node, of: &nodes)
             }
             actingNode = node

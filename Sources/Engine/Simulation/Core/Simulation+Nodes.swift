@@ -76,7 +76,7 @@ extension Simulation {
         let firesDespitePause =
             initialScenario.membership.timersRunWhilePaused && timer == timerThatRunsWhilePaused
             && outages.states[node.index] == .paused
-        guard firesDespitePause || !outages.isStopped(node) else { return }
+        guard firesDespitePause || !outages.isPausedOrDown(node) else { return }
 
         // The timer may have been cancelled or postponed since its event was queued.
         guard let deadline = timers[timer, of: node], deadline <= now else { return }

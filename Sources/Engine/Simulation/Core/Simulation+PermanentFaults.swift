@@ -58,8 +58,8 @@ extension Simulation {
 
         var failing = NodeSet()
         for fault in ahead.activeFaults {
-            let pausedForGood = ahead.isPermanent(fault) ? fault.pausedNodes : nil
-            guard let group = fault.killedNodes ?? pausedForGood else { continue }
+            let pausedForGood = ahead.isPermanent(fault) ? fault.pausedGroup : nil
+            guard let group = fault.killedGroup ?? pausedForGood else { continue }
             failing = failing.union(group.nodes(nodeCount: initialScenario.nodeCount))
         }
         return failing
@@ -80,7 +80,7 @@ extension Simulation {
         if outages.states.contains(.down) || convergence.ending == .unreachable { return true }
 
         // A stopped node is down or paused, and here none is down.
-        let isAnyNodePaused = outages.areAnyStopped
+        let isAnyNodePaused = outages.areAnyPausedOrDown
         return convergence.ending == .diedOut && areFaultsPermanent && isAnyNodePaused
     }
 }

@@ -20,7 +20,7 @@ extension Simulation {
 
     /// Returns true if `isWanted` holds for a running node that `node` may contact.
     private func hasPeer(_ node: NodeID, where isWanted: (NodeID) -> Bool) -> Bool {
-        let isRunningPeer = { (peer: NodeID) in peer != node && !outages.isStopped(peer) }
+        let isRunningPeer = { (peer: NodeID) in peer != node && !outages.isPausedOrDown(peer) }
         if followsLinks {
             return links.neighbors(of: node).contains { isRunningPeer($0) && isWanted($0) }
         }
@@ -42,7 +42,7 @@ extension Simulation {
     func canTransferValue(
         across holders: NodeSet, where delivers: (_ senderIsHolder: Bool, _ canReply: Bool) -> Bool
     ) -> Bool {
-        let running = allNodes.filter { !outages.isStopped($0) }
+        let running = allNodes.filter { !outages.isPausedOrDown($0) }
         guard !running.allSatisfy(holders.contains) else { return false }
 
         return running.contains { node in
@@ -63,7 +63,7 @@ extension Simulation {
 
     /// Returns the groups of live nodes between which no message passes. A paused node is a group
     /// of its own. O(links).
-    func liveParts() -> [[NodeID]] {
+    func liveComponents() -> [[NodeID]] {
         // Running nodes with the same label belong together. Labels are below the number of nodes.
         let labels = followsLinks ? componentLabels() : sideLabels
         var runningParts = [[NodeID]](repeating: [], count: initialScenario.nodeCount)
@@ -98,9 +98,9 @@ extension Simulation {
             return node
         }
 
-        for node in allNodes where !outages.isStopped(node) {
+        for node in allNodes where !outages.isPausedOrDown(node) {
             for peer in links.neighbors(of: node) {
-                if outages.isStopped(peer) || network.isCut(from: node, to: peer) { continue }
+                if outages.isPausedOrDown(peer) || network.isCut(from: node, to: peer) { continue }
 
                 let nodeRoot = root(of: node.index)
                 let peerRoot = root(of: peer.index)

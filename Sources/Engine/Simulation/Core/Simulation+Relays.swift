@@ -22,7 +22,7 @@ extension Simulation {
 
         // Record all messages at once. A message names its nodes in decimal, so its size in bytes
         // depends on their digits, which `digitCount` sums up.
-        if isMeasured {
+        if isTraceMeasured {
             let counts = RelayCounts(sentCount: count, digitCount: digitCount)
             measurements.record(counts, of: value, at: now)
         }
@@ -35,7 +35,7 @@ extension Simulation {
         }
 
         // The messages are queued together, but the dashboard and a buffered trace need each one.
-        let isTraceBuffered = !isMeasured
+        let isTraceBuffered = !isTraceMeasured
         if isObserved || isTraceBuffered {
             forEachMessage(of: relay) { simulation, message in
                 simulation.recordSendingInRelay(of: message, value)
@@ -91,7 +91,7 @@ extension Simulation {
     /// Makes each receiver's inbox begin its next delivery, unless it is already busy with one.
     private mutating func wakeReceivers(of relay: Relay) {
         for index in links.indices(of: relay.node) where links[index] != relay.source {
-            if !inboxes[links[index].index].isBusy { wakeIdleThread(links[index]) }
+            if !inboxes[links[index].index].isBusy { wakeDeliveryThread(links[index]) }
         }
     }
 
@@ -137,8 +137,9 @@ extension Simulation {
     /// - Nothing needs to see single messages: a buffered trace, the dashboard, a pacer (which
     ///   follows the spread of the latest value), or the tracking of duplicated messages.
     var canDeliverBatchInBulk: Bool {
-        isMeasured && !isObserved && pacer == nil && !outages.areAnyStopped && dormantNodes.isEmpty
-            && outdatedNodes.isEmpty && currentScenario.broadcastProtocol.isUnbatchedFlood
+        isTraceMeasured && !isObserved && pacer == nil && !outages.areAnyPausedOrDown
+            && dormantNodes.isEmpty
+            && nodesAwaitingSettings.isEmpty && currentScenario.broadcastProtocol.isUnbatchedFlood
             && measurements.duplicated.isEmpty
     }
 

@@ -8,7 +8,7 @@
 extension Simulation {
     /// The time between tests. A protocol without rounds is tested ten times a second.
     var roundLength: TimeSpan {
-        currentScenario.broadcastProtocol.roundInterval ?? .milliseconds(100)
+        currentScenario.broadcastProtocol.intervalIfOnlyRounds ?? .milliseconds(100)
     }
 
     /// True if the nodes work towards a result of their own, and not towards spreading values.
@@ -56,7 +56,7 @@ extension Simulation {
         // With rounds of 100 ms, the tests are at 99.999 ms, 199.999 ms and so on. Looking one
         // microsecond ahead makes a call at 99.999 ms schedule the test at 199.999 ms.
         let tick = TimeSpan.microseconds(1)
-        let round = (now + tick).round(of: roundLength)
+        let round = (now + tick).roundIndex(interval: roundLength)
         let roundEnd = roundLength * (round + 1) - tick
         queue.insert(.endOfRound, at: .zero + roundEnd)
     }
@@ -93,7 +93,7 @@ extension Simulation {
 
     /// Adapts the tests to a change of settings. A protocol with another dissemination rule gets a
     /// new monitor, and may need tests where the `previous` protocol did not.
-    mutating func adaptRounds(after previous: BroadcastProtocol) {
+    mutating func adaptConvergenceTests(previousProtocol previous: BroadcastProtocol) {
         if currentScenario.broadcastProtocol.rule.name != previous.rule.name { installMonitor() }
         scheduleEndOfRound()
     }

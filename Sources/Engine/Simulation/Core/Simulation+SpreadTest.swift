@@ -75,7 +75,7 @@ extension Simulation {
 
         // Nor does it wait for a message whose receiver is down or paused for good.
         return messagesInFlight().messages.allSatisfy {
-            areFaultsPermanent && outages.isStopped($0.message.destination)
+            areFaultsPermanent && outages.isPausedOrDown($0.message.destination)
         }
     }
 }

@@ -3,7 +3,7 @@
 /// Every event goes into `digest`, the fingerprint of the run. The rest depends on the kind of run,
 /// of which there are three:
 ///
-///     `isMeasured`   `isObserved`   the event also goes into
+///     `isTraceMeasured`   `isObserved`   the event also goes into
 ///     true           false          `measurements`
 ///     true           true           `measurements`, and the dashboard's `watchLog`
 ///     false          false          the buffer `bufferedTrace`, until a consumer takes it
@@ -11,7 +11,7 @@ extension Simulation {
     /// Adds `event` to the trace.
     mutating func record(_ event: RunEvent) {
         digest.fold(event, at: now)
-        guard isMeasured else { return buffer(event) }
+        guard isTraceMeasured else { return buffer(event) }
         measurements.fold(event, at: now)
         if isObserved { watchLog.fold(event, at: now) }
     }
@@ -26,7 +26,7 @@ extension Simulation {
         let destination = message.destination
         digest.foldSending(
             of: content, message.number, from: source, to: destination, at: now)
-        if isMeasured {
+        if isTraceMeasured {
             measurements.countSent(content, from: source, to: destination, at: now)
             if isObserved { watchLog.recordSending(of: message, content, at: now) }
         } else {
@@ -37,7 +37,7 @@ extension Simulation {
     mutating func recordDelivery(of content: Message.Content, in message: QueuedMessage) {
         digest.addDelivery(
             message.number, from: message.source, to: message.destination, at: now)
-        if isMeasured {
+        if isTraceMeasured {
             measurements.countMessageArrival(content, number: message.number)
             if isObserved { watchDelivery(of: content, in: message) }
         } else {
@@ -50,7 +50,7 @@ extension Simulation {
     mutating func recordDelivery(of value: ValueID, in message: QueuedMessage) {
         digest.addDelivery(
             message.number, from: message.source, to: message.destination, at: now)
-        if isMeasured {
+        if isTraceMeasured {
             measurements.countMessageArrival(.disseminating(value), number: message.number)
             if isObserved { watchDelivery(of: .disseminating(value), in: message) }
         } else {
@@ -63,7 +63,7 @@ extension Simulation {
         watchLog.recordDelivery(of: content, in: message, at: now)
         // The receiver is about to learn the values in this message. Tell the log of deliveries
         // which message carried them.
-        measurements.lateDeliveryLog?.latestMessage = (message.sentAt, content.kind)
+        measurements.lateDeliveryLog?.messageBeingDelivered = (message.sentAt, content.kind)
     }
 
     /// Records that `node` got `value` from `source`, which is nil if a client gave it the value,
@@ -71,7 +71,7 @@ extension Simulation {
     @inline(never)
     mutating func recordLearning(of value: ValueID, by node: NodeID, from source: NodeID?) {
         digest.foldLearning(of: value, by: node, from: source, at: now)
-        if isMeasured {
+        if isTraceMeasured {
             measurements.learn(value, at: node, from: source, instant: now)
             if isObserved {
                 watchLog.recordLearning(of: value, by: node, from: source, at: now)
@@ -89,7 +89,7 @@ extension Simulation {
     mutating func recordSendingInRelay(of message: QueuedMessage, _ value: ValueID) {
         if isObserved {
             watchLog.recordSending(of: message, .disseminating(value), at: now)
-        } else if !isMeasured {
+        } else if !isTraceMeasured {
             buffer(.sent(Message(message, .disseminating(value))))
         }
     }
@@ -101,7 +101,7 @@ extension Simulation {
     mutating func recordCrash(of nodes: NodeSet) {
         let event = RunEvent.nodes(nodes, .killed)
         digest.fold(event, at: now)
-        guard isMeasured else { return buffer(event) }
+        guard isTraceMeasured else { return buffer(event) }
         measurements.crash(nodes, at: now, holdings)
         if isObserved { watchLog.fold(event, at: now) }
     }

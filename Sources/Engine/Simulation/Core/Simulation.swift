@@ -29,7 +29,7 @@ struct Simulation: Sendable {
     /// The fingerprint of the trace so far.
     var digest = TraceDigest()
     /// True if the trace goes into `measurements`; false if it is buffered in `bufferedTrace`.
-    var isMeasured: Bool
+    var isTraceMeasured: Bool
     var measurements: Measurements
     /// True if the run is shown on the dashboard, so that `watchLog` also receives the trace.
     private(set) var isObserved: Bool
@@ -95,7 +95,7 @@ struct Simulation: Sendable {
     /// True if `dormantNodes` is not empty. It is cached, because every message reads it.
     private(set) var hasDormantNodes = false
     /// Paused nodes that have missed a change of topology or protocol.
-    var outdatedNodes = NodeSet()
+    var nodesAwaitingSettings = NodeSet()
     /// The node whose code runs now. Messages are sent and timers are set on its behalf.
     var actingNode = NodeID(0)
 
@@ -116,9 +116,9 @@ struct Simulation: Sendable {
     /// The schedule of values that are sent one at a time; nil if requests come at random times.
     var pacer: ValuePacer?
     /// True if an operation is due, but no client is free.
-    var isOperationOverdue = false
+    var isOperationWaitingForClient = false
     /// True if the time for operations is over, but clients still wait for replies.
-    var isEndOfOperationsOverdue = false
+    var isAwaitingLastReplies = false
     /// True if clients begin no further operations, and the run finishes once they are all done.
     var awaitsLastReplies = false
     /// True if clients time out after `clientTimeout`. The tester of real nodes switches this off.
@@ -146,7 +146,8 @@ struct Simulation: Sendable {
     /// Services, such as the key-value store `lin-kv`, are reached over the network like nodes, and
     /// are numbered after the nodes. Faults do not affect them.
     init(
-        _ scenario: Scenario, isMeasured: Bool, isObserved: Bool = false, serviceCount: Int = 0,
+        _ scenario: Scenario, isTraceMeasured isMeasured: Bool, isObserved: Bool = false,
+        serviceCount: Int = 0,
         hasRealNodes: Bool = false
     ) {
         precondition(isMeasured || !isObserved, "a run that a person watches must be measured")
@@ -154,7 +155,7 @@ struct Simulation: Sendable {
         initialScenario = scenario
         currentScenario = scenario
 
-        self.isMeasured = isMeasured
+        self.isTraceMeasured = isMeasured
         measurements = Measurements(
             nodeCount: isMeasured ? scenario.nodeCount : 0, keepsHolders: isObserved,
             valueSize: scenario.workload.valueSize)
@@ -195,7 +196,7 @@ struct Simulation: Sendable {
 
     /// Buffers the trace from now on, and frees what was measured. The run stays the same.
     mutating func stopMeasuring() {
-        isMeasured = false
+        isTraceMeasured = false
         isObserved = false
         measurements = Measurements(nodeCount: 0, keepsHolders: false)
         watchLog = WatchLog(nodeCount: 0)

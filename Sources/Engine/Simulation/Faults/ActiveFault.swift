@@ -47,8 +47,8 @@ struct ActiveFault: Sendable {
         case .partition, .cut: blockedLinks?.isEmpty ?? true
         case .loss(let links, _), .duplication(let links, _), .clog(let links, _):
             links.sources.isEmpty || links.destinations.isEmpty
-        case .kill: killedNodes?.isEmpty ?? true
-        case .pause: pausedNodes?.isEmpty ?? true
+        case .kill: killedGroup?.isEmpty ?? true
+        case .pause: pausedGroup?.isEmpty ?? true
         }
     }
 
@@ -66,12 +66,12 @@ struct ActiveFault: Sendable {
     }
 
     /// The nodes that the fault keeps down; nil unless it is a kill.
-    var killedNodes: NodeGroup? {
+    var killedGroup: NodeGroup? {
         if case .kill(.nodes(let nodes)) = fault { nodes } else { nil }
     }
 
     /// The nodes that the fault keeps paused; nil unless it is a pause.
-    var pausedNodes: NodeGroup? {
+    var pausedGroup: NodeGroup? {
         if case .pause(.nodes(let nodes)) = fault { nodes } else { nil }
     }
 
@@ -80,7 +80,7 @@ struct ActiveFault: Sendable {
 
     /// Removes `node` from the fault's nodes; ignored unless the fault is of the kind `stoppage`.
     mutating func release(_ node: NodeID, from stoppage: Stoppage, nodeCount: Int) {
-        let stopped = stoppage == .kill ? killedNodes : pausedNodes
+        let stopped = stoppage == .kill ? killedGroup : pausedGroup
         guard var nodes = stopped?.nodes(nodeCount: nodeCount) else { return }
         nodes.remove(node)
 

@@ -20,11 +20,11 @@ struct Outages: Sendable {
     }
 
     /// True if any node is paused or down.
-    var areAnyStopped: Bool { stoppedCount > 0 }
+    var areAnyPausedOrDown: Bool { stoppedCount > 0 }
 
     /// True if `node` is paused or down.
     @inline(__always)
-    func isStopped(_ node: NodeID) -> Bool {
+    func isPausedOrDown(_ node: NodeID) -> Bool {
         stoppedCount > 0 && states[node.index] != .running
     }
 

@@ -17,7 +17,7 @@ struct ClusterLookahead: Sendable {
     /// The `eventCount` at which the next prefetch is due.
     private var nextPrefetchEventCount = 0
     /// The `eventCount` up to which the runner has the results.
-    private(set) var prefetchedEventCount = 0
+    private(set) var eventCountAtEndOfPrefetch = 0
     /// The number of events to skip after a prefetch that has not paid for its copy of the run.
     private var backoff = 0
     /// True if `requestPrefetchIfDue` has returned true, and `prefetch` has not been called since.
@@ -48,9 +48,9 @@ struct ClusterLookahead: Sendable {
     mutating func prefetch(
         for cluster: SimulatedCluster, by runner: any ProtocolRunner, until limit: Instant
     ) {
-        // `certain.events` lists the calls, and `computedCount` is the number that were computed.
+        // `certain.handlerCalls` lists the calls, and `computedCount` is the number that were computed.
         let certain = cluster.certainEvents(atMost: wantedCount, until: limit)
-        let computedCount = runner.prefetch(certain.events)
+        let computedCount = runner.prefetch(certain.handlerCalls)
         isPrefetchPending = false
 
         // A prefetch must yield `worthwhileCount` calls to pay for the copy, which costs more in a
@@ -61,15 +61,15 @@ struct ClusterLookahead: Sendable {
 
         // The runner stops early if a handler sets a timer or changes links. If it computed all
         // calls, look twice as far next time; otherwise, about twice as far as it got.
-        let hasComputedAll = computedCount == certain.events.count
+        let hasComputedAll = computedCount == certain.handlerCalls.count
         let baseCount = hasComputedAll ? wantedCount : max(computedCount, worthwhileCount)
         wantedCount = min(Self.maxWantedCount, 2 * baseCount)
 
         // The next prefetch comes after the simulation has passed the last computed call.
         // `eventCountAfter[i]` is the simulation's `eventCount` once call i has been made.
-        prefetchedEventCount =
+        eventCountAtEndOfPrefetch =
             computedCount > 0 ? certain.eventCountAfter[computedCount - 1] : cluster.eventCount
-        nextPrefetchEventCount = prefetchedEventCount + backoff
+        nextPrefetchEventCount = eventCountAtEndOfPrefetch + backoff
     }
 }
 
@@ -90,7 +90,7 @@ extension Simulation {
 
         // On Maelstrom's network, messages wait for each other in the inboxes. All nodes must run,
         // and the network must be unimpaired: no loss, faulty link or bandwidth limit.
-        guard !outages.areAnyStopped, let latency = network.unimpairedConstantLatency else {
+        guard !outages.areAnyPausedOrDown, let latency = network.unimpairedConstantLatency else {
             return nil
         }
         return latency - margin

@@ -32,7 +32,7 @@ struct CombinedLookahead: Sendable {
         if isPrefetchDue { return !areNodesAhead }
 
         // 3. Announce events, once the simulation has passed those of the last prefetch.
-        let areResultsUsedUp = simulation.eventCount >= clusterLookahead.prefetchedEventCount
+        let areResultsUsedUp = simulation.eventCount >= clusterLookahead.eventCountAtEndOfPrefetch
         if allowsNodeLookahead && areResultsUsedUp {
             nodeLookahead.update(&simulation, &nodes, nextCommandTime: nextCommandTime)
         }

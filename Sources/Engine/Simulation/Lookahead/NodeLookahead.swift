@@ -121,7 +121,7 @@ extension Simulation {
     fileprivate mutating func announceEvent(
         of node: NodeID, at instant: Instant, isTimer: Bool, _ nodes: inout SimulatedNodes
     ) {
-        guard !outages.isStopped(node) else { return }
+        guard !outages.isPausedOrDown(node) else { return }
 
         var message: Message?
         if !isTimer {

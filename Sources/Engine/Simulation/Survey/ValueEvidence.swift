@@ -34,7 +34,7 @@ final class ValueEvidence {
         entries = incomplete.map { ValueStates.Entry($0.value, holders: $0.holders) }
 
         // A paused node that has missed a change may still run the earlier protocol or topology.
-        let hasOutdatedNodes = !simulation.outdatedNodes.isEmpty
+        let hasOutdatedNodes = !simulation.nodesAwaitingSettings.isEmpty
         // A restarted node is dormant until its code starts, so it has no plans yet. It may send at
         // its start if it is durable (it has stored its clients' values), or runs a protocol file.
         let areNodesDurable = !simulation.durableStores.isEmpty
@@ -118,7 +118,7 @@ final class ValueEvidence {
         func addEntry(at index: Int) {
             guard runsProtocolFile || !entries[index].holders.contains(receiver) else { return }
             raise(index, to: state)
-            if isInFlight { entries[index].receivers.insert(receiver) }
+            if isInFlight { entries[index].receiversOfMessagesInFlight.insert(receiver) }
         }
 
         switch payload {

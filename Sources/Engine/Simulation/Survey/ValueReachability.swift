@@ -38,7 +38,7 @@ final class ValueReachability {
     ///
     /// They can be too large, because stopped nodes may be removed only after the grouping. If the
     /// link A–B is cut and C is down, A and B then remain one part, joined by way of C.
-    private lazy var parts: [NodeSet] = cluster.simulation.liveParts().map { NodeSet($0) }
+    private lazy var parts: [NodeSet] = cluster.simulation.liveComponents().map { NodeSet($0) }
     /// The groups of nodes that have declared each other dead; empty without a split brain.
     private lazy var splitBrainSides: [NodeSet] = (cluster.membership?.splitBrainSides ?? []).map {
         NodeSet($0)
@@ -46,7 +46,7 @@ final class ValueReachability {
     /// True if a split brain may still end: a paused or crashed node may come back, or some node
     /// still gossips to nodes that it has declared dead, which can then reply that they are alive.
     private lazy var mayReunite: Bool =
-        cluster.simulation.outages.areAnyStopped
+        cluster.simulation.outages.areAnyPausedOrDown
         || cluster.nodes.all.contains { $0.failureDetector?.gossipsToDead(at: cluster.now) == true }
 
     init(in cluster: SimulatedCluster) {
@@ -58,11 +58,6 @@ final class ValueReachability {
             guard blocksLinks, let links = active.fault.links else { return false }
             return !links.isMutual
         }
-    }
-
-    /// The memberlist settings, which all nodes share; nil if the nodes have no failure detector.
-    private var memberlistSettings: GossipSettings? {
-        cluster.nodes.all.first?.failureDetector?.gossipSettings
     }
 
     // MARK: Sending
@@ -129,7 +124,7 @@ final class ValueReachability {
 
         // The parts say yes. With both a cut and a stopped node, the pairs may overrule them.
         let mayRouteBeBroken =
-            cluster.simulation.outages.areAnyStopped
+            cluster.simulation.outages.areAnyPausedOrDown
             && !cluster.simulation.network.blockedLinks.isEmpty
         guard mayRouteBeBroken else { return .yes }
         return canAnyPairExchange(across: holders) == .no ? .no : .yes
@@ -142,7 +137,8 @@ final class ValueReachability {
         }
 
         // Memberlist's own push/pull runs over TCP, which needs both directions of the link.
-        let needsConnection = memberlistSettings?.pushPullCarriesValues == true
+        let settings = cluster.nodes.all.first?.failureDetector?.gossipSettings
+        let needsConnection = settings?.pushPullCarriesValues == true
         // Some protocols push their values to a peer that does not answer their summary (a
         // version vector).
         let fallsBackToPush =
@@ -187,7 +183,8 @@ final class ValueReachability {
 
         // Old runs are replayed with a legacy model of memberlist, whose nodes exchange values even
         // with the nodes that they have declared dead.
-        guard let settings = memberlistSettings, !settings.isLegacy else { return nil }
+        let settings = cluster.nodes.all.first?.failureDetector?.gossipSettings
+        guard let settings, !settings.isLegacy else { return nil }
 
         // Nodes with a rejoin interval contact the others again, on a timer that can be awaited.
         let triesToRejoin = cluster.simulation.membership.rejoinInterval != nil

@@ -22,7 +22,7 @@ final class ValueSurvey {
     /// A caller that has already collected the messages in flight, or a sample of them, passes them
     /// as `inFlight`.
     static func states(
-        of incomplete: [ValueSpread], among acceptedCount: Int, in cluster: SimulatedCluster,
+        of incomplete: [ValueSpread], acceptedCount: Int, in cluster: SimulatedCluster,
         faults: FaultLog, inFlight: (messages: [Transfer], omittedCount: Int)? = nil
     ) -> ValueStates {
         guard !incomplete.isEmpty else { return ValueStates(acceptedCount: acceptedCount) }
@@ -230,7 +230,7 @@ final class ValueSurvey {
     /// nil if none is.
     private var activeObstacle: ValueState.Obstacle? {
         if !simulation.network.blockedLinks.isEmpty { return .cut }
-        guard simulation.outages.areAnyStopped else { return nil }
+        guard simulation.outages.areAnyPausedOrDown else { return nil }
         return simulation.outages.states.contains(.paused) ? .pause : .crash
     }
 
@@ -242,6 +242,6 @@ final class ValueSurvey {
 
     /// Returns true if all live nodes of `group` are paused. The group must have a live node.
     private func isHeldUpByPause(_ group: NodeSet) -> Bool {
-        group.allSatisfy(simulation.outages.isStopped)
+        group.allSatisfy(simulation.outages.isPausedOrDown)
     }
 }

@@ -15,7 +15,7 @@ extension ChangeDetector {
     /// Returns the value that shows the `change` of the latest command, or that the user has
     /// broadcast since; nil if there is none.
     func demonstration(of change: LatestChange?) -> Demonstration? {
-        guard state.mode.traits.demonstratesCommands else { return nil }
+        guard state.mode.traits.mayBroadcastOrStartNewRun else { return nil }
 
         var shown: Demonstration?
         if let change {
@@ -45,7 +45,7 @@ extension ChangeDetector {
             return partitionDemonstration(at: start)
         case .healing(let healing):
             if let broadcast = latestBroadcast { return broadcast }
-            guard let value = healing.value else { return nil }
+            guard let value = healing.exampleValue else { return nil }
             return repairDemonstration(of: healing, with: value, at: start)
         case .batching, .settings:
             return latestBroadcast ?? firstValue(since: start, from: nil)
@@ -87,7 +87,7 @@ extension ChangeDetector {
     }
 
     private func hasStoppedSpreading(_ value: ValueID) -> Bool {
-        run.backlog(of: value.index..<value.index + 1, in: snapshot).spreadingCount == 0
+        run.backlog(of: value.index..<value.index + 1, in: snapshot).spreadingValueCount == 0
     }
 
     // MARK: Broadcasts
@@ -101,7 +101,7 @@ extension ChangeDetector {
 
         // The dashboard's opening differs from the usual one only in having the corner as origin.
         let usualOpening = scenario.firstBroadcast
-        let opening = scenario.openingBroadcast
+        let opening = scenario.firstBroadcastOnDashboard
         guard opening != usualOpening, commands.first?.liveCommand == opening else { return nil }
 
         return Demonstration(

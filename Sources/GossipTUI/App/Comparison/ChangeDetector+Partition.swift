@@ -59,7 +59,7 @@ extension ChangeDetector {
         return LatestChange.Healing(
             unrepairedValues: ValueStates(Array(unrepaired)),
             latestCompletion: recovery.latestCompletionAt,
-            waitingSince: oldestUnrepaired?.acceptedAt, value: example,
+            waitingSince: oldestUnrepaired?.acceptedAt, exampleValue: example,
             arrivalAcrossCut: arrivalAcrossCut)
     }
 

@@ -20,7 +20,7 @@ extension ChangeDetector {
 
         return LatestChange(
             id: ChangeID(start: setting.start, commandCount: setting.commandIndices.upperBound),
-            kind: kind(of: difference), difference: difference, setting: setting,
+            kind: kind(of: difference), difference: difference, settingChange: setting,
             antiEntropyStart: commandSummary.antiEntropyStart)
     }
 
@@ -29,7 +29,7 @@ extension ChangeDetector {
         guard run.hasRealNodes else { return commandSummary.latestSettingChange }
 
         // A recording of real nodes has their changes, but not always the commands that made them.
-        guard let recorded = run.latestSettingsChange else { return nil }
+        guard let recorded = run.latestPeriodBoundary else { return nil }
         return SettingChange(from: recorded.before.scenario, at: recorded.at)
     }
 

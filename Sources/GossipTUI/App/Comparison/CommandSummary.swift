@@ -125,7 +125,7 @@ struct CommandSummary {
     /// baseline has none, and spreads values by the same rule as `scenario`.
     private func baselineGetsAntiEntropy(of scenario: Scenario) -> Bool {
         guard let latestSettingChange else { return false }
-        return latestSettingChange.difference(in: scenario).addsRepair
+        return latestSettingChange.difference(in: scenario).addsAntiEntropyToSameRule
     }
 }
 
@@ -133,6 +133,6 @@ extension LiveChange {
     /// Returns true if this changes a setting of `scenario`: it makes the run's statistics start
     /// again, and is not a new load.
     fileprivate func countsAsSetting(in scenario: Scenario) -> Bool {
-        !changesLoad && beginsPeriod(in: scenario)
+        !changesLoad && restartsStatistics(in: scenario)
     }
 }

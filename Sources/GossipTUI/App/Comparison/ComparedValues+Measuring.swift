@@ -44,8 +44,8 @@ extension ComparedValues {
         self.init(
             period: period, selection: selection, valueCount: valueCount,
             omittedCount: values.count - valueCount, origin: origin, deliveries: deliveries,
-            backlog: backlog, isForeseeable: isBacklogForeseeable,
-            isBlocked: isBacklogBlocked)
+            backlog: backlog, willBacklogArrive: isBacklogForeseeable,
+            hasBlockingFault: isBacklogBlocked)
     }
 
     /// Returns the origin of the only selected value among the `values` of `period`; nil if it is
@@ -78,10 +78,10 @@ extension ComparedValues {
     /// values with and without a change.
     init(_ side: ControlledResult.SideResult, of result: ControlledResult) {
         // In an experiment, a value counts as blocked once it has long made no progress.
-        let hasBlockedValue = side.backlog.blocked.values != 0
+        let hasBlockedValue = side.backlog.blocked.valueCount != 0
         self.init(
             period: side.period, selection: .paired, valueCount: result.values.count,
             omittedCount: 0, origin: result.origin, deliveries: side.period.deliveries,
-            backlog: side.backlog, isForeseeable: !hasBlockedValue, isBlocked: false)
+            backlog: side.backlog, willBacklogArrive: !hasBlockedValue, hasBlockingFault: false)
     }
 }

@@ -34,13 +34,13 @@ struct ComparisonRunner: Sendable {
         guard let change else { return nil }
 
         // A change that is not a change of settings is a partition, or its healing.
-        guard let settingChange = change.setting else {
+        guard let settingChange = change.settingChange else {
             return Comparison(
-                change: change, sides: history.run.valuesBeforeAndSinceCut(at: snapshot))
+                change: change, measuredSides: history.run.valuesBeforeAndSinceCut(at: snapshot))
         }
         guard ControlledExperiment.isPossible(for: settingChange, in: history.run) else {
             let sides = history.run.valuesBeforeAndSince(change, at: snapshot)
-            return Comparison(change: change, sides: sides)
+            return Comparison(change: change, measuredSides: sides)
         }
 
         // Continue the previous experiment if it is about the same change. `consume` avoids a
@@ -58,7 +58,8 @@ struct ComparisonRunner: Sendable {
         // moved on in the user's run, the result would contradict the map.
         guard !result.isOutdated(by: snapshot) else { return nil }
         return Comparison(
-            change: change, sides: Self.sides(of: result, at: snapshot), controlResult: result)
+            change: change, measuredSides: Self.sides(of: result, at: snapshot),
+            controlRunResult: result)
     }
 
     /// Switches to another version of the protocol file. The experiment ran the old version, so it

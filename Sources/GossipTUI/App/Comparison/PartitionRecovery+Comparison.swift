@@ -11,7 +11,7 @@ extension PartitionRecovery {
     var periodSinceCut: RunPeriod { periods.changed }
 
     /// The number of values that began before the healing; nil until the partition heals.
-    var valueCountAtHealing: Int? { valueCount }
+    var valueCountAtHealing: Int? { countAtHealing }
 }
 
 extension WatchedRun {

@@ -26,7 +26,7 @@ extension WatchedRun {
     func valuesBeforeAndSince(_ change: LatestChange, at snapshot: ClusterSnapshot)
         -> Pair<ComparedValues>?
     {
-        guard let earlier = latestSettingsChange?.before else { return nil }
+        guard let earlier = latestPeriodBoundary?.before else { return nil }
 
         // Crashes, restarts and new anti-entropy (the periodic repair of losses) also affect the
         // latencies. Their effect would be mistaken for that of the change.
@@ -54,7 +54,7 @@ extension WatchedRun {
     private func hasSteadyLoad(_ side: ComparedValues) -> Bool {
         let initialLoad = scenario.workload
         // Clients send to the nodes in turn, so fewer values would leave out some origins.
-        let finishedCount = side.valueCount - side.backlog.spreadingCount
+        let finishedCount = side.valueCount - side.backlog.spreadingValueCount
         return initialLoad.sendsAtRandomTimes && side.scenario.workload == initialLoad
             && finishedCount >= side.scenario.nodeCount
     }

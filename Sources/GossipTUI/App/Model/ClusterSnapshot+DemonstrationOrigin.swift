@@ -25,7 +25,7 @@ extension ClusterSnapshot {
         let isEditOfLinks =
             overlay.base == previous.overlay.base && overlay.edits != previous.overlay.edits
             && neighbors.count == previous.neighbors.count
-        guard isEditOfLinks, !ignoresLinks else { return nil }
+        guard isEditOfLinks, !valuesIgnoreOverlayLinks else { return nil }
 
         // In a large cluster there are no `hopChanges`, and only the tie-breaker decides.
         let hopChanges = eccentricityChanges(since: previous)

@@ -30,7 +30,7 @@ extension DashboardModel {
         clusters.advanceToRoundedTime(of: state)
 
         let preparation = prepare(for: requested, drainedCopy: drainedCopy)
-        let previous = clusters.first.snapshot(columns: state.columns)
+        let previous = clusters.first.snapshot(recentValueCount: state.columns)
         let isFork = applyToClusters(preparation.pendingCommands)
 
         var notice = notice
@@ -84,7 +84,7 @@ extension DashboardModel {
         let present = clusters.first.scenario
         let wanted = present.applying(requested)
 
-        if let antiEntropy = deferredAntiEntropy(for: requested, leadingTo: wanted) {
+        if let antiEntropy = antiEntropyToSwitchOn(for: requested, leadingTo: wanted) {
             switchOn(antiEntropy, in: &preparation)
         }
 
@@ -156,12 +156,12 @@ extension DashboardModel {
 
     /// Returns the anti-entropy to switch on along with `commands`; nil if there is none.
     /// `scenario` has the settings after the commands.
-    func deferredAntiEntropy(for commands: [LiveCommand], leadingTo scenario: Scenario)
+    func antiEntropyToSwitchOn(for commands: [LiveCommand], leadingTo scenario: Scenario)
         -> AntiEntropyActivation?
     {
         guard state.run.exploration.awaitsAntiEntropy(in: state.context) else { return nil }
         return AntiEntropyActivation(
-            for: scenario, isNeeded: commands.contains(where: \.losesValues))
+            for: scenario, isRequiredByCommand: commands.contains(where: \.losesValues))
     }
 
     /// Returns true if `commands` change any setting of the broadcast protocol.
@@ -209,7 +209,7 @@ extension DashboardModel {
 
         // The charts normally draw the replaced run beside the new one. While they compare the old
         // and the new settings instead, it is hidden until the user closes that comparison.
-        let isCovered = state.run.cluster.comparison?.replacesEarlierRun == true
+        let isCovered = state.run.cluster.comparison?.isShownInsteadOfEarlierRun == true
         return "the earlier run stays \(isCovered ? "behind the comparison" : "in the charts")"
     }
 }

@@ -28,7 +28,7 @@ extension DashboardModel {
         let difference = ScenarioDifference(from: previous.scenario, to: present.scenario)
 
         // Another topology: start at the origin that the comparison of the two topologies picks.
-        if difference.replacesTopology, let topologies = comparedTopologies(at: present),
+        if difference.replacesTopology, let topologies = recordTopologyComparison(at: present),
             let origin = topologies.origin
         {
             demonstrateTopology(from: origin, in: present)
@@ -48,8 +48,8 @@ extension DashboardModel {
         }
 
         // Any other new setting gets a value too. `isEmpty` ignores added anti-entropy (the
-        // periodic repair of losses), which `addsRepair` reports.
-        let changesSettings = !difference.isEmpty || difference.addsRepair
+        // periodic repair of losses), which `addsAntiEntropyToSameRule` reports.
+        let changesSettings = !difference.isEmpty || difference.addsAntiEntropyToSameRule
         if changesSettings { demonstrateSetting(after: previous, in: present) }
         return nil
     }
@@ -90,14 +90,14 @@ extension DashboardModel {
     /// that wants it, a speed that the eye can follow, and an unfinished run that has values.
     func shouldDemonstrateCommands(in snapshot: ClusterSnapshot) -> Bool {
         let spreadsValues = snapshot.hasSpreadingWorkload && snapshot.protocolState.hasValues
-        return state.run.mode.traits.demonstratesCommands && state.run.clock.speed.isWatchable
+        return state.run.mode.traits.mayBroadcastOrStartNewRun && state.run.clock.speed.isWatchable
             && spreadsValues && !clusters.isOver
     }
 
     /// Returns the comparison of the old and the new topology, if the cluster's latest change
     /// was a new topology; otherwise nil. `snapshot` shows that cluster. The topologies are also
     /// added to the table of those that the user has tried.
-    mutating func comparedTopologies(at snapshot: ClusterSnapshot) -> TopologyComparison? {
+    mutating func recordTopologyComparison(at snapshot: ClusterSnapshot) -> TopologyComparison? {
         state.run.exploration.noteTopologies(of: clusters)
         let detector = ChangeDetector(of: clusters.first, at: snapshot, for: state.run)
         return detector?.latestChange?.topologies
@@ -150,7 +150,7 @@ extension Clusters {
         let step = TimeSpan.milliseconds(10)
         let maxStepCount = 200
         // Values are numbered from 0, so their count is the index of the next one.
-        let firstNewIndex = first.snapshot(columns: 0).valueCount
+        let firstNewIndex = first.snapshot(recentValueCount: 0).valueCount
 
         for _ in 0..<maxStepCount {
             advance(to: now + step)

@@ -40,7 +40,7 @@ extension DashboardModel {
         endPauseForReading(at: action)
 
         // 1. Change the screen's state.
-        let result = state.perform(action, at: clock.now)
+        let result = state.perform(action, at: wallClock.now)
         guard let requested = result.effect else {
             // The action may have changed the speed, on which the automatic pauses depend.
             pacing.plan(for: state)
@@ -62,7 +62,7 @@ extension DashboardModel {
         // The new settings may add a pane, such as a verdict, that leaves no room for the cluster.
         if action == .pareto(.run) { state.revealCluster() }
         // The effect on a large cluster may have taken so long that the notice would expire unseen.
-        state.notice.restartTimer(at: clock.now)
+        state.notice.restartTimer(at: wallClock.now)
     }
 
     /// An effect that is ready to be executed.
@@ -118,7 +118,7 @@ extension DashboardModel {
         case .view, .display, .output: break
         case .quit, .close, .mouse, .help, .menu, .input, .selection, .message, .time, .cluster,
             .run, .lesson, .puzzle, .pareto:
-            pacing.readingEnd = nil
+            pacing.readingPauseEnd = nil
         }
     }
 
@@ -143,8 +143,8 @@ extension DashboardModel {
         case .commands(let commands):
             return apply(commands, notice: prepared.notice, drainedCopy: prepared.drainedCopy)
         case .message(let messageEffect):
-            return execute(messageEffect, from: previous).map { Notice($0) }
-        case .hideEarlierRun: clusters.first.hideEarlierRun()
+            return executeMessageEffect(messageEffect, from: previous).map { Notice($0) }
+        case .discardEarlierRun: clusters.first.discardEarlierRun()
         case .closeComparison(let change):
             clusters.first.comparisonRunner.facts.closedChange = change
 
@@ -218,7 +218,7 @@ extension DashboardModel {
 
         // Bypass the model's own `perform`, which would push the run that the user is leaving.
         let previous = state.run
-        let result = state.perform(.run(.startPlayground), at: clock.now)
+        let result = state.perform(.run(.startPlayground), at: wallClock.now)
         guard let effect = result.effect else { return nil }
         return execute(PreparedEffect(effect: effect, notice: result.fullNotice), from: previous)
     }

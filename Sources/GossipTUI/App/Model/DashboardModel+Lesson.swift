@@ -25,7 +25,7 @@ extension DashboardModel {
         state.preferences.lessonSpeed = speed
         // If the program has started with the view of the broadcast tree, each chapter opens with
         // it.
-        state.preferences.opensChaptersWithSpread = state.run.views.showsSpread
+        state.preferences.opensChaptersInSpreadView = state.run.views.showsSpread
         if playsItself {
             // A lesson that plays itself, as in a talk, neither uses nor saves the user's progress.
             autoplay = Autoplay()
@@ -164,7 +164,7 @@ extension DashboardModel {
         state.input.popup = .closed
         // Forget any save of the lesson's file that failed to load, and end an automatic pause.
         rejectedLessonVersion = nil
-        pacing.readingEnd = nil
+        pacing.readingPauseEnd = nil
 
         // The chapter's text may describe what the screen shows of the selected node, so the
         // selection must not carry over. Only a node that the chapter names is marked on the map.

@@ -20,7 +20,7 @@ extension DashboardModel {
     }
 
     /// Marks the chapter as done once its answer is on the screen, and notes a correct choice.
-    mutating func noteCompletion() {
+    mutating func markChapterDoneIfAnswered() {
         guard let shown = state.run.mode.chapter,
             shown.stage(at: state.run.cluster.now) == .answered
         else { return }

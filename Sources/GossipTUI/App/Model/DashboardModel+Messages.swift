@@ -15,7 +15,8 @@ extension DashboardModel {
     private var messageSource: WatchedRun { clusters.first.history.run }
 
     /// Performs `effect`; `previous` is the run before its action. Returns its notice.
-    mutating func execute(_ effect: MessageEffect, from previous: RunState) -> String? {
+    mutating func executeMessageEffect(_ effect: MessageEffect, from previous: RunState) -> String?
+    {
         switch effect {
         // The update of the state that follows each effect fetches the rows.
         case .fetch: break

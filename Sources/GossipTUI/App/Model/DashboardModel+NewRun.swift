@@ -22,7 +22,7 @@ extension DashboardModel {
 
     /// Decides whether `commands` are applied to the present run, or start a new run.
     func chooseRun(for commands: [LiveCommand]) -> RunChoice {
-        let modeAllowsNewRun = state.run.mode.traits.demonstratesCommands
+        let modeAllowsNewRun = state.run.mode.traits.mayBroadcastOrStartNewRun
         guard modeAllowsNewRun, state.run.cluster.isSingleSimulation else { return .presentRun() }
 
         let wanted = clusters.first.scenario.applying(commands)
@@ -80,7 +80,7 @@ extension DashboardModel {
         let difference = ScenarioDifference(from: clusters.first.scenario, to: wanted)
 
         // Add anti-entropy, the periodic repair of losses, if it is still off and now needed.
-        let antiEntropy = deferredAntiEntropy(for: commands, leadingTo: wanted)
+        let antiEntropy = antiEntropyToSwitchOn(for: commands, leadingTo: wanted)
         let scenario = antiEntropy?.scenario ?? wanted
 
         if difference.changesTopology, !scenario.broadcastProtocol.usesTopology {
@@ -94,7 +94,7 @@ extension DashboardModel {
         // If the previous run was paused before its end, the new run is paused too.
         let staysPaused = state.run.clock.playback == .paused && !clusters.isOver
         // A variation keeps the user's choices about the cluster.
-        state.run = state.run.forNewRun(scenario, isVariation: true)
+        state.run = state.run.forNewRun(scenario, keepsExploration: true)
         if staysPaused { state.run.clock.playback = .paused }
         return scenario
     }
@@ -119,7 +119,7 @@ extension DashboardModel {
     private mutating func startValueForComparison() {
         let present = freshSnapshot
         guard shouldDemonstrateCommands(in: present),
-            let origin = comparedTopologies(at: present)?.origin
+            let origin = recordTopologyComparison(at: present)?.origin
         else { return }
 
         // If the run begins with a broadcast anyway, move that one instead of adding a second.

@@ -35,7 +35,7 @@ extension DashboardModel {
         if case .runningTo(let waypoint) = state.run.clock.playback {
             return announce(continueRunning(for: waypoint))
         }
-        if pacing.isAutoPaused(at: clock.now) { return }
+        if pacing.isAutoPaused(at: wallClock.now) { return }
         if let waypoint = state.run.mode.behavior.shortcut(in: state) {
             return announce(continueRunning(for: waypoint))
         }
@@ -108,7 +108,7 @@ extension DashboardModel {
         // a new value is already spreading. `state` is a frame old, so use a fresh snapshot.
         let isAfterHealing = state.run.cluster.comparison?.change.healing != nil
         let isUnfinished = isAfterHealing && freshSnapshot.hasSpreadingValue
-        if !isUnfinished { pacing.readingEnd = clock.now + readingTime }
+        if !isUnfinished { pacing.readingPauseEnd = wallClock.now + readingTime }
     }
 
     /// Returns the time to which a frame fast-forwards. Nil near the end of a replayed session,
@@ -123,10 +123,10 @@ extension DashboardModel {
     /// Skips through the wait for a repair, at most to `end`, in steps so short that the repairing
     /// message is seen from its start.
     private mutating func fastForward(to end: Instant) {
-        let deadline = clock.now + Self.simulationBudget
+        let deadline = wallClock.now + Self.simulationBudget
         repeat {
             clusters.advance(to: min(end, clusters.now + Self.fastForwardStep))
-        } while clusters.now < end && !clusters.isOver && clock.now < deadline
+        } while clusters.now < end && !clusters.isOver && wallClock.now < deadline
             && pacing.awaitsRepair(in: freshSnapshot)
     }
 
@@ -187,7 +187,7 @@ extension DashboardModel {
     private mutating func advanceClusters(to waypoint: Waypoint, within budget: Duration)
         -> StepStatus
     {
-        let deadline = clock.now + budget
-        return clusters.advance(to: waypoint) { [clock] in clock.now < deadline }
+        let deadline = wallClock.now + budget
+        return clusters.advance(to: waypoint) { [wallClock] in wallClock.now < deadline }
     }
 }

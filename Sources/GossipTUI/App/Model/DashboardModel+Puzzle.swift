@@ -99,7 +99,8 @@ extension DashboardModel {
             return .move { puzzle, current in
                 try puzzle.attempt(current, applying: .message(linkCommand))
             }
-        case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .closeComparison,
+        case .quit, .seek, .step, .stepBack, .advance, .message, .discardEarlierRun,
+            .closeComparison,
             .open, .start, .replay, .endRace, .openLesson, .showMinimalRun, .popRun, .export,
             .saveTopology:
             return nil

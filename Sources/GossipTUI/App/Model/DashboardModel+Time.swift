@@ -73,10 +73,10 @@ extension DashboardModel {
             && snapshot.scenario.nodeCount == nodeCount
 
         if movesNodes {
-            transitionStart = clock.now
-            state.run.views.transition = LayoutTransition(from: previous, share: 0)
+            transitionStart = wallClock.now
+            state.run.views.transition = LayoutTransition(from: previous, progress: 0)
         } else if let start = transitionStart {
-            let progress = (clock.now - start) / Self.transitionDuration
+            let progress = (wallClock.now - start) / Self.transitionDuration
             state.run.views.transition?.progress = progress
             if progress >= 1 {
                 transitionStart = nil
@@ -88,7 +88,7 @@ extension DashboardModel {
     // MARK: The advice on speed
 
     /// True while simulations run that are not on the map.
-    var hasHiddenRuns: Bool { paretoRuns != nil || shrinker != nil || raceUnderLoadTest != nil }
+    var hasBackgroundRuns: Bool { paretoRuns != nil || shrinker != nil || raceUnderLoadTest != nil }
 
     /// Tells the user how to get an optimized build, once they have waited long enough for
     /// simulations. `elapsed` is the wall time of simulating since the last call.
@@ -99,7 +99,7 @@ extension DashboardModel {
         let isPlayingTooSlowly = state.run.clock.actualSpeed != nil
         let isStepping = state.run.clock.playback != .playing
         let isBehind = state.run.isClockRunning && (isPlayingTooSlowly || isStepping)
-        if isBehind || hasHiddenRuns {
+        if isBehind || hasBackgroundRuns {
             speedAdviceTimer.noteWaiting(for: elapsed)
         } else {
             speedAdviceTimer.noteKeepingUp(for: elapsed)
@@ -128,7 +128,8 @@ extension DashboardModel {
     /// Starts the timer if the lesson shows a new page. Returns true if the page's time is over.
     private mutating func pollPageTimer(at now: ContinuousClock.Instant) -> Bool {
         let clusterTime = state.run.cluster.snapshot.now
-        return autoplay?.pollPageTimer(state.run.mode.chapter, at: now, of: clusterTime) ?? false
+        return autoplay?.pollPageTimer(
+            state.run.mode.chapter, wallTime: now, simulatedTime: clusterTime) ?? false
     }
 
     // MARK: The load test of a race
@@ -147,10 +148,10 @@ extension DashboardModel {
     mutating func continueLoadTest() {
         guard var race = raceUnderLoadTest else { return }
 
-        let deadline = clock.now + Self.loadTestBudget
+        let deadline = wallClock.now + Self.loadTestBudget
         // Take the load test out of `clusters` while it runs, so that it is not copied.
         var loadTest = clusters.loadTest.take() ?? RaceLoadTest(race.loadTestScenarios)
-        loadTest.advance { [clock] in clock.now < deadline }
+        loadTest.advance { [wallClock] in wallClock.now < deadline }
 
         race.loadTests = loadTest.snapshots
         state.run.mode = .race(RaceMode(race: race))

@@ -57,7 +57,7 @@ struct DashboardModel: Sendable {
 
     // MARK: Time
 
-    var clock = WallClock()
+    var wallClock = WallClock()
     /// The wall time between two frames.
     let frameDuration: Duration
     /// The wall time per frame for simulating a step or a seek, which may take several frames.
@@ -126,7 +126,7 @@ struct DashboardModel: Sendable {
     /// since the last `updateState`.
     var freshSnapshot: ClusterSnapshot {
         // It is not drawn, so it needs no extra values to fill the columns of a screen.
-        clusters.first.snapshot(columns: 0)
+        clusters.first.snapshot(recentValueCount: 0)
     }
 
     // MARK: Starting
@@ -152,7 +152,7 @@ struct DashboardModel: Sendable {
         let exploration = state.run.exploration
         state.preferences.openingCluster = OpeningCluster(
             scenario: firstScenario, speed: state.run.clock.speed,
-            defersAntiEntropy: exploration.defersAntiEntropy,
+            defersAntiEntropy: exploration.enablesAntiEntropyAtFault,
             hasChosenPace: exploration.hasChosenPace)
     }
 
@@ -163,16 +163,16 @@ struct DashboardModel: Sendable {
 
     /// Shows the notice of an effect or an event. Nil leaves the present notice as it is.
     mutating func announce(_ notice: Notice?) {
-        if let notice { state.notice.show(notice, at: clock.now) }
+        if let notice { state.notice.show(notice, at: wallClock.now) }
     }
 
     // MARK: A turn
 
     /// Reacts to the keys and to the time since the last turn.
     mutating func update(_ input: DashboardInput) -> Report {
-        let begin = clock.now
+        let begin = wallClock.now
         let previous = PreviousFrame(
-            isMoving: state.run.isClockRunning, hasHiddenRuns: hasHiddenRuns,
+            isMoving: state.run.isClockRunning, hasBackgroundRuns: hasBackgroundRuns,
             overlay: state.run.cluster.snapshot.drawnOverlay,
             nodeCount: state.run.cluster.snapshot.scenario.nodeCount)
 
@@ -193,7 +193,7 @@ struct DashboardModel: Sendable {
     /// The facts from before a turn that are needed after its keys have changed the state.
     private struct PreviousFrame {
         let isMoving: Bool
-        let hasHiddenRuns: Bool
+        let hasBackgroundRuns: Bool
         let overlay: Overlay
         let nodeCount: Int
     }
@@ -211,7 +211,7 @@ struct DashboardModel: Sendable {
         pressKeys(input.keys)
         recentScreens = RecentScreens()
 
-        state.notice.expire(at: clock.now)
+        state.notice.expire(at: wallClock.now)
     }
 
     /// Presses `keys`, until one of them quits.
@@ -240,7 +240,7 @@ struct DashboardModel: Sendable {
         // At the end of the intro, the default cluster starts by itself.
         if case .intro = state.run.mode, clusters.now >= Intro.end {
             perform(.run(.startPlayground))
-            state.notice.prolong(at: clock.now)
+            state.notice.prolong(at: wallClock.now)
         }
         continueLoadTest()
     }
@@ -249,13 +249,13 @@ struct DashboardModel: Sendable {
     private mutating func prepareFrame(after previous: PreviousFrame, elapsed: Duration) {
         updateState(runningControlFor: Self.controlBudget)
         showNextWarning()
-        state.run.clock.pacing = pacing.status(of: state.run, at: clock.now)
-        advanceAutoplay(at: clock.now)
+        state.run.clock.pacing = pacing.status(of: state.run, at: wallClock.now)
+        advanceAutoplay(at: wallClock.now)
 
         animateLayout(from: previous.overlay, nodeCount: previous.nodeCount)
         prepareLayouts()
 
-        let wasSimulating = previous.isMoving || previous.hasHiddenRuns
+        let wasSimulating = previous.isMoving || previous.hasBackgroundRuns
         adviseOnSpeed(after: wasSimulating ? elapsed : .zero)
     }
 
@@ -269,9 +269,9 @@ struct DashboardModel: Sendable {
         // The budget counts from the first call of `hasTimeLeft`, so that taking the snapshot does
         // not use it up. With a budget of zero, even that first call returns false.
         var firstCallTime: ContinuousClock.Instant?
-        let hasTimeLeft: () -> Bool = { [clock] in
+        let hasTimeLeft: () -> Bool = { [wallClock] in
             guard let budget else { return true }
-            let now = clock.now
+            let now = wallClock.now
             let start = firstCallTime ?? now
             firstCallTime = start
             return now - start < budget
@@ -279,7 +279,7 @@ struct DashboardModel: Sendable {
         state.updateState(from: &clusters, runningControlWhile: hasTimeLeft)
 
         pacing.plan(for: state)
-        noteCompletion()
+        markChapterDoneIfAnswered()
         state.run.cluster.hasPreviousRun = !runStack.isEmpty
         pollParetoSearch()
         pollShrinker()

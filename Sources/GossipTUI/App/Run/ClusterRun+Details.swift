@@ -58,7 +58,8 @@ extension ClusterRun {
     ) {
         details.shownValueArrivals = state.run.selection.value.flatMap(arrivals)
         if layout.isVisible(.statistics) {
-            details.finishedArrivals = state.run.shownValue.finishedValue.flatMap(arrivals)
+            details.arrivalsOfLastCompleteValue = state.run.shownValue.finishedValue.flatMap(
+                arrivals)
         }
         if layout.isVisible(.path) { details.path = path(for: state.run) }
         details.nextValueTime = history.run.nextValueTime

@@ -51,7 +51,7 @@ struct ClusterRun: Sendable {
     /// Starts a scenario. An endless run may open with a broadcast, to show something at once.
     init(_ scenario: Scenario) {
         history = RunHistory(scenario)
-        if let broadcast = scenario.openingBroadcast { history.apply(broadcast) }
+        if let broadcast = scenario.firstBroadcastOnDashboard { history.apply(broadcast) }
     }
 
     /// Restores a saved session at its end.
@@ -121,7 +121,8 @@ struct ClusterRun: Sendable {
 
     /// Returns the state at the moment shown. It lists the newest values, up to the larger of
     /// `columns` and `minRecentValueCount`, and also has `value` if that is older.
-    func snapshot(columns: Int, including value: ValueID? = nil) -> ClusterSnapshot {
+    func snapshot(recentValueCount columns: Int, including value: ValueID? = nil) -> ClusterSnapshot
+    {
         var snapshot = history.run.snapshot(newest: max(Self.minRecentValueCount, columns))
         if let value, let oldestRecent = snapshot.recentValues.first,
             value.index < oldestRecent.value.index
@@ -194,7 +195,7 @@ struct ClusterRun: Sendable {
         // A *wave* is the messages of one hop, which arrive at nearly the same time. After the
         // first of them, the nodes run on so that the others arrive too.
         let restOfWave = history.waveDuration
-        guard let progress = realCluster?.run(to: waypoint, rest: restOfWave) else {
+        guard let progress = realCluster?.run(to: waypoint, timeAfterMilestone: restOfWave) else {
             return .underWay
         }
 
@@ -321,5 +322,5 @@ struct ClusterRun: Sendable {
     }
 
     /// Discards the run that a change in the past has replaced, so that the charts stop showing it.
-    mutating func hideEarlierRun() { branches.replaced = nil }
+    mutating func discardEarlierRun() { branches.replaced = nil }
 }

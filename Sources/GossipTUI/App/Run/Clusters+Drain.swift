@@ -45,7 +45,7 @@ extension Clusters {
         // Process the events that are due at this very instant, which may start one more value.
         processDueEvents()
 
-        let snapshot = first.snapshot(columns: 0)
+        let snapshot = first.snapshot(recentValueCount: 0)
         let workload = snapshot.scenario.workload
         if hasNothingToDrain(snapshot) { return .withoutCommands }
 
@@ -103,7 +103,7 @@ extension Clusters {
         for _ in 0..<stepLimit {
             if isOver { break }
             advance(to: now + step)
-            let snapshot = first.snapshot(columns: 0)
+            let snapshot = first.snapshot(recentValueCount: 0)
             if snapshot.hasSpreadingValue || awaitsRequest(in: snapshot) { continue }
             return !isOver && !snapshot.waitsForPausedNode
         }

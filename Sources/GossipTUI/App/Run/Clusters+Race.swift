@@ -17,9 +17,9 @@ extension Clusters {
         // After a rewind and a new command, laps that had ended later no longer count.
         mode.race.course.lapEnds.removeAll { $0 > now }
 
-        let previousLapCount = mode.race.lapCount
-        mode.race.lapCount = mode.race.course.lapCount(in: state.run.cluster.snapshot)
-        if mode.race.lapCount > previousLapCount {
+        let previousLapCount = mode.race.lapCountAtLastValue
+        mode.race.lapCountAtLastValue = mode.race.course.lapCount(in: state.run.cluster.snapshot)
+        if mode.race.lapCountAtLastValue > previousLapCount {
             return pauseAfterLap(of: &mode.race, in: &state)
         }
 

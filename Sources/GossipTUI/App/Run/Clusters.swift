@@ -205,7 +205,7 @@ struct Clusters: Sendable {
     /// Discards the runs that a command in the past or a replay has replaced, if this is a race.
     /// Its charts show the rivals instead.
     private mutating func discardReplacedRunsInRace() {
-        if !rivals.isEmpty { changeAll { $0.hideEarlierRun() } }
+        if !rivals.isEmpty { changeAll { $0.discardEarlierRun() } }
     }
 }
 

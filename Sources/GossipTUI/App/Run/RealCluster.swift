@@ -27,7 +27,7 @@ struct RealCluster: Sendable {
     /// comes first, until `rest` after that event.
     ///
     /// The first call begins the step, and later calls with the same waypoint poll it.
-    mutating func run(to waypoint: Waypoint, rest: TimeSpan) -> StepProgress {
+    mutating func run(to waypoint: Waypoint, timeAfterMilestone rest: TimeSpan) -> StepProgress {
         guard waypoint == stepTarget else {
             beginStep(to: waypoint, rest: rest)
             return .underWay

@@ -105,10 +105,10 @@ extension DashboardState {
         // The run that a change in the past has replaced, and that the charts still show. If a
         // comparison is shown in its place, that is closed first.
         if run.cluster.details.earlierRun != nil {
-            if let comparison = run.cluster.comparison, comparison.replacesEarlierRun {
+            if let comparison = run.cluster.comparison, comparison.isShownInsteadOfEarlierRun {
                 return .perform(.closeComparison(comparison.change.id))
             }
-            return .perform(.hideEarlierRun)
+            return .perform(.discardEarlierRun)
         }
 
         if run.views.isZoomed {

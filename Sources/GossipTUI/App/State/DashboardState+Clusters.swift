@@ -41,7 +41,7 @@ extension DashboardState {
     /// each of the terminal's `columns`, and more if the demonstration needs them.
     private mutating func updateSnapshot(from clusters: Clusters) {
         run.cluster.snapshot = clusters.first.snapshot(
-            columns: max(columns, valueCountToIncludeDemonstration),
+            recentValueCount: max(columns, valueCountToIncludeDemonstration),
             including: run.selection.followedValue)
     }
 
@@ -65,7 +65,7 @@ extension DashboardState {
     /// Takes the snapshots of the rivals, and the status of real nodes.
     private mutating func updateRivalsAndRealNodes(from clusters: Clusters) {
         let rivals = clusters.rivals.map {
-            $0.snapshot(columns: columns, including: run.selection.followedValue)
+            $0.snapshot(recentValueCount: columns, including: run.selection.followedValue)
         }
         // A chapter may be on the screen before its clusters have started. Until then, its rivals
         // keep the placeholder snapshots with which a new run begins.

@@ -95,9 +95,9 @@ extension DashboardState {
 
         // A line such as `gossip-interval 200ms` would have no effect while anti-entropy is off. It
         // is then applied to `base`, a copy of the scenario with anti-entropy on.
-        let activation = run.exploration.antiEntropy(tunedBy: words, in: context)
+        let activation = run.exploration.antiEntropyActivation(neededBy: words, in: context)
         let action = try TypedCommand.action(
-            in: line, over: scenario, nodes: nodes, base: activation?.scenario)
+            in: line, over: scenario, nodes: nodes, settingsBase: activation?.scenario)
         // An empty line has no action.
         guard let action else { return .done }
 
@@ -124,7 +124,7 @@ extension DashboardState {
         let snapshot = run.cluster.snapshot
         let changed = snapshot.scenario.applying(commands)
         let notes =
-            snapshot.renamingNote(for: changed.overlay) + snapshot.topologyWarning(in: changed)
+            snapshot.nodeRenamingNote(for: changed.overlay) + snapshot.topologyWarning(in: changed)
 
         let result = clusterCommands.request(commands, notice: line + notes)
         let isAccepted = result.effect != nil
@@ -139,7 +139,7 @@ extension DashboardState {
         // Another topology, such as a graph from a file, may bring its own number of nodes. So it
         // is refused, whatever its size, where that number is fixed, as with real nodes.
         let present = run.cluster.snapshot.scenario
-        let changesTopology = scenario.overlay.unseeded != present.overlay.unseeded
+        let changesTopology = scenario.overlay.withDefaultSeed != present.overlay.withDefaultSeed
         if changesTopology, let reason = context.refusal(of: .nodeCount) { return .notice(reason) }
         if let reason = context.refusal(of: .run(.restart(scenario))) { return .notice(reason) }
         return try run.mode.behavior.restart(as: scenario, typed: line, in: &self)
@@ -168,7 +168,7 @@ extension DashboardState {
         guard run.exploration.awaitsAntiEntropy(in: context), words == ["gossip-mode", "none"]
         else { return nil }
 
-        run.exploration.defersAntiEntropy = false
+        run.exploration.enablesAntiEntropyAtFault = false
         return .notice("anti-entropy stays off, also after a fault")
     }
 

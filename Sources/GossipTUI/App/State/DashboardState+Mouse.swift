@@ -5,7 +5,7 @@ import Lessons
 /// The meaning of clicks, drags and the wheel.
 ///
 /// A gesture arrives as a press, any number of drags, and a release. `run.selection.drag` remembers
-/// the node that was pressed, if any, and the `start` of a gesture in the cluster's picture. From
+/// the node that was pressed, if any, and the `pressInPicture` of a gesture in the cluster's picture. From
 /// these, the release can tell a click from a drag.
 ///
 /// The *spread* is the view that shows a value's broadcast tree in place of the map.
@@ -18,7 +18,7 @@ extension DashboardState {
     /// Returns the action of the footer key that was clicked; nil if there is none.
     func footerAction(at mouse: Mouse) -> Action? {
         let isFooterActive = !input.popup.isOpen || input.popup == .menu
-        guard mouse.action == .press, isFooterActive, mouse.row == ScreenLayout(self).footerRow
+        guard mouse.gesture == .press, isFooterActive, mouse.row == ScreenLayout(self).footerRow
         else { return nil }
         return Footer(self).action(atColumn: mouse.column, of: columns)
     }
@@ -38,7 +38,7 @@ extension DashboardState {
         }
         if input.popup == .partitionMenu { return handleMouseInPartitionMenu(mouse) }
 
-        switch mouse.action {
+        switch mouse.gesture {
         case .press: return press(mouse)
         case .drag: moveDrag(to: mouse)
         case .release: return release(mouse)
@@ -51,7 +51,7 @@ extension DashboardState {
     /// A click selects a line, or closes the menu if it is outside. The wheel moves the selection.
     private mutating func handleMouseInMenu(_ mouse: Mouse) {
         let box = ParameterMenuBox(menu, in: ScreenLayout(self).popupArea)
-        switch mouse.action {
+        switch mouse.gesture {
         case .wheelUp: run.views.menuRow = menu.row(after: -1)
         case .wheelDown: run.views.menuRow = menu.row(after: 1)
         case .drag, .release: break
@@ -62,7 +62,7 @@ extension DashboardState {
 
     /// A click chooses an entry, or closes the menu if it is outside.
     private mutating func handleMouseInPartitionMenu(_ mouse: Mouse) -> ActionResult {
-        guard mouse.action == .press else { return .done }
+        guard mouse.gesture == .press else { return .done }
         let menu = PartitionMenu(bindings: keys.partitionMenu, in: ScreenLayout(self).popupArea)
         guard menu.area.contains(mouse.point) else { return apply(.close) }
         return menu.action(at: mouse.point).map { apply($0) } ?? .done
@@ -75,8 +75,8 @@ extension DashboardState {
         let isOnPicture = geometry.clusterArea?.contains(mouse.point) ?? false
         run.selection.drag.node = node
         // A node is also hit from a little way off, so a press just outside the picture can have a
-        // `node` but no `start`.
-        run.selection.drag.start = isOnPicture ? mouse : nil
+        // `node` but no `pressInPicture`.
+        run.selection.drag.pressInPicture = isOnPicture ? mouse : nil
 
         if let node {
             run.selection.node = node
@@ -89,7 +89,7 @@ extension DashboardState {
             return run.clock.seek(to: moment, in: context)
         }
         if let view = ScreenLayout(self).viewBar?.view(at: mouse.point) {
-            run.views.mainPane = view.mainPane
+            run.views.mainPane = view.defaultMainPane
         } else if let value = geometry.value(at: mouse.point) {
             return select(.follow(value))
         }
@@ -98,7 +98,8 @@ extension DashboardState {
 
     /// Moves the end of the line that is drawn from the pressed node to the pointer.
     private mutating func moveDrag(to mouse: Mouse) {
-        let hasStartedOnNode = run.selection.drag.node != nil && run.selection.drag.start != nil
+        let hasStartedOnNode =
+            run.selection.drag.node != nil && run.selection.drag.pressInPicture != nil
         guard hasStartedOnNode, let area = geometry.clusterArea else { return }
 
         run.selection.drag.pointer = mouse.point.relative(to: area)
@@ -116,7 +117,7 @@ extension DashboardState {
         let drag = run.selection.drag
         defer { run.selection.drag = Selection.Drag() }
 
-        let isClickInPicture = drag.start?.point == mouse.point
+        let isClickInPicture = drag.pressInPicture?.point == mouse.point
         if isClickInPicture, let message = geometry.message(at: mouse.point) {
             return .perform(.message(.selectNumber(message.number)))
         }
@@ -124,7 +125,7 @@ extension DashboardState {
         let node = geometry.node(at: mouse.point)
         if let node, node == drag.node { return click(node) }
 
-        let isDragFromPicture = drag.start != nil && !isClickInPicture
+        let isDragFromPicture = drag.pressInPicture != nil && !isClickInPicture
         if run.views.showsSpread, isDragFromPicture {
             return .notice("the spread has no links to edit: drag on the map")
         }
@@ -135,7 +136,7 @@ extension DashboardState {
             return clusterCommands.drag(from: source, to: node)
         }
 
-        guard isDragFromPicture, let start = drag.start?.point else { return .done }
+        guard isDragFromPicture, let start = drag.pressInPicture?.point else { return .done }
         guard run.mode.traits.cutsAcrossLinks else {
             return .notice("start and end a drag on a node")
         }

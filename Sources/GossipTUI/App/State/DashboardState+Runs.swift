@@ -25,7 +25,7 @@ extension DashboardState {
         case .toggleRace: return apply(.input(.openCommandLine("race ")))
         case .race(let scenarios, let names): return start(race: scenarios, names: names)
         // The intro opens the program, so there is no earlier state to reset.
-        case .intro:
+        case .playIntro:
             run.mode = .intro(IntroMode())
             return .perform(.start([Intro.scene]))
         case .startPlayground: return startDefaultCluster()
@@ -33,7 +33,7 @@ extension DashboardState {
             let notice =
                 "back to the opening cluster; \(keys.label(for: .run(.returnToPrevious))) undoes this"
             return .perform(open(preferences.openingCluster), notice: notice)
-        case .wave: return startWave()
+        case .openThousandNodes: return startWave()
         case .returnToPrevious: return .perform(.popRun())
         // Only a mode can shrink a failing run.
         case .shrink: return .done
@@ -49,7 +49,7 @@ extension DashboardState {
         run.selection.node = middleNode
         run.clock.speed = cluster.speed
         run.views.current = .map
-        run.exploration.defersAntiEntropy = cluster.defersAntiEntropy
+        run.exploration.enablesAntiEntropyAtFault = cluster.defersAntiEntropy
         run.exploration.hasChosenPace = cluster.hasChosenPace
         return .open(cluster.scenario)
     }
@@ -79,13 +79,13 @@ extension DashboardState {
     /// Starts the cluster's scenario again with `seed`.
     private mutating func runAgain(seed: UInt64) -> ActionResult {
         let scenario = run.cluster.snapshot.scenario.seeded(seed)
-        run = run.forNewRun(scenario, isVariation: true)
+        run = run.forNewRun(scenario, keepsExploration: true)
         return .perform(.restart(scenario), notice: "new run, seed \(seed)")
     }
 
     /// Starts a new run of one cluster, which the typed `line` asks for.
     mutating func restart(as requested: Scenario, typed line: String) -> ActionResult {
-        run = run.forNewRun(requested, isVariation: true)
+        run = run.forNewRun(requested, keepsExploration: true)
         let words = Command.words(of: line)
         run.exploration.noteCommand(words)
 
@@ -95,7 +95,7 @@ extension DashboardState {
 
         // Anti-entropy, the periodic repair of losses, may be deferred until a scenario needs it.
         let antiEntropy =
-            run.exploration.defersAntiEntropy ? AntiEntropyActivation(for: requested) : nil
+            run.exploration.enablesAntiEntropyAtFault ? AntiEntropyActivation(for: requested) : nil
         var scenario = antiEntropy?.scenario ?? requested
 
         // Batching saves messages only if values keep coming, so the clients may get a steady pace.
@@ -174,7 +174,7 @@ extension DashboardState {
         as edited: Scenario, selecting node: NodeID, announcing change: String
     ) -> ActionResult {
         let warning = run.cluster.snapshot.topologyWarning(in: edited)
-        run = run.forNewRun(edited, isVariation: true)
+        run = run.forNewRun(edited, keepsExploration: true)
         run.selection.highlight(node)
         let notice = "new run \(change); \(keys.label(for: .run(.returnToPrevious))) goes back"
         return .perform(.restart(edited), notice: notice + warning)
@@ -234,11 +234,13 @@ extension DashboardState {
     /// statistics view later runs a load test of the scenarios, with `workload` in place of any
     /// load that lacks clients or a time limit.
     mutating func start(
-        race contenders: [Scenario], names: [String], workload: Workload = Workload()
+        race contenders: [Scenario], names: [String],
+        fallbackLoadTestWorkload workload: Workload = Workload()
     ) -> ActionResult {
         let scenarios = contenders.map { $0.forLoadTest(fallingBackOn: workload) }
 
-        run = run.forNewRun(scenarios[0], rivals: Array(scenarios.dropFirst()), isVariation: true)
+        run = run.forNewRun(
+            scenarios[0], rivals: Array(scenarios.dropFirst()), keepsExploration: true)
         input.popup = .closed
         run.views.current = .map
 
@@ -285,7 +287,7 @@ extension DashboardState {
         {
             return run.views.showsSpread
         }
-        return shown.chapter.view.hasSpread || preferences.opensChaptersWithSpread
+        return shown.chapter.view.hasSpread || preferences.opensChaptersInSpreadView
     }
 
     /// Shows a minimal failing run, the result of shrinking, from its start and slowly. The model

@@ -40,7 +40,7 @@ extension SpreadState {
         let pastCommands = Array(history.entries.prefix { $0.moment <= run.moment })
         if let known, known.commands == pastCommands, known.agrees(with: actual) { return known }
 
-        let round = run.currentScenario.broadcastProtocol.roundInterval ?? .zero
+        let round = run.currentScenario.broadcastProtocol.intervalIfOnlyRounds ?? .zero
         let patience = max(minPatience, round * patienceInRounds)
         return run.expectedArrivals(of: actual.value, patience: patience)
             .map { Forecast(arrivals: $0, commands: pastCommands) }

@@ -29,7 +29,8 @@ struct Autoplay {
     /// `shown` is the chapter on the screen, or nil outside a lesson. Its stage depends on the
     /// simulated time, `clusterTime`.
     mutating func pollPageTimer(
-        _ shown: ChapterState?, at now: ContinuousClock.Instant, of clusterTime: Instant
+        _ shown: ChapterState?, wallTime now: ContinuousClock.Instant,
+        simulatedTime clusterTime: Instant
     ) -> Bool {
         guard let shown else {
             page = nil
@@ -54,7 +55,7 @@ struct Autoplay {
         let chapter = shown.chapter
         switch stage {
         // The run is playing, and the stage ends when the run gets to its next stop.
-        case .watching, .answering: return nil
+        case .watching, .playingToAnswer: return nil
 
         case .reading:
             // The run has stopped, and the chapter's introduction is still shown. It was already on

@@ -187,13 +187,13 @@ enum RunAction: Hashable {
     /// Runs these clusters side by side.
     case race([Scenario], names: [String])
     /// Plays the opening animation.
-    case intro
+    case playIntro
     /// Ends the opening animation, and starts the playground.
     case startPlayground
     /// Starts the cluster with which the program opened.
     case reset
     /// Opens the cluster of a thousand nodes.
-    case wave
+    case openThousandNodes
     /// Returns to the previous run.
     case returnToPrevious
     /// Starts or stops *shrinking*, the search for a minimal run that fails as this run did, or

@@ -57,7 +57,7 @@ extension ClusterSnapshot {
     /// others. Nil if n0 reaches all nodes, or if `neighbors` does not list the links in use.
     fileprivate var nodesBehindCutLinks: NodeSet? {
         // Some protocols ignore the links, and a very large complete graph does not list them.
-        guard !ignoresLinks, !hasImplicitLinks else { return nil }
+        guard !valuesIgnoreOverlayLinks, !hasImplicitLinks else { return nil }
 
         var search = BreadthFirstSearch(openNeighbors)
         let reachesAllNodes = search.run(from: NodeID(0)).isComplete

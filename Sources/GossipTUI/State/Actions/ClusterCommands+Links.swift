@@ -84,7 +84,7 @@ extension ClusterSnapshot {
 
     /// Returns a clause to append to a notice if the running nodes have other names in `overlay`.
     /// Otherwise the result is empty.
-    func renamingNote(for overlay: Overlay) -> String {
+    func nodeRenamingNote(for overlay: Overlay) -> String {
         let old = self.overlay.nodeNames
         let new = overlay.nodeNames
         let nodes: [NodeID] = neighbors.indices.map { NodeID($0) }

@@ -9,7 +9,7 @@ import Formats
 /// methods return their commands directly.
 extension ClusterCommands {
     /// True if the mode lets a change start a new run. A race and a lesson do not.
-    private var modeAllowsNewRun: Bool { context.mode.traits.demonstratesCommands }
+    private var modeAllowsNewRun: Bool { context.mode.traits.mayBroadcastOrStartNewRun }
 
     // MARK: The topology
 
@@ -29,7 +29,7 @@ extension ClusterCommands {
         if topologyRestartsEndedRun { return .perform(.commands(commands), notice: words) }
 
         let remark = snapshot.isTopologyUnused ? ": the nodes do not use its links" : ""
-        return request(commands, notice: words + remark + snapshot.renamingNote(for: next))
+        return request(commands, notice: words + remark + snapshot.nodeRenamingNote(for: next))
     }
 
     /// True if a simulation is over, so that only a new run can show another topology.

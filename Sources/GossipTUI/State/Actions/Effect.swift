@@ -25,7 +25,7 @@ enum Effect: Hashable {
     case commands([LiveCommand])
     case message(MessageEffect)
     /// Removes from the charts the run as it went before the user rewound and changed something.
-    case hideEarlierRun
+    case discardEarlierRun
     /// Takes the comparison of a change off the screen.
     case closeComparison(ChangeID)
 
@@ -69,7 +69,8 @@ enum Effect: Hashable {
         case .restart, .open, .start, .replay, .openLesson: isSimulated
         // A command at a moment to which the user has rewound replaces the rest of the run.
         case .commands: isSimulated && cluster.isRewound
-        case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .closeComparison,
+        case .quit, .seek, .step, .stepBack, .advance, .message, .discardEarlierRun,
+            .closeComparison,
             .endRace, .puzzle, .popRun, .export, .saveTopology, .share:
             false
         }

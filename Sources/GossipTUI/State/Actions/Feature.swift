@@ -62,8 +62,8 @@ extension Action {
         case .time: []
         case .cluster(let action): action.features
         case .run(.newSeed), .run(.restart): [.liveNodes]
-        case .run(.toggleRace), .run(.race), .run(.intro), .run(.startPlayground), .run(.reset),
-            .run(.wave):
+        case .run(.toggleRace), .run(.race), .run(.playIntro), .run(.startPlayground), .run(.reset),
+            .run(.openThousandNodes):
             [.simulator]
         case .run(.again), .run(.returnToPrevious), .run(.shrink): []
         case .lesson: [.simulator]

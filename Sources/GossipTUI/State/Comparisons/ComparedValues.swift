@@ -45,9 +45,9 @@ struct ComparedValues: Hashable {
     var backlog: Backlog
     /// True if we can tell that the pending and blocked deliveries will still happen. We cannot
     /// with real nodes, for example, whose next steps are unknown.
-    let isForeseeable: Bool
+    let willBacklogArrive: Bool
     /// True if a fault that blocks deliveries still lasts.
-    let isBlocked: Bool
+    let hasBlockingFault: Bool
     /// True if this side begins with a cut, and also counts the deliveries of older values that the
     /// cut has delayed. `valueCount` leaves those values out.
     var includesEarlierValues = false
@@ -55,29 +55,29 @@ struct ComparedValues: Hashable {
     var scenario: Scenario { period.scenario }
 
     /// True if any delivery is late, blocked or missing, or is on a detour and so will be late.
-    var hasDisturbedDeliveries: Bool { lateCount(.delivery) > 0 || backlog.isDisturbed }
+    var hasDisturbedDeliveries: Bool { lateCount(.delivery) > 0 || backlog.expectsLateOrMissing }
 
     /// True if enough values have finished spreading for a maximum latency to be shown. While the
     /// first value is still on its way, the longest latency so far would be too low.
-    var hasFinishedValue: Bool {
+    var hasEnoughFinishedValues: Bool {
         switch selection {
         case .paired:
             // The two sides of a pair must cover the same values, so none may still be spreading.
-            return valueCount > 0 && backlog.spreadingCount == 0
+            return valueCount > 0 && backlog.spreadingValueCount == 0
         case .all where hasDisturbedDeliveries:
             // A value may have stopped spreading only because it is blocked. So require one that
             // was timely at every node.
             return period.timely.propagation.count > 0
         case .all, .undisturbed:
             // A value that is no longer spreading has reached every node, or has died out.
-            return valueCount > backlog.spreadingCount
+            return valueCount > backlog.spreadingValueCount
         }
     }
 
     /// The screen's word for the blocked deliveries.
     var blockedDeliveriesWord: String {
-        if isBlocked { return "blocked" }
-        return isForeseeable ? "overdue" : "unfinished"
+        if hasBlockingFault { return "blocked" }
+        return willBacklogArrive ? "overdue" : "unfinished"
     }
 
     /// Returns the latencies that are not late.
@@ -94,7 +94,7 @@ struct ComparedValues: Hashable {
 
     /// Returns the longest latency that is not late; nil until a value has finished.
     func maximum(_ measure: LatencyMeasure) -> TimeSpan? {
-        hasFinishedValue ? timelyLatencies(measure).maximum : nil
+        hasEnoughFinishedValues ? timelyLatencies(measure).maximum : nil
     }
 
     /// Returns the number of late samples: deliveries for `.delivery`, and otherwise values.
@@ -117,16 +117,16 @@ struct ComparedValues: Hashable {
 extension Backlog.Count {
     /// The number of samples in a histogram of `measure`, which has one for each delivery if the
     /// measure is `.delivery`, and otherwise one for each value.
-    subscript(measure: LatencyMeasure) -> Int { measure == .delivery ? deliveries : values }
+    subscript(measure: LatencyMeasure) -> Int { measure == .delivery ? deliveryCount : valueCount }
 }
 
 extension ClusterSnapshot {
-    /// Returns a latency of `side` as the screen shows it. Where it can, `nominalTime` removes the
+    /// Returns a latency of `side` as the screen shows it. Where it can, `roundedToWholeHops` removes the
     /// jitter, so that six hops of 100 ms show as 600 ms and not 603. A stable latency is only an
     /// estimate from the clients' reads, and is shown as measured.
     func shownTime(_ latency: TimeSpan, _ measure: LatencyMeasure, of side: ComparedValues)
         -> TimeSpan
     {
-        measure == .stable ? latency : nominalTime(latency, under: side.scenario)
+        measure == .stable ? latency : roundedToWholeHops(latency, under: side.scenario)
     }
 }

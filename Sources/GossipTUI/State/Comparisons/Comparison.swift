@@ -14,16 +14,16 @@ import Engine
 struct Comparison: Hashable {
     let change: LatestChange
     /// The measurements without the change and with it; nil while there is no fair comparison.
-    @Indirect private(set) var sides: Pair<ComparedValues>?
+    @Indirect private(set) var measuredSides: Pair<ComparedValues>?
     /// The control run's result, which has the sides; nil if the change has no control run.
-    @Indirect private(set) var controlResult: ControlledResult?
+    @Indirect private(set) var controlRunResult: ControlledResult?
 
     /// True if the screen shows this comparison in place of the *earlier run*, the run as it went
     /// before a rewind. That run had other values, so it is the less fair baseline.
-    var replacesEarlierRun: Bool { sides != nil && !change.isCutOrHealing }
+    var isShownInsteadOfEarlierRun: Bool { measuredSides != nil && !change.isCutOrHealing }
 
     /// True if there is a control run, and it has yet to catch up with the moment shown.
-    var awaitsControl: Bool { controlResult?.isStillSimulating == true }
+    var awaitsControl: Bool { controlRunResult?.isStillSimulating == true }
 }
 
 extension Pair<ComparedValues> {
@@ -36,5 +36,7 @@ extension Pair<ComparedValues> {
     }
 
     /// True if a delivery on either side will be late, or will never happen.
-    var isDisturbed: Bool { baseline.backlog.isDisturbed || changed.backlog.isDisturbed }
+    var isDisturbed: Bool {
+        baseline.backlog.expectsLateOrMissing || changed.backlog.expectsLateOrMissing
+    }
 }

@@ -35,8 +35,8 @@ struct LatestChange: Hashable {
         /// The start of the oldest unrepaired value; nil if there is none.
         let waitingSince: Instant?
         /// The value that the map follows to show the repair; nil if no value was missing.
-        let value: ValueID?
-        /// The arrival with which `value` got across the healed cut; nil if there is none.
+        let exampleValue: ValueID?
+        /// The arrival with which `exampleValue` got across the healed cut; nil if there is none.
         let arrivalAcrossCut: ValueArrivals.Arrival?
     }
 
@@ -48,14 +48,14 @@ struct LatestChange: Hashable {
     let difference: ScenarioDifference
     /// The commands that changed the settings, which the control run leaves out; nil for a cut or a
     /// healing.
-    var setting: SettingChange?
+    var settingChange: SettingChange?
     /// The latest time at which a command switched on anti-entropy, the periodic repair of lost
     /// values; zero if none has. Values from before this time cannot be compared with later ones,
     /// because the effect of anti-entropy would be mistaken for that of the change.
     var antiEntropyStart = Instant.zero
 
-    /// True if the change is a cut or a healing, which are the changes without a `setting`.
-    var isCutOrHealing: Bool { setting == nil }
+    /// True if the change is a cut or a healing, which are the changes without a `settingChange`.
+    var isCutOrHealing: Bool { settingChange == nil }
 
     /// True if the map has a summary of the change beside it.
     var hasSummary: Bool { kind != .settings }

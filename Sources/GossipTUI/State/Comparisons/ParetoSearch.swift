@@ -22,7 +22,7 @@ struct ParetoSearch: Hashable {
         /// The short name, for labelling a point in the chart.
         let label: String
         /// The position in the chart: the mean latency and messages of its runs.
-        let place: TradeOff
+        let tradeOff: TradeOff
         /// The verdicts on its runs; empty unless they have the load of the challenges.
         let results: [ChallengeResult]
     }
@@ -103,7 +103,7 @@ struct ParetoSearch: Hashable {
         guard !finished.isEmpty else { return }
         outcomes += finished
         if outcomes.count == runCount { isSearching = false }
-        show(SweepReport(outcomesByCombination()))
+        updateFront(SweepReport(outcomesByCombination()))
     }
 
     /// Groups the outcomes by combination. With three combinations A, B and C, they are in the
@@ -119,7 +119,7 @@ struct ParetoSearch: Hashable {
     }
 
     /// Replaces `combinations`, `best` and `dominatedPoints` with the results in `report`.
-    mutating func show(_ report: SweepReport) {
+    mutating func updateFront(_ report: SweepReport) {
         let latencyMetric = report.latencyMetric
         let front = report.front.map { report.combinations[$0] }
         combinations = front.compactMap { combination in
@@ -127,7 +127,7 @@ struct ParetoSearch: Hashable {
             let scenario = combination.scenario
             return Combination(
                 scenario: scenario, name: plan.name(of: scenario), label: plan.label(of: scenario),
-                place: place, results: report.challenges.map(combination.result))
+                tradeOff: place, results: report.challenges.map(combination.result))
         }
 
         if plan.isForChallenge {
@@ -163,7 +163,7 @@ struct ParetoSearch: Hashable {
         guard let own, let ownPlace = TradeOff(own, by: latencyMetric) else { return nil }
         // `x` is the latency. Along the front it rises while the messages fall, so the last
         // combination that is fast enough is the cheapest.
-        return combinations.last { $0.place.x <= ownPlace.x }
+        return combinations.last { $0.tradeOff.x <= ownPlace.x }
     }
 }
 

@@ -46,7 +46,7 @@ extension Scenario {
     /// The name of the protocol, such as `flood`. If values spread by gossip alone, it is the kind
     /// of gossip, such as `push-pull`.
     var protocolName: String {
-        let kindOfGossip = BareWord.name(of: self)
+        let kindOfGossip = BareWord.gossipOnlyModeName(of: self)
         return kindOfGossip ?? broadcastProtocol.rule.name
     }
 
@@ -75,5 +75,5 @@ extension Scenario {
 extension Overlay {
     /// The entry that stands for this topology in the order: the topology without the user's edits
     /// and without a seed of its own. For a grid with an added link, it is the plain grid.
-    fileprivate var entryInOrder: Overlay { base.unseeded }
+    fileprivate var entryInOrder: Overlay { base.withDefaultSeed }
 }

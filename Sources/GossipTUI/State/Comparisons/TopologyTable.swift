@@ -70,12 +70,12 @@ struct TopologyTable: Hashable {
         let scenario = history.run.currentScenario
         let starts = [predecessor?.overlay, history.run.scenario.overlay].compactMap(\.self)
         let changes = history.appliedEntries.compactMap(\.liveCommand.overlay)
-        update(path: starts + changes + [scenario.overlay], in: scenario)
+        update(topologyHistory: starts + changes + [scenario.overlay], in: scenario)
     }
 
     /// Adds the topologies in `path`, and computes the rows that are missing or out of date. `path`
     /// lists the topologies that the run has had, in order, and ends with that of `scenario`.
-    mutating func update(path: [Overlay], in scenario: Scenario) {
+    mutating func update(topologyHistory path: [Overlay], in scenario: Scenario) {
         let present = Conditions(scenario)
         guard present != conditions || path != lastPath else { return }
 
@@ -103,11 +103,11 @@ struct TopologyTable: Hashable {
     /// Remembers the latest loaded or edited graph in `path`. If the user has since gone back to
     /// the same graph without its edits, remembers that instead.
     private mutating func updateLoadedOrEditedGraph(along path: [Overlay]) {
-        // Overlays with different seeds are unequal, so give all the default seed (`unseeded`),
+        // Overlays with different seeds are unequal, so give all the default seed (`withDefaultSeed`),
         // which the standard topologies have.
-        for overlay in path.map(\.unseeded) {
+        for overlay in path.map(\.withDefaultSeed) {
             let isStandard = Scenario.topologyOrder.contains(overlay)
-            let discardsEdits = overlay == loadedOrEditedGraph?.base.unseeded
+            let discardsEdits = overlay == loadedOrEditedGraph?.base.withDefaultSeed
             if !isStandard || discardsEdits { loadedOrEditedGraph = overlay }
         }
     }
@@ -123,7 +123,7 @@ struct TopologyTable: Hashable {
             // The setter gives a random topology the seed of `scenario`. So one that was tried with
             // two seeds is kept once.
             variant.overlay = overlay
-            variant.nodeCount = overlay.fixedNodeCount ?? nodeCount
+            variant.nodeCount = overlay.requiredNodeCount ?? nodeCount
             let isNew = !variants.contains { $0.overlay == variant.overlay }
             if isNew { variants.append(variant) }
         }
@@ -155,7 +155,9 @@ struct TopologyTable: Hashable {
     /// lacks either.
     func comparison(with previous: Overlay, in snapshot: ClusterSnapshot) -> TopologyComparison? {
         // The rows have the present seed, but `previous` may have another, so ignore the seeds.
-        let previousIndex = rows.firstIndex { $0.overlay.unseeded == previous.unseeded }
+        let previousIndex = rows.firstIndex {
+            $0.overlay.withDefaultSeed == previous.withDefaultSeed
+        }
         guard let currentRowIndex, let previousIndex, previousIndex != currentRowIndex else {
             return nil
         }
@@ -175,7 +177,7 @@ extension ClusterSnapshot {
     /// True if values travel over the links of the scenario's topology, so that the table applies.
     /// Some protocols choose their own links, and real nodes may ignore the links that they get.
     var followsTopology: Bool {
-        scenario.broadcastProtocol.routing == .scenarioTopology && !hasChosenLinks
+        scenario.broadcastProtocol.routing == .scenarioTopology && !protocolFileReportsLinks
             && !ignoresTopology
     }
 }

@@ -14,7 +14,8 @@ extension CommandGuesser {
         if isCommandGuessed && !arguments.isEmpty { return [] }
 
         // `race` needs no example, because its errors already suggest a cluster to race against.
-        guard let name = commands.first, name != "race", let command = TypedCommand.named(name)
+        guard let name = likelyCommandNames.first, name != "race",
+            let command = TypedCommand.named(name)
         else { return [] }
 
         // Leave out names of protocol files, because trying such a line would read the file.

@@ -5,7 +5,7 @@ import Formats
 /// `isolate 3 4`.
 ///
 /// The guesses need not be valid: `CommandCorrection` tries them in order, and suggests the first
-/// that works. Each guess combines one of the `commands` that the first word may stand for with one
+/// that works. Each guess combines one of the `likelyCommandNames` that the first word may stand for with one
 /// of the `spellings` of the arguments.
 struct CommandGuesser {
     /// The first word in lower case, without the punctuation of other command lines: `latency` for
@@ -60,7 +60,7 @@ struct CommandGuesser {
     // MARK: Guesses
 
     /// The commands that the first word may stand for, the most likely first.
-    var commands: [String] {
+    var likelyCommandNames: [String] {
         let meant = Self.otherWords.filter { $0.value.contains(verb) }.map(\.key)
         if let known = TypedCommand.named(verb) { return [known.name] + meant }
         guard meant.isEmpty else { return meant }
@@ -88,7 +88,7 @@ struct CommandGuesser {
             if BareWord.names.contains(verb) { lines.append("protocol \(verb)") }
         }
 
-        for command in commands {
+        for command in likelyCommandNames {
             lines += spellings(for: command).map { $0.isEmpty ? command : "\(command) \($0)" }
             // A flag is switched off by its prefix, as in `no-durable`.
             if arguments == ["off"] { lines.append("no-\(command)") }

@@ -27,7 +27,7 @@ extension CommandLine {
 
     /// True if the footer offers only the usual rival for the command `race`, which compares the
     /// cluster with another cluster. Tab then lists the other rivals.
-    var offersUsualRace: Bool { text == "race " && tabCount == 0 }
+    var offersUsualRival: Bool { text == "race " && tabCount == 0 }
 
     // MARK: The command `set`
 

@@ -112,7 +112,9 @@ enum KeyTable {
             .selection(.move(.right))
         ),
         .init("race", ["r"], "start or end a race", footer: "race", .essential, .run(.toggleRace)),
-        .init("wave", ["w"], "a wave through 1,024 nodes", footer: "wave", .time, .run(.wave)),
+        .init(
+            "wave", ["w"], "a wave through 1,024 nodes", footer: "wave", .time,
+            .run(.openThousandNodes)),
         .init(
             "lesson", ["L"], "open or leave the lesson", footer: "lesson", .time,
             .lesson(.openChapter(nil))),

@@ -27,7 +27,7 @@ struct Parameter: Hashable {
         let ofScenario = [preset] + menuSettings.map(Parameter.init)
         return ofScenario + [
             Parameter(name: "speed", group: "run", steps: Speed.all.map(\.label)),
-            Parameter(name: "view", group: "screen", steps: ViewKind.named.map(\.rawValue)),
+            Parameter(name: "view", group: "screen", steps: ViewKind.typeableKinds.map(\.rawValue)),
             Parameter(name: "theme", group: "screen", steps: Theme.allCases.map(\.rawValue)),
             Parameter(name: "glyphs", group: "screen", steps: GlyphSet.allCases.map(\.rawValue)),
         ]

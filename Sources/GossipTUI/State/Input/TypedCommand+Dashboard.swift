@@ -6,12 +6,12 @@ import Lessons
 
 /// The commands after `:` that exist only on the dashboard, such as `view nodes` and `seek 8.2`.
 ///
-/// Each row of `commands` has the command's name, the `choices` and the `example` that completion
+/// Each row of `dashboardCommands` has the command's name, the `choices` and the `example` that completion
 /// offers, and a closure that turns the words after the name into an `Action`.
 extension TypedCommand {
     /// The table of commands. A `simple` command takes at most one word: `alone` is its action
     /// without the word, and its closure gets the word as `$0`.
-    static let commands: [TypedCommand] = [
+    static let dashboardCommands: [TypedCommand] = [
         simple("save", alone: .output(.saveTopology(nil)), example: "mine.dot, mine.json") {
             .output(.saveTopology($0))
         },
@@ -37,15 +37,16 @@ extension TypedCommand {
         TypedCommand(name: "messages", choices: MessageAction.scopeWords, example: "all, or n1 n4")
         {
             arguments in
-            .message(try MessageAction(filter: arguments.references, nodes: arguments.nodes))
+            .message(try MessageAction(filter: arguments.nodeReferences, nodes: arguments.nodes))
         },
         simple("message", choices: ["next", "previous"], example: "17, next, previous") {
             .message(try MessageAction(selecting: $0))
         },
         TypedCommand(name: "log", choices: LogFilter.choices) { arguments in
-            .view(.filterLog(try LogFilter(words: arguments.references, nodes: arguments.nodes)))
+            .view(
+                .filterLog(try LogFilter(words: arguments.nodeReferences, nodes: arguments.nodes)))
         },
-        simple("view", choices: ViewKind.named.map(\.rawValue), example: "nodes") {
+        simple("view", choices: ViewKind.typeableKinds.map(\.rawValue), example: "nodes") {
             try viewAliases[$0] ?? .view(.open(choice($0, of: "view")))
         },
         simple("tab", choices: PaneKind.shortcuts.map(\.name), example: "load") { name in
@@ -126,7 +127,7 @@ extension TypedCommand {
 
     /// Parses the arguments of `select NODE`.
     private static func selectAction(_ arguments: Arguments) throws -> Action {
-        let references = arguments.references
+        let references = arguments.nodeReferences
         guard references.count == 1 else {
             throw ValidationError("'select' needs one word, such as 'select n3'")
         }

@@ -38,7 +38,8 @@ extension TypedCommand {
     ///     example, `gossip-interval 200ms` may be applied to a copy with anti-entropy switched on.
     /// - Throws: A `ValidationError` that says what is expected, or `NoChange`.
     static func action(
-        in line: String, over scenario: Scenario, nodes: NodeResolver? = nil, base: Scenario? = nil
+        in line: String, over scenario: Scenario, nodes: NodeResolver? = nil,
+        settingsBase base: Scenario? = nil
     ) throws -> Action? {
         let words = Command.words(of: line)
         guard let name = words.first else { return nil }

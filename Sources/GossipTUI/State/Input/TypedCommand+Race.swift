@@ -161,6 +161,6 @@ extension TypedCommand {
     /// Returns the kind of gossip, such as "push", if gossip alone spreads the values of
     /// `scenario`; otherwise its topology, such as "grid".
     private static func gossipOrTopologyName(of scenario: Scenario) -> String {
-        BareWord.name(of: scenario) ?? scenario.overlay.title
+        BareWord.gossipOnlyModeName(of: scenario) ?? scenario.overlay.title
     }
 }

@@ -7,7 +7,7 @@ import Formats
 ///
 ///     list         example       kind                 purpose
 ///     `verbs`      kill n3       .command             acts on the cluster
-///     `commands`   view nodes    .command             controls the dashboard itself
+///     `dashboardCommands`   view nodes    .command             controls the dashboard itself
 ///     `settings`   latency 200   .option or .flag     changes the scenario
 ///
 /// `action(in:over:nodes:base:)` turns a whole line into an `Action`.
@@ -33,7 +33,7 @@ struct TypedCommand: Sendable {
         let nodes: NodeResolver
 
         /// The words after the name, read as a list of nodes: `n1 n4` or `n1,n4`.
-        var references: [NodeReference] {
+        var nodeReferences: [NodeReference] {
             CommandWord.split(line, signs: ",").dropFirst().map(\.text).filter { $0 != "," }
                 .map(NodeReference.init)
         }
@@ -50,5 +50,5 @@ struct TypedCommand: Sendable {
     /// handed on. `delay 200ms` is not: it refers to the message that is selected on the screen.
     let parse: @Sendable (Arguments) throws -> Action?
 
-    static let all = verbs + commands + settings
+    static let all = verbs + dashboardCommands + settings
 }

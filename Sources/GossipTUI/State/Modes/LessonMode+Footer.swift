@@ -72,7 +72,7 @@ extension LessonMode {
         }
 
         // `m` swaps the answer for further reading, or the question for the text before it.
-        if stage == .answered && !chapter.more.isEmpty {
+        if stage == .answered && !chapter.furtherReadingOrHint.isEmpty {
             entries.append(Entry("m", chapterState.showsMore ? "less" : "more"))
         }
         if stage == .asking {
@@ -98,7 +98,7 @@ extension LessonMode {
         let hasQuestion = chapterState.chapter.question != nil
         let isFollowedByPuzzle = chapterState.step.exercise != nil
         return switch stage {
-        case .watching, .asking, .answering: "continue"
+        case .watching, .asking, .playingToAnswer: "continue"
         case .reading: hasQuestion ? "question" : "continue"
         case .answered: isFollowedByPuzzle ? "puzzle" : "next"
         }
@@ -116,7 +116,7 @@ extension LessonMode {
 
         if puzzle.changes.contains(.links) { offer(.cluster(.pickLinkEnd), "or drag: link") }
         if puzzle.changes.contains(.drops) {
-            offer(.message(.alter(.drop)), puzzle.dragsDrop ? "or drag: drop" : "drop")
+            offer(.message(.alter(.drop)), puzzle.dragDropsMessage ? "or drag: drop" : "drop")
         }
         if puzzle.changes.contains(.crashes) { offer(.cluster(.killOrRestart), "or click: crash") }
         if !state.menu.parameters.isEmpty { offer(.menu(.open), "settings") }
@@ -134,7 +134,8 @@ extension LessonMode {
         let previousKey: Key = chapterState.selectsWithArrows ? "p" : .left
         let nextKey: Key = chapterState.selectsWithArrows ? "n" : .right
         let hasMovesOnNodes =
-            puzzle.dragsDrop || puzzle.changes.contains(.links) || puzzle.changes.contains(.crashes)
+            puzzle.dragDropsMessage || puzzle.changes.contains(.links)
+            || puzzle.changes.contains(.crashes)
 
         var entries: [Entry] = []
         if !chapterState.isLast { entries.append(Entry(nextKey, isSolved ? "next" : "skip")) }
@@ -152,7 +153,7 @@ extension LessonMode {
         entries.append(Entry(.escape, "leave"))
         if hasMoves { entries.append(Entry("R", "reset")) }
         entries.append(Entry(" ", "replay"))
-        let isFirstStep = chapterState.previousIndex == nil
+        let isFirstStep = chapterState.previousStepChapterIndex == nil
         if !isFirstStep { entries.append(Entry(previousKey, "previous")) }
         return entries
     }
@@ -161,7 +162,7 @@ extension LessonMode {
     /// best score is optimal replaces the hint once the user has reached that score.
     private var proofOrHintWord: String? {
         if chapterState.hasBestScore && chapterState.proof != nil { return "proof" }
-        return chapterState.chapter.more.isEmpty ? nil : "hint"
+        return chapterState.chapter.furtherReadingOrHint.isEmpty ? nil : "hint"
     }
 
     // MARK: Keys of the main screen

@@ -59,7 +59,7 @@ extension LessonMode {
         // During the question, `m` shows the chapter's text again. After the answer, it shows the
         // further reading, if the chapter has any.
         case "m" where stage == .asking: return .lesson(.toggleMore)
-        case "m" where stage == .answered && !chapterState.chapter.more.isEmpty:
+        case "m" where stage == .answered && !chapterState.chapter.furtherReadingOrHint.isEmpty:
             return .lesson(.toggleMore)
 
         // `y` changes the quantity that the chapter's curves plot.
@@ -96,7 +96,7 @@ extension LessonMode {
 
     /// The action that starts the previous chapter, or starts the first chapter again.
     private var previousChapterAction: Action {
-        .lesson(.openChapter(chapterState.previousIndex ?? 0))
+        .lesson(.openChapter(chapterState.previousStepChapterIndex ?? 0))
     }
 
     /// Returns this lesson's place in the list of courses, or the top if it is not listed.

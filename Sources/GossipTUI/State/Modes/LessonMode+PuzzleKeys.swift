@@ -18,7 +18,8 @@ extension LessonMode {
 
         // Otherwise it may be one of the puzzle's own keys.
         let hasSelection = isChoosingPair(in: state) || state.run.selectedMessage != nil
-        let hasProofOrHint = puzzle.proof != nil || !chapterState.chapter.more.isEmpty
+        let hasProofOrHint =
+            puzzle.proof != nil || !chapterState.chapter.furtherReadingOrHint.isEmpty
         switch key {
         case .escape where hasSelection: return .close
         case " ": return .puzzle(.replay)
@@ -53,7 +54,7 @@ extension LessonMode {
         // With no message selected, the key that drops one lets the user pick its two nodes.
         let dropSelectedMessage = Action.message(.alter(.drop, nil))
         if action == dropSelectedMessage {
-            let pairDropsMessage = puzzle.dragsDrop
+            let pairDropsMessage = puzzle.dragDropsMessage
             return pairDropsMessage && state.run.selectedMessage == nil ? pickNode : action
         }
         return worksAsOnMainScreen(action) ? action : nil

@@ -33,7 +33,7 @@ struct LessonMode: ModeBehavior, Hashable {
     var traits: ModeTraits {
         // A chapter is a prepared run with keys of its own, and its text explains the picture.
         var traits = ModeTraits(
-            hasMainKeys: false, click: .nothing, drag: .link, demonstratesCommands: false,
+            hasMainKeys: false, click: .nothing, drag: .link, mayBroadcastOrStartNewRun: false,
             isUserRun: false, allowsVerdict: false, isNarrated: true, selectsMessages: false)
         traits.withholdsAnswer = chapterState.hidesCounts
         traits.latencyMeasure = chapterState.latencyMeasure
@@ -46,7 +46,7 @@ struct LessonMode: ModeBehavior, Hashable {
         traits.selectsMessages = true
         traits.click = puzzle.changes.contains(.crashes) ? .crash : .nothing
         // A drag from node to node either drops a message between them, or changes their link.
-        traits.drag = puzzle.dragsDrop ? .drop : .link
+        traits.drag = puzzle.dragDropsMessage ? .drop : .link
         traits.cutsAcrossLinks = puzzle.changes.contains(.links)
         // The map marks the messages that the user's moves have dropped.
         traits.drops = attempts.current.attempt.drops
@@ -153,7 +153,7 @@ struct LessonMode: ModeBehavior, Hashable {
         case .reading:
             updateChapter(in: &state) { $0.hasReadIntroduction = true }
             return .done
-        case .watching, .answering:
+        case .watching, .playingToAnswer:
             // Fast-forward to the question or the answer, without a stop for the text.
             updateChapter(in: &state) { $0.hasReadIntroduction = true }
             return .perform(

@@ -5,7 +5,7 @@ import Search
 /// The playback of a `MinimalRun`. That is the result of *shrinking*, the search for the smallest
 /// run that still fails as the user's run did.
 ///
-/// The run comes with `lines` of text that describe its events. Playback pauses briefly at each
+/// The run comes with `timelineEntries` of text that describe its events. Playback pauses briefly at each
 /// line, so that it can be read. The user's own run is kept, and `.popRun` returns to it.
 struct MinimalRunMode: ModeBehavior, Hashable {
     /// The longest playback time for the clients' operations, not counting pauses for reading.
@@ -62,7 +62,7 @@ struct MinimalRunMode: ModeBehavior, Hashable {
         if hasRaisedSpeed { return nil }
         guard let nextLine = timeOfNextLine(in: state) else { return nil }
 
-        let evenShare = Self.maxTotalReadingTime / max(1, run.lines.count)
+        let evenShare = Self.maxTotalReadingTime / max(1, run.timelineEntries.count)
         return PlaybackStop(
             instant: nextLine, readingTime: min(Self.maxReadingTimePerLine, evenShare))
     }
@@ -82,7 +82,7 @@ struct MinimalRunMode: ModeBehavior, Hashable {
 
     /// Returns the time by which the next line's event has happened; nil after the last event.
     private func timeOfNextLine(in state: DashboardState) -> Instant? {
-        run.nextStop(after: state.run.cluster.now)
+        run.nextStopTime(after: state.run.cluster.now)
     }
 }
 

@@ -33,7 +33,7 @@ struct ModeTraits {
     var commandsAreMoves = false
     /// True if the dashboard shows the effect of a command by itself: it may broadcast a value for
     /// the map to follow, or start a new run if the present run cannot show the effect.
-    var demonstratesCommands = true
+    var mayBroadcastOrStartNewRun = true
     /// True if the run is the user's own, and not a prepared one such as a lesson's. On quitting,
     /// the program may print the command that repeats such a run.
     var isUserRun = true

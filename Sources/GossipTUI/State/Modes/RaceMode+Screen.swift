@@ -75,7 +75,7 @@ extension RaceMode {
     private func omittedActions(in state: DashboardState, isNarrow: Bool) -> [Action] {
         var omitted: [Action] = [
             .time(.step(nil)), .time(.stepBack(nil)), .time(.skip(.seconds(-1))), .menu(.open),
-            .lesson(.openChapter(nil)), .run(.wave), .run(.again), .run(.newSeed),
+            .lesson(.openChapter(nil)), .run(.openThousandNodes), .run(.again), .run(.newSeed),
         ]
         let hasAxis = showsChart(in: state) || state.run.views.current == .statistics
         if !hasAxis { omitted.append(Self.switchAxis) }

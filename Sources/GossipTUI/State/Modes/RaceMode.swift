@@ -19,7 +19,8 @@ struct RaceMode: ModeBehavior, Hashable {
         // The header shows the number of the latest value, from 0, in place of the time.
         let valueNumber = race.course.heats.last?.value.index ?? 0
         return ModeTraits(
-            demonstratesCommands: false, allowsVerdict: false, headerClock: "value \(valueNumber)")
+            mayBroadcastOrStartNewRun: false, allowsVerdict: false,
+            headerClock: "value \(valueNumber)")
     }
 
     var clusterNames: [String] { race.names }
@@ -110,7 +111,8 @@ struct RaceMode: ModeBehavior, Hashable {
         -> ActionResult
     {
         let loadTestWorkload = race.loadTestScenarios.first?.workload ?? Workload()
-        return state.start(race: scenarios, names: names, workload: loadTestWorkload)
+        return state.start(
+            race: scenarios, names: names, fallbackLoadTestWorkload: loadTestWorkload)
     }
 
     private func startNextValue(in state: inout DashboardState) -> ActionResult {

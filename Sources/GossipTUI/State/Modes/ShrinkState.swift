@@ -25,7 +25,7 @@ enum ShrinkState: Hashable {
     var isSearching: Bool { if case .searching = self { true } else { false } }
 }
 
-/// Playing the result of shrinking, a minimal run, on the screen. Its `lines` describe its events,
+/// Playing the result of shrinking, a minimal run, on the screen. Its `timelineEntries` describe its events,
 /// and playback stops at each line.
 ///
 /// The lines print their times in whole milliseconds, so times less than a millisecond apart count
@@ -36,18 +36,18 @@ extension MinimalRun {
     private static let tolerance = TimeSpan.microseconds(999)
 
     /// Returns the number of lines that the screen shows as reached at `now`.
-    func lineCount(at now: Instant) -> Int {
-        let firstLineAhead = lines.firstIndex { line in
+    func reachedEntryCount(at now: Instant) -> Int {
+        let firstLineAhead = timelineEntries.firstIndex { line in
             // A line that summarizes others has no instant, and is reached with the line before it.
             guard let instant = line.instant else { return false }
             return instant > now + Self.tolerance
         }
-        return firstLineAhead ?? lines.count
+        return firstLineAhead ?? timelineEntries.count
     }
 
     /// Returns the next time after `now` at which playback stops; nil if there is none.
-    func nextStop(after now: Instant) -> Instant? {
-        let stops = lines.compactMap(\.instant).map { $0 + Self.tolerance }
+    func nextStopTime(after now: Instant) -> Instant? {
+        let stops = timelineEntries.compactMap(\.instant).map { $0 + Self.tolerance }
         return stops.first { $0 > now }
     }
 }

@@ -22,12 +22,13 @@ struct RumorView {
 
         // `count` gives the number of live nodes that hold a belief about the node.
         let states = snapshot.nodeStates
-        let isRefuted = states[rumor.node.index] != .down && rumor.count(.alive, states) > 0
+        let isRefuted =
+            states[rumor.node.index] != .down && rumor.liveBelieverCount(.alive, states) > 0
         if isRefuted {
             status = .alive
-        } else if rumor.count(.dead, states) > 0 {
+        } else if rumor.liveBelieverCount(.dead, states) > 0 {
             status = .dead
-        } else if rumor.count(.suspect, states) > 0 {
+        } else if rumor.liveBelieverCount(.suspect, states) > 0 {
             status = .suspect
         } else {
             status = nil

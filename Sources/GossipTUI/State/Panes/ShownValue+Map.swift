@@ -42,8 +42,8 @@ extension ShownValue {
             let rule = broadcastProtocol.rule
             let forwardsValues = !rule.sendsNothing && rule.traits.goal == nil
             return ArrivalMap(
-                arrivals, nodeCount: snapshot.neighbors.count, usual: initialSpan,
-                rivals: allArrivals, hasRepairs: forwardsValues,
+                arrivals, nodeCount: snapshot.neighbors.count, initialSpan: initialSpan,
+                sharingScaleWith: allArrivals, marksRepairs: forwardsValues,
                 repairName: broadcastProtocol.repair?.name)
         }
     }
@@ -105,7 +105,7 @@ extension ClusterSnapshot {
         guard let origin, neighbors.count <= Self.maxSearchedNodes else {
             return scenario.expectedPropagationTime()
         }
-        return scenario.expectedPropagationTime(stepCount: eccentricity(of: origin))
+        return scenario.expectedPropagationTime(knownHops: eccentricity(of: origin))
     }
 
     /// The inputs of a breadth-first search, as the key of its cache.

@@ -105,7 +105,7 @@ extension ValuePath.Hop {
         // The first choice is a fault that blocked the hop while the value waited at the sender.
         let sentAt = arrival.sentAt ?? arrival.at
         let waitAtSender = (sentAt - max(.zero, times[.waiting]))...sentAt
-        if let blockage = run.faultLog.obstacle(from: source, to: destination, during: waitAtSender)
+        if let blockage = run.faultLog.blockage(from: source, to: destination, during: waitAtSender)
         {
             fault = blockage.period
             faultyNode = blockage.node

@@ -15,7 +15,7 @@ struct Exploration: Hashable {
     /// The topologies that the user has tried.
     @Indirect var topologies = TopologyTable()
     /// True if anti-entropy is deferred; false once the user has made a choice about it.
-    var defersAntiEntropy = false
+    var enablesAntiEntropyAtFault = false
     /// True if nodes should send a batch even when it is empty. The scenario has no such option
     /// while batches are off, so it is kept here for when they are switched on again.
     var sendsEmptyBatches = false
@@ -32,7 +32,7 @@ struct Exploration: Hashable {
 
     /// Returns true if the next fault that loses values switches anti-entropy on.
     func awaitsAntiEntropy(in context: ActionContext) -> Bool {
-        guard defersAntiEntropy else { return false }
+        guard enablesAntiEntropyAtFault else { return false }
 
         let scenario = context.cluster.snapshot.scenario
         let canChangeProtocol = context.refusal(of: .clusterSettings) == nil
@@ -44,7 +44,9 @@ struct Exploration: Hashable {
     /// `gossip-interval 200ms` does; nil otherwise. Tuning has no effect while anti-entropy is off.
     ///
     /// Call this before `noteCommand`, which ends the deferral.
-    func antiEntropy(tunedBy words: [String], in context: ActionContext) -> AntiEntropyActivation? {
+    func antiEntropyActivation(neededBy words: [String], in context: ActionContext)
+        -> AntiEntropyActivation?
+    {
         guard Setting.isChoiceOfAntiEntropy(words) else { return nil }
 
         let switchesItOnOrOff = words.contains("gossip-mode") || words.contains("preset")
@@ -52,7 +54,8 @@ struct Exploration: Hashable {
         if switchesItOnOrOff || setsUpRival { return nil }
 
         guard awaitsAntiEntropy(in: context) else { return nil }
-        return AntiEntropyActivation(for: context.cluster.snapshot.scenario, isNeeded: true)
+        return AntiEntropyActivation(
+            for: context.cluster.snapshot.scenario, isRequiredByCommand: true)
     }
 
     /// Records the choices that the `words` of an accepted command make about anti-entropy and the
@@ -61,7 +64,7 @@ struct Exploration: Hashable {
     /// The choices belong to the whole experiment, and not to one cluster. So a setting counts
     /// wherever it is named in `words`, even if it is for the rival in a race.
     mutating func noteCommand(_ words: [String]) {
-        if Setting.isChoiceOfAntiEntropy(words) { defersAntiEntropy = false }
+        if Setting.isChoiceOfAntiEntropy(words) { enablesAntiEntropyAtFault = false }
         if words.contains(where: Setting.paceNames.contains) { hasChosenPace = true }
     }
 }
@@ -78,7 +81,7 @@ struct AntiEntropyActivation {
     /// and also if `base` repairs losses already, or does not accept anti-entropy.
     ///
     /// - Parameter isNeeded: True if a command calls for anti-entropy, such as a cut.
-    init?(for base: Scenario, isNeeded: Bool = false) {
+    init?(for base: Scenario, isRequiredByCommand isNeeded: Bool = false) {
         // Some settings call for it too, such as a loss of messages.
         guard isNeeded || base.needsAntiEntropy else { return nil }
         guard base.acceptsDeferredAntiEntropy, !base.broadcastProtocol.hasFullLossRepair else {

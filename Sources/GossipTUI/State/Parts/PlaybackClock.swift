@@ -67,11 +67,11 @@ struct PlaybackClock: Hashable {
         // A unit that the user names also becomes the unit of later steps.
         case .step(let unit):
             preferences.stepUnit = unit ?? preferences.stepUnit
-            return step(by: preferences.stepUnit(in: cluster), in: context)
+            return step(by: preferences.effectiveStepUnit(in: cluster), in: context)
         case .stepBack(let unit):
             playback = .paused
             preferences.stepUnit = unit ?? preferences.stepUnit
-            return .perform(.stepBack(preferences.stepUnit(in: cluster)))
+            return .perform(.stepBack(preferences.effectiveStepUnit(in: cluster)))
         case .skip(let span): return seek(to: (jumpTarget ?? cluster.now) + span, in: context)
         case .seek(let instant): return seek(to: instant, in: context)
         case .goLive:

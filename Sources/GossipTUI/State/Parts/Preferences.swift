@@ -33,7 +33,7 @@ struct Preferences: Hashable {
     /// The playback speed for all chapters of lessons; nil to use each chapter's own speed.
     var lessonSpeed: Speed?
     /// True if all chapters open with the spread, the view of a value's broadcast tree.
-    var opensChaptersWithSpread = false
+    var opensChaptersInSpreadView = false
 
     /// Applies `action`, unless the terminal, `display`, cannot show the result. An action that
     /// names no theme, glyph set or measure cycles on to the next one.
@@ -102,7 +102,7 @@ struct Preferences: Hashable {
     ///
     /// A step of one *wave* ends with the next messages that bring a node a new value. Some
     /// protocols spread no values and thus have no waves, so they step to the next delivery.
-    func stepUnit(in cluster: ClusterState) -> StepUnit {
+    func effectiveStepUnit(in cluster: ClusterState) -> StepUnit {
         stepUnit == .wave && !cluster.snapshot.protocolState.hasValues ? .delivery : stepUnit
     }
 }

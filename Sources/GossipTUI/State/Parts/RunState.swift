@@ -19,7 +19,9 @@ struct RunState: Hashable {
     ///   - rivals: The other scenarios of a race, which run side by side with `scenario`.
     ///   - isVariation: True if the user is still varying the same cluster. The `exploration` is
     ///     then kept whole.
-    func forNewRun(_ scenario: Scenario, rivals: [Scenario] = [], isVariation: Bool = false)
+    func forNewRun(
+        _ scenario: Scenario, rivals: [Scenario] = [], keepsExploration isVariation: Bool = false
+    )
         -> RunState
     {
         RunState(

@@ -17,7 +17,7 @@ struct Selection: Hashable {
         /// The node on which the button was pressed.
         var node: NodeID?
         /// The event that pressed the button; nil if the press was outside the cluster's picture.
-        var start: Mouse?
+        var pressInPicture: Mouse?
         /// The pointer's cell in the picture while it is dragged from a node.
         var pointer: Point?
         /// The node under that pointer.

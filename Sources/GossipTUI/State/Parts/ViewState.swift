@@ -42,7 +42,7 @@ struct ViewState: Hashable {
     var current: ViewKind {
         get { mainPane.view }
         set {
-            mainPane = newValue.mainPane
+            mainPane = newValue.defaultMainPane
             isZoomed = false
         }
     }
@@ -68,8 +68,8 @@ struct ViewState: Hashable {
         let snapshot = context.cluster.snapshot
         switch action {
         // Going to the next or previous view keeps the zoom, which setting `current` would end.
-        case .next: mainPane = ViewKind.allCases.element(1, after: current).mainPane
-        case .previous: mainPane = ViewKind.allCases.element(-1, after: current).mainPane
+        case .next: mainPane = ViewKind.allCases.element(1, after: current).defaultMainPane
+        case .previous: mainPane = ViewKind.allCases.element(-1, after: current).defaultMainPane
         case .open(let view): open(view)
         case .show(let pane): mainPane = pane
         case .toggleStatistics: current = current == .map ? .statistics : .map

@@ -9,7 +9,7 @@ import Engine
 /// - Playback *fast-forwards* after a cut in the network has healed, while the values that some
 ///   nodes have missed only wait for the next repair, so that there is nothing to see.
 ///
-/// `DashboardModel` calls `plan(for:)` after the state has changed, and sets `readingEnd` when
+/// `DashboardModel` calls `plan(for:)` after the state has changed, and sets `readingPauseEnd` when
 /// playback reaches the `readingStop`.
 struct Pacing {
     /// The exception that is in effect, as the header shows it.
@@ -26,7 +26,7 @@ struct Pacing {
     private(set) var readingStop: PlaybackStop?
     /// The wall time at which the latest pause for reading ends; nil if there has been no pause,
     /// or if it was cancelled.
-    var readingEnd: ContinuousClock.Instant?
+    var readingPauseEnd: ContinuousClock.Instant?
     /// The newest value that the repair has yet to deliver; nil if playback must not fast-forward.
     private var newestUnrepairedValue: ValueID?
 
@@ -38,8 +38,8 @@ struct Pacing {
 
     /// Returns true if playback pauses for reading at the wall time `now`.
     func isAutoPaused(at now: ContinuousClock.Instant) -> Bool {
-        guard let readingEnd else { return false }
-        return now < readingEnd
+        guard let readingPauseEnd else { return false }
+        return now < readingPauseEnd
     }
 
     /// Returns the exception that the screen names at the wall time `now`.

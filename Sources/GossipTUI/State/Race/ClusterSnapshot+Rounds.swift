@@ -30,13 +30,13 @@ extension Scenario {
     fileprivate var synchronousRoundLength: TimeSpan? {
         let ruleHasRounds = broadcastProtocol.rule.roundInterval != nil
         let hasCommonClock = broadcastProtocol.antiEntropy?.clock == .synchronous
-        return ruleHasRounds || hasCommonClock ? broadcastProtocol.roundInterval : nil
+        return ruleHasRounds || hasCommonClock ? broadcastProtocol.intervalIfOnlyRounds : nil
     }
 
     /// The approximate time in which gossip alone reaches all n nodes, which is 2 log2 n rounds;
     /// zero unless values spread only in rounds.
     var estimatedGossipTime: TimeSpan {
-        guard let roundLength = broadcastProtocol.roundInterval else { return .zero }
+        guard let roundLength = broadcastProtocol.intervalIfOnlyRounds else { return .zero }
 
         // The number of binary digits of n is about log2 n.
         let binaryDigitCount = Int.bitWidth - nodeCount.leadingZeroBitCount

@@ -24,7 +24,7 @@ struct Race: Hashable {
     var expectedTime = TimeSpan.zero
     /// The number of complete laps when a value was last due to start. If `course` counts more laps
     /// when the next value is due, a lap has just ended, and the race pauses on its result.
-    var lapCount = 0
+    var lapCountAtLastValue = 0
     /// The time at which the race has paused on the result of a lap; nil if it has not.
     var lapPauseTime: Instant?
     /// The quantity that the chart of a value's progress plots over time.

@@ -39,7 +39,7 @@ struct BatchingTradeoff {
     ///
     /// Clients with a `pauseAfterSpread` send one value at a time, which leaves nothing to batch.
     /// While batching is on, they therefore send a *burst* of several values at a time.
-    var haveBurstsEnded: Bool {
+    var didUnbatchingChangeLoad: Bool {
         let isBatchingOff = interval == .zero
         return isBatchingOff && snapshot.scenario.workload.pauseAfterSpread != nil
     }
@@ -120,7 +120,8 @@ struct BatchingTradeoff {
     /// The sides' maximum latencies, rounded to whole milliseconds. Nil until both are known, and
     /// nil if they would not show the effect of the batches.
     private var maxima: Pair<TimeSpan>? {
-        guard let sides = comparison.sides, !hasOtherChanges, !haveBurstsEnded else { return nil }
+        guard let sides = comparison.measuredSides, !hasOtherChanges, !didUnbatchingChangeLoad
+        else { return nil }
 
         // A side is *disturbed* if some delivery will be late, or will never happen.
         guard !sides.isDisturbed, let maxima = sides.maxima(measure, in: snapshot) else {

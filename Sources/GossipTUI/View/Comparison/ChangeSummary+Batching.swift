@@ -40,11 +40,11 @@ extension ChangeSummary {
     private mutating func addCostBars(
         of comparison: Comparison, _ tradeoff: BatchingTradeoff, in scenario: Scenario
     ) -> Pair<Bar>? {
-        let hasMeasuredValues = comparison.sides != nil
-        guard hasMeasuredValues, let control = comparison.controlResult else { return nil }
+        let hasMeasuredValues = comparison.measuredSides != nil
+        guard hasMeasuredValues, let control = comparison.controlRunResult else { return nil }
         // Clients that send one value at a time send bursts instead while batching is on. Once the
         // bursts have ended, their single values cannot show what batches save.
-        guard !tradeoff.haveBurstsEnded else { return nil }
+        guard !tradeoff.didUnbatchingChangeLoad else { return nil }
 
         let names = comparison.change.difference.sideLabels.map(\.short)
         let pair = Self.costBars(control.costs, named: names, in: scenario)

@@ -7,7 +7,7 @@ import Text
 /// the sentences how the missing values get across the former cut. The bars compare the slowest
 /// value before the cut with the slowest value since.
 ///
-/// The sentences follow one example, `healing.value`, which some nodes lacked at the healing. Each
+/// The sentences follow one example, `healing.exampleValue`, which some nodes lacked at the healing. Each
 /// `[String]` is one text in several lengths, longest first.
 extension ChangeSummary {
     /// Shows how the repair goes, and what the cut has cost.
@@ -27,7 +27,7 @@ extension ChangeSummary {
             reasonWordings = ["No node had missed a value."]
         }
 
-        let wasAnyValueMissing = healing.value != nil
+        let wasAnyValueMissing = healing.exampleValue != nil
         if wasAnyValueMissing { addLatencyBars(of: healing, in: comparison, at: snapshot) }
     }
 
@@ -63,7 +63,7 @@ extension ChangeSummary {
     /// Returns the sentence on the values that some node still lacks. Values that have stopped
     /// spreading are reported in preference to those that may still arrive.
     private static func fate(of unrepaired: ValueStates) -> [String] {
-        if let lost = unrepaired.countsByState.first(where: \.state.hasStopped) {
+        if let lost = unrepaired.incompleteCountsByState.first(where: \.state.hasStopped) {
             let pronoun = lost.count == 1 ? "it" : "them"
             return ["\(lost.text), so some nodes never got \(pronoun).", "\(lost.text)."]
         }
@@ -83,7 +83,7 @@ extension ChangeSummary {
     private mutating func addLatencyBars(
         of healing: LatestChange.Healing, in comparison: Comparison, at snapshot: ClusterSnapshot
     ) {
-        guard let sides = comparison.sides else { return }
+        guard let sides = comparison.measuredSides else { return }
         headings = LatencyMeasure.lastNode.maximumHeadings(from: nil)
 
         // The first bar is left out if a setting has changed since the cut. The bars would then
@@ -157,7 +157,7 @@ extension ChangeSummary {
     private static func crossingStory(
         of healing: LatestChange.Healing, in snapshot: ClusterSnapshot
     ) -> [String] {
-        guard let value = healing.value else { return [] }
+        guard let value = healing.exampleValue else { return [] }
         guard let arrival = healing.arrivalAcrossCut, let source = arrival.source else {
             // No arrival across the cut is known.
             if healing.unrepairedValues.state(of: value) == .complete {

@@ -101,7 +101,7 @@ extension ChangeSummary {
 
         // A node counts as reached if it has the value, or if a message is bringing it.
         let progress = snapshot.valueStates.incomplete.first { $0.value == spread.value }
-        let reached = spread.holders.union(progress?.receivers ?? NodeSet())
+        let reached = spread.holders.union(progress?.receiversOfMessagesInFlight ?? NodeSet())
 
         // First surprise: a value that began no later than the cut has got across.
         let hasReachedFarSide = !sides.farSide.nodes.intersection(reached).isEmpty
@@ -162,7 +162,7 @@ extension ChangeSummary {
     private static func needsRemedy(_ valuesSinceCut: ComparedValues, in snapshot: ClusterSnapshot)
         -> Bool
     {
-        valuesSinceCut.backlog.isDisturbed
+        valuesSinceCut.backlog.expectsLateOrMissing
             || snapshot.valueStates.incomplete.contains(where: \.state.isStranded)
     }
 
@@ -205,7 +205,7 @@ extension ChangeSummary {
 
 extension Comparison {
     /// The measurements of the values since the cut; nil if there are none.
-    fileprivate var valuesSinceCut: ComparedValues? { sides?.changed }
+    fileprivate var valuesSinceCut: ComparedValues? { measuredSides?.changed }
 }
 
 // The arrays of `ShownValue` have an entry for the main cluster, and then one for each rival.

@@ -22,7 +22,7 @@ extension ChangeSummary {
         reasonWordings = explanation.distanceWordings
 
         // 1. Without measured values, there are no bars and no winner.
-        guard let sides = comparison.sides else {
+        guard let sides = comparison.measuredSides else {
             let purposes = ["compare \(names.changed) and \(names.baseline)", "compare them"]
             let advice = comparison.nextStepAdvice(to: purposes, with: commands)
             consequenceWordings = advice.isEmpty ? explanation.consequenceWordings : advice
@@ -69,10 +69,10 @@ extension ChangeSummary {
         let minimumLength = 0.001
         let failureLength = 2 * max(minimumLength, pair.baseline.length, pair.changed.length)
 
-        let failing = sides.sides(where: \.backlog.isDisturbed)
+        let failing = sides.sides(where: \.backlog.expectsLateOrMissing)
         var pair = pair
         for side in failing {
-            let hasLostValues = sides[side].backlog.missing.values > 0
+            let hasLostValues = sides[side].backlog.missing.valueCount > 0
             // The `blockedDeliveriesWord` is "blocked", "overdue" or "unfinished".
             let word = hasLostValues ? "never" : sides[side].blockedDeliveriesWord
             pair[side] = Bar(
@@ -107,7 +107,8 @@ extension ChangeSummary {
         in snapshot: ClusterSnapshot
     ) -> Bar {
         guard let maximum = side.maximum(measure) else {
-            return Bar(label: label, length: 0, number: side.hasFinishedValue ? "–" : "pending")
+            return Bar(
+                label: label, length: 0, number: side.hasEnoughFinishedValues ? "–" : "pending")
         }
 
         // `shownTime` removes the jitter where it can, so that 603 ms show as 600.

@@ -75,9 +75,9 @@ extension Comparison {
     ///
     /// - Parameter purposeWordings: The words after "to", in several lengths, longest first.
     func nextStepAdvice(to purposeWordings: [String], with commands: ClusterCommands) -> [String] {
-        let isComparedAlready = sides != nil
+        let isComparedAlready = measuredSides != nil
         guard !isComparedAlready else { return [] }
-        let controlRunAwaitsValues = controlResult?.takesNoMoreValues == false
+        let controlRunAwaitsValues = controlRunResult?.takesNoMoreValues == false
         guard controlRunAwaitsValues, let step = commands.stepToComparison else { return [] }
 
         let sentences = purposeWordings.map { "\(step) to \($0)." }

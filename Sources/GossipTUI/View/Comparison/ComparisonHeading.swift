@@ -61,7 +61,7 @@ struct ComparisonHeading {
     var names: [String] {
         if isAboutPartition { return partitionNames }
 
-        let hasControlRun = comparison.controlResult != nil
+        let hasControlRun = comparison.controlRunResult != nil
         return side == .baseline && hasControlRun ? controlRunNames : settingNames
     }
 
@@ -104,7 +104,7 @@ struct ComparisonHeading {
 
     /// `3 values`; with `first` before it if the control run takes no more values.
     private var countedValues: String {
-        let omitsLaterValues = comparison.controlResult?.takesNoMoreValues ?? false
+        let omitsLaterValues = comparison.controlRunResult?.takesNoMoreValues ?? false
         return (omitsLaterValues ? "first " : "") + compared.valueCount.grouped("value")
     }
 
@@ -135,7 +135,7 @@ struct ComparisonHeading {
         if !notes.isEmpty { return figures(joining: times, with: notes) }
 
         // Beside times, pending samples are mentioned only if they may never arrive.
-        let pending: StyledText = compared.isForeseeable ? .empty : pendingNote
+        let pending: StyledText = compared.willBacklogArrive ? .empty : pendingNote
         return times.map { .joining([$0, pending], by: ", ") }
     }
 
@@ -164,11 +164,11 @@ struct ComparisonHeading {
     private var finishedLatencies: LatencyHistogram? {
         let latencies: LatencyHistogram
         if timesIncludeLateSamples {
-            let lacksDelayedSamples = compared.backlog.isDisturbed
+            let lacksDelayedSamples = compared.backlog.expectsLateOrMissing
             guard !lacksDelayedSamples else { return nil }
             latencies = compared.period.latencies(measure)  // Both timely and late.
         } else {
-            guard compared.hasFinishedValue else { return nil }
+            guard compared.hasEnoughFinishedValues else { return nil }
             latencies = compared.timelyLatencies(measure)
         }
         return latencies.count > 0 ? latencies : nil
@@ -179,7 +179,7 @@ struct ComparisonHeading {
     private var pendingNote: StyledText {
         let count = compared.backlog.pending[measure]
         guard count > 0 else { return .empty }
-        return .label("\(count.grouped) \(compared.isForeseeable ? "pending" : "unfinished")")
+        return .label("\(count.grouped) \(compared.willBacklogArrive ? "pending" : "unfinished")")
     }
 
     /// Returns the percentiles and the maximum, longest first. Each form drops the last percentile

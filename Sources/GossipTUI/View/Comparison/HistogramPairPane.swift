@@ -22,7 +22,9 @@ struct HistogramPairPane: Pane {
 
     /// Creates the pane; nil if there is no fair comparison.
     init?(_ cluster: ClusterState, _ mode: Mode, _ preferences: Preferences, in view: ViewKind) {
-        guard let comparison = cluster.comparison, let sides = comparison.sides else { return nil }
+        guard let comparison = cluster.comparison, let sides = comparison.measuredSides else {
+            return nil
+        }
 
         // A cut or a healing that the user makes after a rewind is compared with the run before the
         // rewind. `LatencyPane` shows that comparison.
@@ -67,8 +69,8 @@ struct HistogramPairPane: Pane {
         let differInGossip = change.difference.scenarios.differs {
             $0.broadcastProtocol.antiEntropy
         }
-        guard !differInGossip, let controlResult = comparison.controlResult else { return false }
-        return controlResult.sides.both.contains(where: \.hasGossipShortcut)
+        guard !differInGossip, let controlResult = comparison.controlRunResult else { return false }
+        return controlResult.sides.both.contains(where: \.hasAntiEntropyShortcut)
     }
 
     /// Returns the figures of both sides in a single line, of which each side gets about half.
@@ -92,7 +94,7 @@ struct HistogramPairPane: Pane {
         }
 
         let histograms = Pair { histogram(of: $0, columns: area.columns) }
-        var chart = HistogramPair(histograms, scale: scale, growth: axisExpectations)
+        var chart = HistogramPair(histograms, scale: scale, expectations: axisExpectations)
         chart.lateOrMissingLabel = heldUpLabel
         chart.hasLimits = marksChallengeLimits
         chart.draw(on: &canvas, in: area)
@@ -118,7 +120,7 @@ struct HistogramPairPane: Pane {
         // After a change of topology, the axis must cover the longest path in either graph.
         if let graphs = comparison.change.topologies?.graphs {
             let diameter = graphs.both.compactMap(\.profile.diameter).reduce(0, max)
-            let longestPathTime = unbatched.expectedPropagationTime(stepCount: diameter)
+            let longestPathTime = unbatched.expectedPropagationTime(knownHops: diameter)
             expectations.expectedLatency = max(expectations.expectedLatency, longestPathTime)
         }
         return expectations
@@ -139,7 +141,7 @@ struct HistogramPairPane: Pane {
         var histogram = HistogramPair.Histogram(
             heading: heading(of: side).line(within: columns),
             latencies: compared.timelyLatencies(measure),
-            heldUpCount: compared.lateBlockedOrMissingCount(measure),
+            lateOrMissingCount: compared.lateBlockedOrMissingCount(measure),
             expectedCount: measure == .delivery ? deliveryCount : 0)
 
         if compared.valueCount == 0 { histogram.placeholder = placeholder(of: side) }
@@ -150,7 +152,7 @@ struct HistogramPairPane: Pane {
     private func placeholder(of side: ComparisonSide) -> String {
         // With a control run, both sides have the same values, so both are empty. The reason is
         // given once, in the upper histogram.
-        if let result = comparison.controlResult {
+        if let result = comparison.controlRunResult {
             guard side == .baseline else { return "" }
             return result.isStillSimulating ? "Simulating…" : "Waiting for a value."
         }

@@ -128,7 +128,7 @@ extension ScenarioDifference {
         among differing: [Setting], on side: ComparisonSide, except alreadyNamed: [String]
     ) -> [Setting] {
         let scenario = scenarios[side]
-        let namesAtDefault = scenario.impliedSettings.map(\.name)
+        let namesAtDefault = scenario.protocolSettingsAtDefault.map(\.name)
         return differing.filter { setting in
             let affectsOnlyOtherSide =
                 !setting.isActive(in: scenario) && setting.isActive(in: scenarios[side.opposite])

@@ -76,7 +76,7 @@ extension Overlay {
     /// The title within a sentence: `the grid`, but `tree4`.
     var nameInSentence: String {
         if self == .total { return "the everyone-to-everyone topology" }
-        let takesArticle = [.grid, .heap, .ring, .line, .star].contains(base.unseeded)
+        let takesArticle = [.grid, .heap, .ring, .line, .star].contains(base.withDefaultSeed)
         return takesArticle ? "the \(title)" : title
     }
 }

@@ -57,7 +57,7 @@ struct TopologiesPane: Pane {
                 "This protocol does not use the links; a flood would.", "The links are not used.",
             ]
         }
-        if snapshot.hasChosenLinks {
+        if snapshot.protocolFileReportsLinks {
             return [
                 "These figures are for a flood; the nodes choose their own links.",
                 "Figures for a flood.",

@@ -6,7 +6,7 @@ import Text
 /// down, and lost messages. Each sentence is a list of wordings, longest first.
 ///
 /// To compare the topologies, the dashboard simulates the same values on both, with the same nodes
-/// down. `comparison.controlResult` is the record of that experiment.
+/// down. `comparison.controlRunResult` is the record of that experiment.
 extension TopologyExplanation {
     /// True if a node was down while the values spread, or if the network loses messages.
     var hasFault: Bool { faultClause != nil }
@@ -19,7 +19,7 @@ extension TopologyExplanation {
 
     /// `n3 is down`; nil unless a node was down while the values spread.
     private var downNodesClause: String? {
-        guard comparison.controlResult?.hasDownNodes == true else { return nil }
+        guard comparison.controlRunResult?.hasDownNodes == true else { return nil }
 
         // The record says that some node was down, but not which. So name the nodes that are down
         // now. There are none if all have restarted since.
@@ -44,7 +44,7 @@ extension TopologyExplanation {
     func missedNodesWordings(of values: Pair<ComparedValues>) -> [String] {
         // A side's `backlog` has the deliveries that have not happened. It is disturbed if some are
         // delayed or will never happen, rather than just being on their way.
-        let sidesWithMisses = values.sides(where: \.backlog.isDisturbed)
+        let sidesWithMisses = values.sides(where: \.backlog.expectsLateOrMissing)
         guard sidesWithMisses.count == 1, let side = sidesWithMisses.first else {
             return ["On both topologies, some nodes lack values.", "Some nodes lack values."]
         }

@@ -15,16 +15,16 @@ extension TopologyExplanation {
     /// The record of what gossip did to the measured values on each side; nil unless the same
     /// values were simulated on both topologies.
     private var gossipEffects: Pair<ControlledResult.SideResult>? {
-        comparison.controlResult?.sides
+        comparison.controlRunResult?.sides
     }
 
     private var sidesWithShortcut: [ComparisonSide] {
-        gossipEffects?.sides(where: \.hasGossipShortcut) ?? []
+        gossipEffects?.sides(where: \.hasAntiEntropyShortcut) ?? []
     }
 
     /// The sides on which the slowest value reached its last node by gossip.
     private var sidesFinishedByGossip: [ComparisonSide] {
-        gossipEffects?.sides(where: \.isSlowestByGossip) ?? []
+        gossipEffects?.sides(where: \.isSlowestByAntiEntropy) ?? []
     }
 
     /// Returns true if gossip has upset the result: a side that should have lost has won or tied,
@@ -37,7 +37,7 @@ extension TopologyExplanation {
     /// other's, or within 5 % of it.
     private func shouldHaveLost(_ side: ComparisonSide, among maxima: Pair<TimeSpan>) -> Bool {
         // A fault may have slowed the other side down, and so explain the result without gossip.
-        guard graphsPredictResult, !hasFault else { return false }
+        guard areFloodsComparable, !hasFault else { return false }
 
         let other = side.opposite
         guard let floods = graphs.mapBoth(floodFromMeasuredOrigins),
@@ -82,7 +82,7 @@ extension TopologyExplanation {
     private func isFasterThanItsHops(
         _ side: ComparisonSide, maximum: TimeSpan, _ measure: LatencyMeasure
     ) -> Bool {
-        guard graphsPredictResult, let flood = floodFromMeasuredOrigins(in: graphs[side]) else {
+        guard areFloodsComparable, let flood = floodFromMeasuredOrigins(in: graphs[side]) else {
             return false
         }
 

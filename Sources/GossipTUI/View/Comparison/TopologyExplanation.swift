@@ -53,7 +53,7 @@ struct TopologyExplanation {
 
     /// True if both sides flood and differ only in their links, so that the graphs predict
     /// which side is faster.
-    var graphsPredictResult: Bool { protocolFloods && !hasOtherSettings }
+    var areFloodsComparable: Bool { protocolFloods && !hasOtherSettings }
 
     // MARK: The first sentence
 
@@ -88,7 +88,7 @@ struct TopologyExplanation {
     /// The only origin of the measured values, and the hops from there in each graph; nil if there
     /// is no single origin, or if those hops do not explain the times.
     private var hopsFromOrigin: (name: String, hops: Pair<Int>)? {
-        guard let onlyOrigin = comparison.sides?.changed.origin else { return nil }
+        guard let onlyOrigin = comparison.measuredSides?.changed.origin else { return nil }
 
         // An undisturbed flood takes the fastest paths, and over equal links those have the fewest
         // hops.
@@ -141,7 +141,7 @@ struct TopologyExplanation {
             "\(start) on \(names.baseline), and \(changedHops) on \(names.changed).",
             "At worst: \(titles.baseline) \(baselineHops), \(titles.changed) \(changedHops).",
         ]
-        guard snapshot.isLargeTree else { return sentences }
+        guard snapshot.isLargeTreeTopology else { return sentences }
 
         // A large tree has longer numbers. A third, shorter wording leaves room for the second
         // sentence on a screen of 80 columns.
@@ -154,7 +154,7 @@ struct TopologyExplanation {
     /// The second sentence: the first of these facts that applies.
     var consequenceWordings: [String] {
         let facts = [
-            graphVerdict.farthestPairHint,  // The user has edited links, and gained no speed.
+            graphVerdict.hintAfterFruitlessLinkEdit,  // The user has edited links, and gained no speed.
             detourWarning,  // A node is down.
             otherSettingsWarning, luckyOriginWarning, extraMessages, heapDoubling,
         ]
@@ -189,7 +189,7 @@ struct TopologyExplanation {
     /// The price of the shorter paths, if they take more messages. The counts are those of a flood
     /// that sends each value on its own, so they do not apply to batches.
     private var extraMessages: [String] {
-        guard graphsPredictResult, !snapshot.sendsBatches, !ranking.isTie,
+        guard areFloodsComparable, !snapshot.sendsBatches, !ranking.isTie,
             let winnerCounts = ranking.winner.profile.hops?.floodMessageCounts,
             let loserCounts = ranking.loser.profile.hops?.floodMessageCounts,
             winnerCounts.lowerBound > loserCounts.upperBound
@@ -214,7 +214,7 @@ struct TopologyExplanation {
         // The map of a large heap already shows how the reach doubles, so the sentence compares the
         // growth instead. With n nodes, the grid needs about 2√n hops, and the heap log₂ n from its
         // root.
-        if snapshot.isLargeTree, ranking.loser.overlay == .grid {
+        if snapshot.isLargeTreeTopology, ranking.loser.overlay == .grid {
             return [
                 "With 4 times the nodes, the heap needs 2 more hops, and the grid about twice as "
                     + "many.",
@@ -232,7 +232,7 @@ struct TopologyExplanation {
     /// if they have several origins. Nil if none is known: in a large graph, floods are computed
     /// from only some origins.
     func floodFromMeasuredOrigins(in graph: TopologyTable.Row) -> FloodProfile.Flood? {
-        guard let origins = comparison.controlResult?.origins else { return nil }
+        guard let origins = comparison.controlRunResult?.origins else { return nil }
         let floods = graph.profile.floods.filter { origins.contains($0.origin) }
         return floods.max { $0.timeOrHopCount < $1.timeOrHopCount }
     }

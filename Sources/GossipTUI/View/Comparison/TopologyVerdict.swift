@@ -42,11 +42,11 @@ struct TopologyVerdict: Equatable {
     private var shortOpening: String { protocolFloods ? "\(winnerName) wins" : winnerName }
 
     /// The whole verdict: the `mainSentence`, and in the longer forms a second sentence. That is
-    /// the `farthestPairHint` if it applies, or else `loserAdvantage`.
+    /// the `hintAfterFruitlessLinkEdit` if it applies, or else `loserAdvantage`.
     var texts: [String] {
         let mains = mainSentence
         guard protocolFloods else { return mains }
-        let hint = farthestPairHint
+        let hint = hintAfterFruitlessLinkEdit
         let additions = hint.isEmpty ? loserAdvantage : hint
 
         // The two longest wordings of the main sentence get a second sentence.
@@ -126,7 +126,7 @@ struct TopologyVerdict: Equatable {
 
     /// The sentence that names the two nodes that are farthest apart, as a hint where the next link
     /// belongs. It applies if the user has edited links without beating the previous topology.
-    var farthestPairHint: [String] {
+    var hintAfterFruitlessLinkEdit: [String] {
         let present = ranking.graphs.changed
         let isNoFaster = ranking.winningSide == .baseline || ranking.isTie
         guard isNoFaster, present.isEditedByUser, hasEqualLinks,

@@ -28,7 +28,7 @@ struct ChapterText {
         // The key `m` opens another text: the further reading once the chapter is answered, and
         // before that the introduction again.
         if chapterState.showsMore {
-            let prose = stage == .answered ? chapter.more : chapter.introduction
+            let prose = stage == .answered ? chapter.furtherReadingOrHint : chapter.introduction
             return wrapped(prose, to: width, style: .plain)
         }
 
@@ -39,7 +39,7 @@ struct ChapterText {
         switch stage {
         case .watching, .reading: return wrapped(chapter.introduction, to: width)
         case .asking: return wrapped(question.text, to: width) + numberedChoices(of: question)
-        case .answering:
+        case .playingToAnswer:
             let chosen = chapterState.choice.map { [numberedChoices(of: question)[$0]] } ?? []
             return wrapped(question.text, to: width) + chosen + [.label("Watch …")]
         case .answered: return answerLines(of: question, width: width)

@@ -77,7 +77,7 @@ struct LessonHelp {
             // A drag drops a message only in a puzzle in which it cannot change a link.
             let selectNextMessage = Action.message(.move(1))
             let words =
-                puzzle.dragsDrop
+                puzzle.dragDropsMessage
                 ? "at two nodes, or a drag: drop or restore a message"
                 : "drop the message that \(keyMap.label(for: selectNextMessage)) selects"
             add(.message(.alter(.drop)), words)

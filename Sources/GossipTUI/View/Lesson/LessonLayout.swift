@@ -106,7 +106,7 @@ extension ScreenLayout {
         // A chapter's chart of curves is not a pane. It needs the same room beside the map, where
         // `LessonPicture` draws it.
         let (map, side) = LessonLayout.divide(
-            body, hasSide: sidePane != nil || chapterView.hasCurves)
+            body, hasSidePane: sidePane != nil || chapterView.hasCurves)
 
         // A lesson does not draw the map's frame. The frame therefore reaches one row above and
         // below the map's area, so that its unseen edges take no rows from the picture. At the
@@ -131,7 +131,7 @@ extension LessonLayout {
     private static let minSideColumns = 36
 
     /// Divides `area` between the map and a pane beside it, if there is one and there is room.
-    static func divide(_ area: Rect, hasSide: Bool) -> (map: Rect, side: Rect?) {
+    static func divide(_ area: Rect, hasSidePane hasSide: Bool) -> (map: Rect, side: Rect?) {
         let hasRoom = area.columns >= minDividedArea.columns && area.rows >= minDividedArea.rows
         guard hasSide, hasRoom else { return (area, nil) }
         let sideColumns = max(minSideColumns, area.columns * sidePercent / 100)

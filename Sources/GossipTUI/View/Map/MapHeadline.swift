@@ -50,9 +50,9 @@ struct MapHeadline {
         let isReadable =
             selection.followedValue != nil || !snapshot.scenario.workload.mayOverlapValues
         guard isReadable, !snapshot.hasHiddenValues,
-            let allArrivals = cluster.details.finishedArrivals
+            let allArrivals = cluster.details.arrivalsOfLastCompleteValue
         else { return nil }
-        let timeline = snapshot.firstArrivals(among: allArrivals)
+        let timeline = snapshot.firstArrivalPerNode(among: allArrivals)
         guard timeline.arrivals.count >= snapshot.liveCount else { return nil }
 
         let time = snapshot.nominalDuration(of: timeline).numberAndUnit
@@ -152,7 +152,7 @@ struct MapHeadline {
     /// the measured time if the run `hasVerdict`, and otherwise the nominal time.
     private func maximum(_ measure: LatencyMeasure) -> TimeSpan? {
         guard let measured = snapshot.statistics.latencies(measure).maximum else { return nil }
-        return hasVerdict ? measured : snapshot.nominalTime(measured)
+        return hasVerdict ? measured : snapshot.roundedToWholeHops(measured)
     }
 
     /// True if the nodes are real programs under test, and their run has been judged.
@@ -162,7 +162,7 @@ struct MapHeadline {
 extension ClusterSnapshot {
     /// Returns the first arrival at each node, which is all that the histogram counts. A node gets
     /// a value again only after a crash.
-    func firstArrivals(among timeline: ValueArrivals) -> ValueArrivals {
+    func firstArrivalPerNode(among timeline: ValueArrivals) -> ValueArrivals {
         guard disturbances.hasFaults else { return timeline }
         var reached = NodeSet()
         var first: [ValueArrivals.Arrival] = []

@@ -25,7 +25,7 @@ extension MapView {
         let givesResult = !layout.hasFrame(for: .statistics)
 
         if layout.hasFrame(for: .cluster),
-            let own = pane.protocolCaption(within: columns, givesResult: givesResult)
+            let own = pane.protocolCaption(within: columns, prefersHeadline: givesResult)
         {
             return own
         }
@@ -96,7 +96,7 @@ extension MapView {
     /// histogram counts only first arrivals, so this time could exceed its maximum.
     private static func focusLatency(in pane: ClusterPane) -> TimeSpan? {
         guard let timeline = pane.arrivals else { return nil }
-        let firstArrivals = pane.snapshot.firstArrivals(among: timeline).arrivals
+        let firstArrivals = pane.snapshot.firstArrivalPerNode(among: timeline).arrivals
         let endsWithFirstArrival = timeline.arrivals.last == firstArrivals.last
         return endsWithFirstArrival ? pane.snapshot.nominalDuration(of: timeline) : nil
     }

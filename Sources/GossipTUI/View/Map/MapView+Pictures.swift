@@ -59,7 +59,7 @@ extension MapView {
         pane.isSideBySide = !cluster.rivals.isEmpty
 
         // The nodes are coloured by the time at which the value arrived.
-        pane.arrivalDisplay = state.arrivalScale
+        pane.arrivalDisplay = state.arrivalDisplay
         pane.arrivalMap = shown.arrivalMaps[side]
         // The times would give away the answer to a lesson's open question.
         pane.arrivalMap?.showsTimesInLegend = !state.run.mode.traits.withholdsAnswer
@@ -67,7 +67,8 @@ extension MapView {
         // In a large tree, the last few hops reach nearly all nodes, and ranges of time would merge
         // them into one colour. So it is coloured by hop. But rivals keep their common scale of
         // time, and a `SpreadPane` already shows the hops by position.
-        let colorsByHop = snapshot.isLargeTree && !pane.isSideBySide && !state.run.views.showsSpread
+        let colorsByHop =
+            snapshot.isLargeTreeTopology && !pane.isSideBySide && !state.run.views.showsSpread
         if colorsByHop, let arrivals = shown.arrivalsByCluster[side] {
             pane.arrivalMap?.colorByHop(arrivals, in: snapshot)
         }

@@ -25,7 +25,7 @@ enum MapView: DashboardView {
             return MetricsPane(
                 snapshot: state.run.cluster.snapshot,
                 headline: headline.content(suspicion: state.run.suspicionView?.rumor),
-                glyphs: state.glyphs, measuresDeliveries: state.run.cluster.measuresDeliveries)
+                glyphs: state.glyphs, showsCostAsDuplicates: state.run.cluster.measuresDeliveries)
         },
         PaneFactory(.path) { state, _ in
             PathPane(

@@ -14,7 +14,7 @@ import Text
 struct MessageCostText {
     @Indirect var snapshot: ClusterSnapshot
     /// True to give the cost as the duplicates that a node receives, and not in messages.
-    let measuresDeliveries: Bool
+    let showsCostAsDuplicates: Bool
 
     /// The mean number of new values in a batch from which the detail reports that number instead
     /// of the outcomes. Smaller batches are much like single messages.
@@ -38,7 +38,7 @@ struct MessageCostText {
         guard snapshot.protocolState.hasValues else { return (snapshot.sentText, []) }
         // The challenges of the Maelstrom test bench limit the messages per client operation.
         if ChallengeLimits.areMeant(for: snapshot.scenario) { return operationCost }
-        return measuresDeliveries ? duplicateCost : valueCost
+        return showsCostAsDuplicates ? duplicateCost : valueCost
     }
 
     /// The messages per operation, with the limits of the challenges.

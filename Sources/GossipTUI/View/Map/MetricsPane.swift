@@ -20,7 +20,7 @@ struct MetricsPane: Pane {
     let headline: ProtocolState.Headline
     let glyphs: GlyphSet
     /// True to give the cost as the duplicates that a node receives, and not in messages.
-    var measuresDeliveries = false
+    var showsCostAsDuplicates = false
 
     /// The rows for the whole example above: the digits, and four more for the heading, one note
     /// and two lines of cost.
@@ -33,7 +33,7 @@ struct MetricsPane: Pane {
     }
 
     private var costText: MessageCostText {
-        MessageCostText(snapshot: snapshot, measuresDeliveries: measuresDeliveries)
+        MessageCostText(snapshot: snapshot, showsCostAsDuplicates: showsCostAsDuplicates)
     }
 
     /// The headline's number with its unit.

@@ -28,12 +28,12 @@ struct MinimalRunPane: Pane {
     private static let minTextColumns = 12
 
     /// The text that says how reliably the run fails, such as `fails in 3 of 5 runs`.
-    private var reliability: String { run.share }
+    private var reliability: String { run.reproducibilityText }
 
     var title: String { "minimal run ── \(reliability)" }
 
     func summary(within columns: Int) -> StyledText {
-        let latest = run.lines.prefix(run.lineCount(at: now)).last
+        let latest = run.timelineEntries.prefix(run.reachedEntryCount(at: now)).last
         return .label((latest?.text ?? reliability).abridged(to: columns))
     }
 
@@ -65,19 +65,20 @@ struct MinimalRunPane: Pane {
 
     /// Returns the lines of all events, and the number of lines up to the end of the current event.
     private func eventLines(within columns: Int) -> (lines: [StyledText], pastLineCount: Int) {
-        // An entry of `run.lines` is an event, and may be wrapped into several lines of the pane.
-        let pastEventCount = run.lineCount(at: now)
+        // An entry of `run.timelineEntries` is an event, and may be wrapped into several lines of the pane.
+        let pastEventCount = run.reachedEntryCount(at: now)
 
         // An entry without an instant summarizes other events, and has a label in place of its
         // time. Such labels do not widen the column of times.
-        let timeColumns = run.lines.filter { $0.instant != nil }.map(\.time.columns).max() ?? 0
+        let timeColumns =
+            run.timelineEntries.filter { $0.instant != nil }.map(\.time.columns).max() ?? 0
         let blankTime = String(repeating: " ", count: timeColumns)
         let markerAndGapColumns = 4
         let textColumns = max(Self.minTextColumns, columns - timeColumns - markerAndGapColumns)
 
         var lines: [StyledText] = []
         var pastLineCount = 0
-        for (index, event) in run.lines.enumerated() {
+        for (index, event) in run.timelineEntries.enumerated() {
             let hasHappened = index < pastEventCount
             let isCurrent = index == pastEventCount - 1 && !isOver
             let usualStyle: Style = hasHappened ? .label : .faint
@@ -106,7 +107,7 @@ struct MinimalRunPane: Pane {
         }
 
         // Some runs have a verdict in one word, such as `INVALID`.
-        let verdictPrefix = run.word.map { "\($0): " } ?? ""
+        let verdictPrefix = run.verdictWord.map { "\($0): " } ?? ""
         let result = verdictPrefix + run.result
         var lines: [StyledText] = [.empty]
         lines += paragraph(result, .fail)

@@ -92,7 +92,8 @@ struct MessagesPane: Pane {
         // The chart may be wider than the pane. Drawing it on a canvas of its own clips it.
         var picture = Canvas(columns: area.columns, rows: parts.names.rows + maxArrowCount)
         var chart = SequenceChart(
-            records, lifelines: lifelines, snapshot: cluster.snapshot, glyphs: preferences.glyphs,
+            records, idleCandidates: lifelines, snapshot: cluster.snapshot,
+            glyphs: preferences.glyphs,
             columns: area.columns
         )
         if case .value(let value) = window.filter { chart.filterValue = value }

@@ -70,7 +70,7 @@ enum MessagesView: DashboardView {
     private static func messageAction(for mouse: Mouse, in state: DashboardState) -> MessageAction?
     {
         guard let area = area(in: state), area.contains(mouse.point) else { return nil }
-        switch mouse.action {
+        switch mouse.gesture {
         case .wheelUp: return .move(-rowsPerWheelStep)
         case .wheelDown: return .move(rowsPerWheelStep)
         case .drag, .release: return nil

@@ -49,7 +49,7 @@ struct SequenceChart {
     /// Creates the chart of `records`. `lifelines` may add *idle* participants, which send and
     /// receive none of the records. They are drawn only if there is room.
     init(
-        _ records: [MessageRecord], lifelines: [SequenceDiagram.Participant],
+        _ records: [MessageRecord], idleCandidates lifelines: [SequenceDiagram.Participant],
         snapshot: ClusterSnapshot, glyphs: GlyphSet, columns: Int
     ) {
         self.snapshot = snapshot
@@ -112,7 +112,7 @@ struct SequenceChart {
         drawTimes(on: &canvas, firstRow: nameRows)
 
         // Draw each row's arrow and note. Every sender and receiver has a lifeline.
-        let lifelineIndices = diagram.columns
+        let lifelineIndices = diagram.lifelineIndices
         for (offset, record) in diagram.records.enumerated() {
             let row = nameRows + offset
             let forecast = forecasts[record]

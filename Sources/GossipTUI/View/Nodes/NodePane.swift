@@ -159,7 +159,9 @@ struct NodePane: Pane {
 
     private var neighborHeading: String {
         // A protocol from a user's file may send to any node, so "sends to" could be false.
-        if snapshot.runsProtocolFile { return snapshot.hasChosenLinks ? "links " : "neighbours " }
+        if snapshot.runsProtocolFile {
+            return snapshot.protocolFileReportsLinks ? "links " : "neighbours "
+        }
         let isRunning = snapshot.nodeStates[node.index] == .running
         return isRunning ? "sends to " : "would send to "
     }
@@ -169,7 +171,7 @@ struct NodePane: Pane {
     /// Returns the protocol's fields, as many in each line as fit.
     private func fieldLines(within columns: Int) -> [StyledText] {
         // A list of nodes is left out if `neighborLine` already shows the node's chosen peers.
-        let omitsNodeLists = snapshot.hasChosenLinks
+        let omitsNodeLists = snapshot.protocolFileReportsLinks
 
         var lines: [StyledText] = []
         for field in report?.fields ?? [] {

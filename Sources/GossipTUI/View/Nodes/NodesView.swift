@@ -37,7 +37,7 @@ enum NodesView: DashboardView {
 
     /// The recipe for each pane. If there is no membership matrix, the selected node replaces it.
     static let panes = [
-        PaneFactory(.values, name: valuesName) { valuesPane(of: $0, in: $1) },
+        PaneFactory(.values, smallScreenLabel: valuesName) { valuesPane(of: $0, in: $1) },
         PaneFactory(.node) { state, _ in nodePane(of: state) },
         PaneFactory(.membership) { state, _ in membershipPane(of: state) ?? nodePane(of: state) },
         PaneFactory(.load) { state, _ in

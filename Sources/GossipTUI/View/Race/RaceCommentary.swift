@@ -137,7 +137,9 @@ struct RaceCommentary {
     /// count if values ignore its links, for example because they go to random nodes.
     private static func isInMiddle(_ node: NodeID, of cluster: ClusterSnapshot) -> Bool {
         let nodeCount = cluster.neighbors.count
-        guard nodeCount >= minNodesWithMiddle, !cluster.ignoresLinks else { return false }
+        guard nodeCount >= minNodesWithMiddle, !cluster.valuesIgnoreOverlayLinks else {
+            return false
+        }
         return cluster.overlay.centralNodes(nodeCount: nodeCount).contains(node)
     }
 

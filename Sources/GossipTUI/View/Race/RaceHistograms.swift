@@ -33,7 +33,7 @@ struct RaceHistograms {
         let columns = lanes.map(\.histogram.columns).reduce(.max, min) - indent
         let chart = TallyChart(
             samples: lanes.indices.map { side in heats.compactMap { sample(of: $0.runs[side]) } },
-            scale: axis, columns: columns)
+            timeAxis: axis, columns: columns)
         // The chart highlights the current value, once that is scored.
         var newest: RaceCourse.Heat?
         if let current = race.course.heats.last, current.isScored { newest = current }

@@ -128,7 +128,9 @@ struct RaceStandings {
         guard hasClearLeader, areScenariosKnown, !hasLosses else { return "" }
 
         /// Returns the mode of gossip, such as `push`; nil unless gossip alone spreads the values.
-        func gossipMode(of side: Int) -> String? { BareWord.name(of: race.loadTestScenarios[side]) }
+        func gossipMode(of side: Int) -> String? {
+            BareWord.gossipOnlyModeName(of: race.loadTestScenarios[side])
+        }
         switch (gossipMode(of: leader), gossipMode(of: runnerUp)) {
         // The runner-up relies on gossip alone, and the leader does not.
         case (nil, .some): return "Gossip waits for the next round at every hop."

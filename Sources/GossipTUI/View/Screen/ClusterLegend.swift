@@ -115,7 +115,7 @@ struct ClusterLegend {
         add(
             StyledText(symbols.trailSample, .useful),
             "the trail of a message that was too quick to see")
-        add(StyledText(symbols.extraTrailSample, .repair), "the trail of gossip")
+        add(StyledText(symbols.offLinkTrailSample, .repair), "the trail of gossip")
 
         add(.label("[3] 3"), "a batch of three values")
         add(StyledText("[3]", .batch), "a batch with the followed value")
@@ -134,7 +134,7 @@ struct ClusterLegend {
         }
 
         // The nodes of a protocol file may choose their own peers, even peers that are down.
-        if cluster.snapshot.hasChosenLinks {
+        if cluster.snapshot.protocolFileReportsLinks {
             add(StyledText("──", .cut), "a link to a node that is down")
         }
     }

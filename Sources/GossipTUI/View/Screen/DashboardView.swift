@@ -43,16 +43,17 @@ struct PaneFactory: Sendable {
     let kind: PaneKind
     /// Returns the label for a small screen, on which the pane is reduced to one line of summary;
     /// nil to use the name of `kind`.
-    let name: @Sendable (ClusterState) -> String?
+    let smallScreenLabel: @Sendable (ClusterState) -> String?
     /// Creates the pane for the current frame.
     let pane: @Sendable (DashboardState, ScreenLayout) -> any Pane
 
     init(
-        _ kind: PaneKind, name: @escaping @Sendable (ClusterState) -> String? = { _ in nil },
+        _ kind: PaneKind,
+        smallScreenLabel name: @escaping @Sendable (ClusterState) -> String? = { _ in nil },
         pane: @escaping @Sendable (DashboardState, ScreenLayout) -> any Pane
     ) {
         self.kind = kind
-        self.name = name
+        self.smallScreenLabel = name
         self.pane = pane
     }
 }
@@ -74,7 +75,7 @@ extension ViewKind {
     var definition: any DashboardView.Type { Self.views.first { $0.kind == self } ?? Self.views[0] }
 
     /// The pane that has priority unless the user asks for another.
-    var mainPane: PaneKind { definition.panes[0].kind }
+    var defaultMainPane: PaneKind { definition.panes[0].kind }
 }
 
 extension ViewKind: CaseIterable, RawRepresentable {
@@ -82,12 +83,12 @@ extension ViewKind: CaseIterable, RawRepresentable {
 
     /// The names that the user can type: those of all views, and `spread`, which opens the map view
     /// on the tree along which a value travelled.
-    static let named = allCases.flatMap { $0 == .map ? [$0, .spread] : [$0] }
+    static let typeableKinds = allCases.flatMap { $0 == .map ? [$0, .spread] : [$0] }
 
-    /// Creates the name that the user has typed; nil unless it is one of `named`.
+    /// Creates the name that the user has typed; nil unless it is one of `typeableKinds`.
     init?(rawValue: String) {
         self.init(named: rawValue)
-        guard Self.named.contains(self) else { return nil }
+        guard Self.typeableKinds.contains(self) else { return nil }
     }
 }
 

@@ -97,7 +97,7 @@ extension Footer {
             commandLine: state.input.popup.commandLine)
 
         // Once the user has typed `race `, Enter starts a race against the scenario's usual rival.
-        if let commandLine, commandLine.offersUsualRace {
+        if let commandLine, commandLine.offersUsualRival {
             let scenario = state.run.cluster.snapshot.scenario
             offeredRace = "\(scenario.raceName) against \(scenario.usualRival.title)"
         }

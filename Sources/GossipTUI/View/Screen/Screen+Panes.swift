@@ -101,7 +101,7 @@ extension Screen {
 
     /// Returns the name before a pane's summary line.
     private func name(of kind: PaneKind) -> String {
-        chart(replacing: kind)?.name ?? kind.factory.name(cluster) ?? kind.name
+        chart(replacing: kind)?.name ?? kind.factory.smallScreenLabel(cluster) ?? kind.name
     }
 
     private func makePane(_ kind: PaneKind, in layout: ScreenLayout) -> any Pane {

@@ -27,7 +27,7 @@ struct ScreenGeometry {
         return ClusterLayout(
             run.cluster.snapshot, columns: area?.columns ?? state.columns,
             rows: area?.rows ?? state.rows,
-            options: ClusterLayout.Options(hasRivals: !run.cluster.rivals.isEmpty))
+            options: ClusterLayout.Options(isSideBySide: !run.cluster.rivals.isEmpty))
     }
 
     /// The pictures of clusters on the screen, with the places of their nodes.

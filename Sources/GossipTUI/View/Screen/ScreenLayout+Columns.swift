@@ -116,7 +116,7 @@ extension ScreenLayout {
     private func minimumRows(of claim: PaneClaim) -> Int {
         guard claim.pane == content.mainPane else { return claim.rows }
         // A view opens with its default pane as the main pane. Any other was asked for by name.
-        let defaultPane = claim.pane.view.mainPane
+        let defaultPane = claim.pane.view.defaultMainPane
         return claim.pane == defaultPane ? claim.rows : claim.rows + Self.rowsForRequestedPane
     }
 

@@ -193,7 +193,7 @@ struct PathCause {
         }
 
         let wait = "\(source) kept the value for \(millisecondsText(hop.times[.waiting])) ms"
-        let sendsInRounds = broadcastProtocol.roundInterval != nil || spreadsByGossipAlone
+        let sendsInRounds = broadcastProtocol.intervalIfOnlyRounds != nil || spreadsByGossipAlone
         if sendsInRounds { return "\(wait), until a round of gossip" }
         return sendsBatches ? "\(wait), until its next batch" : wait
     }

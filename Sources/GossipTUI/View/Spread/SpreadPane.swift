@@ -33,7 +33,7 @@ struct SpreadPane: Pane {
     func title(within columns: Int) -> String {
         let valueName = value.map { "\($0)" } ?? ""
         let name = picture == nil ? "spread" : "spread of value \(valueName)"
-        let isTreeLarge = picture?.tree.isLarge ?? false
+        let isTreeLarge = picture?.treeSoFar.isLarge ?? false
         let notes =
             isTreeLarge
             ? ["the new nodes of each hop", "hop by hop"]
@@ -44,7 +44,7 @@ struct SpreadPane: Pane {
     /// Returns the number of new nodes at each hop: `new nodes by hop: 1 2 4 8 10`.
     func summary(within columns: Int) -> StyledText {
         guard let picture else { return .label(placeholder.shortened(to: columns)) }
-        let counts = picture.tree.hops.prefix(Self.maxHopsInSummary).map {
+        let counts = picture.treeSoFar.hops.prefix(Self.maxHopsInSummary).map {
             StyledText.metric($0.nodes.count.grouped)
         }
         let heading = columns >= Self.minColumnsForLongHeading ? "new nodes by hop:" : "by hop:"

@@ -104,14 +104,18 @@ struct ChallengePane: Pane {
     /// none. Values in flight, or in validation, count as moving.
     private var heldBackValues: ValueStates.StateCount? {
         // The counts are ordered highest first.
-        snapshot.valueStates.countsByState.first { $0.state.isUnderWay && !$0.state.isMoving }
+        snapshot.valueStates.incompleteCountsByState.first {
+            $0.state.isUnderWay && !$0.state.isMoving
+        }
     }
 
     /// Returns why a run that exceeds no limit cannot be judged, or else that all is well.
     private func textWithoutExcess(_ verdict: ChallengeVerdict) -> String {
         // A figure that is lacking while values are incomplete is taken as the start of the run.
         let lacksFigure = verdict.gaps.contains(.unmeasured)
-        if lacksFigure, let largestIncompleteGroup = snapshot.valueStates.countsByState.first {
+        if lacksFigure,
+            let largestIncompleteGroup = snapshot.valueStates.incompleteCountsByState.first
+        {
             return "No value has reached every node yet; \(largestIncompleteGroup.text)."
         }
         if verdict.gaps.contains(.faults) { return "The limits are for runs without faults." }

@@ -55,7 +55,7 @@ extension LatencyPane {
         guard measure == .delivery, let outstandingDeliveriesLine else {
             return quantilesAndLateCount(width: width)
         }
-        let blockedCount = progressOfFirstValues?.backlog.blocked.deliveries ?? 0
+        let blockedCount = progressOfFirstValues?.backlog.blocked.deliveryCount ?? 0
         let isSecondWarning = hasWarning && blockedCount > 0
         return isSecondWarning ? nil : outstandingDeliveriesLine
     }
@@ -67,16 +67,16 @@ extension LatencyPane {
     var outstandingDeliveriesLine: StyledText? {
         guard let progress = progressOfFirstValues else { return nil }
         func words(_ count: Backlog.Count, _ state: String) -> String {
-            "\(count.deliveries.grouped("delivery", plural: "deliveries")) \(state)"
+            "\(count.deliveryCount.grouped("delivery", plural: "deliveries")) \(state)"
         }
 
         let blocked = progress.backlog.blocked
-        if blocked.deliveries > 0 {
+        if blocked.deliveryCount > 0 {
             return StyledText(words(blocked, progress.blockedDeliveriesWord), .lagging)
         }
 
         let pending = progress.backlog.pending
-        let isTooEarlyForQuantiles = pending.deliveries > 0 && !progress.hasFinishedValue
+        let isTooEarlyForQuantiles = pending.deliveryCount > 0 && !progress.hasEnoughFinishedValues
         return isTooEarlyForQuantiles ? .label(words(pending, "pending")) : nil
     }
 
@@ -106,13 +106,13 @@ extension LatencyPane {
     // MARK: Figures for comparison
 
     /// The legend of the outline in the chart.
-    static var outlineLegend: StyledText {
+    static var earlierRunLegend: StyledText {
         StyledText("╭╮ ", .comparison) + .label("earlier ")
     }
 
     /// Returns the quantiles of the earlier run, with a hint on hiding it if there is room.
     private func earlierLine(of latencies: LatencyHistogram, width: Int) -> StyledText {
-        let title = Self.outlineLegend
+        let title = Self.earlierRunLegend
         let hint = StyledText.label(", Esc hides")
         let choices: [StyledText] = [
             fittingQuantiles(of: latencies, after: title, width: width - hint.columns) + hint,

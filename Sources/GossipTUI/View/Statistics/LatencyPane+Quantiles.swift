@@ -61,7 +61,7 @@ extension LatencyPane {
         let parts = (percents + [100]).map { percent -> StyledText in
             let name = Self.name(ofPercentile: percent)
             let latency = latencies.quantile(Double(percent) / 100).map {
-                removesJitter ? snapshot.nominalTime($0) : $0
+                removesJitter ? snapshot.roundedToWholeHops($0) : $0
             }
             return .label("\(name) ") + .metric(latency?.wholeMilliseconds ?? "—")
         }

@@ -14,7 +14,7 @@ extension LatencyPane {
     func summary(within columns: Int) -> StyledText {
         guard areTrueLatenciesKnown else { return .faint("true latencies unknown") }
         let earlier =
-            earlierRun.map { Self.outlineLegend + quantiles(of: $0.statistics.propagation) }
+            earlierRun.map { Self.earlierRunLegend + quantiles(of: $0.statistics.propagation) }
             ?? .empty
 
         guard hasMeanOfDeliveries else { return lastNodeSummary(earlier: earlier, within: columns) }

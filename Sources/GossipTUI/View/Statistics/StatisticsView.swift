@@ -15,7 +15,8 @@ enum StatisticsView: DashboardView {
     /// the pane on a small screen, unless it is nil.
     static let panes = [
         PaneFactory(
-            .latency, name: { cluster in cluster.snapshot.hasSpreadingWorkload ? nil : "replies" }
+            .latency,
+            smallScreenLabel: { cluster in cluster.snapshot.hasSpreadingWorkload ? nil : "replies" }
         ) { state, _ in latencyOrRepliesPane(in: state) },
         PaneFactory(.traffic) { state, _ in
             TrafficPane(
@@ -24,7 +25,9 @@ enum StatisticsView: DashboardView {
         },
         // A simulated cluster is judged by challenges. Real nodes, which are programs under test,
         // get advice on their mistakes instead.
-        PaneFactory(.challenge, name: { cluster in cluster.realNodes == nil ? nil : "advice" }) {
+        PaneFactory(
+            .challenge, smallScreenLabel: { cluster in cluster.realNodes == nil ? nil : "advice" }
+        ) {
             state, _ in
             guard let nodes = state.run.cluster.realNodes else {
                 return ChallengePane(

@@ -107,15 +107,15 @@ extension TradeOffPane {
         case .front:
             let front = search.combinations
             return front.filter { $0 != best && $0 != selected }
-                .map { Self.point(at: $0.place, label: $0.label, priority: .usual) }
+                .map { Self.point(at: $0.tradeOff, label: $0.label, priority: .usual) }
         case .best:
             guard let best, best != selected else { return [] }
             let label = isNarrow ? "best" : "best: \(best.label)"
-            return [Self.point(at: best.place, label: label, priority: .high)]
+            return [Self.point(at: best.tradeOff, label: label, priority: .high)]
         case .selected:
             guard let selected else { return [] }
             let label = selected == best ? "best: \(selected.label)" : selected.label
-            return [Self.point(at: selected.place, label: label, priority: .absolute)]
+            return [Self.point(at: selected.tradeOff, label: label, priority: .absolute)]
         case .run:
             guard let currentRunTradeOff else { return [] }
             let nodeCount = snapshot.scenario.nodeCount

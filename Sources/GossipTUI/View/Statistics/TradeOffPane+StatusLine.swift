@@ -32,7 +32,7 @@ extension TradeOffPane {
         func fits(_ parts: [StyledText]) -> Bool { StyledText.joining(parts).columns <= columns }
 
         let progress = search.isSearching ? [progressBar] : []
-        let figures = Self.figures(of: combination.place)
+        let figures = Self.figures(of: combination.tradeOff)
         let findings = figures + [Self.verdicts(on: combination.results)]
 
         let fullName = StyledText.metric(combination.name)

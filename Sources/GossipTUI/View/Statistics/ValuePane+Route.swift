@@ -28,8 +28,8 @@ extension ValuePane {
         let routeLine = start + .metric(route.shortened(to: max(0, columns - start.columns)))
 
         // Nominal times omit jitter where possible, so that jitter alone makes no hop the slowest.
-        let time = snapshot.nominalTime(slowest.times.total)
-        let hasFasterHop = hops.contains { snapshot.nominalTime($0.times.total) < time }
+        let time = snapshot.roundedToWholeHops(slowest.times.total)
+        let hasFasterHop = hops.contains { snapshot.roundedToWholeHops($0.times.total) < time }
         guard hasFasterHop else { return [routeLine] }
 
         let link = names[slowest.arrival.source ?? origin] + arrow + names[slowest.arrival.node]

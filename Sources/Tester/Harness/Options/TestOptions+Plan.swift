@@ -11,7 +11,7 @@ extension TestOptions {
     /// Throws a `ValidationError` that says what is wrong and what would be right.
     package func plan() throws -> TestPlan {
         let challenge = try chosenChallenge
-        let fixedCount = try topology?.topology(in: topologyFormat).fixedNodeCount
+        let fixedCount = try topology?.topology(in: topologyFormat).requiredNodeCount
         let names = try nodeNames(count: fixedCount ?? challenge?.nodeCount)
         if let count = fixedCount, count != names.count {
             throw ValidationError(

@@ -29,10 +29,10 @@ extension MinimalRun {
         self.init(
             scenario: plan.scenario,
             length: plan.scenario.workload.timeLimit ?? record.end.sinceStart,
-            lines: timeline.briefLines, result: "\(judgement.reason).",
+            timelineEntries: timeline.briefLines, result: "\(judgement.reason).",
             command: "gossip-lab test " + words.shellCommand)
         isTimelineUseful = timeline.isBrief || plan.workload.hasRepeatableReads
-        (requestCount, word) = (timeline.requestCount, judgement.word)
+        (requestCount, verdictWord) = (timeline.requestCount, judgement.word)
         (path, self.arguments, failure) = (shown.path, arguments, shown.failure ?? "")
         (runCount, failureCount) = (count, failed.count)
         (self.mustPass, self.usesVirtualTime) = (mustPass, usesVirtualTime)
