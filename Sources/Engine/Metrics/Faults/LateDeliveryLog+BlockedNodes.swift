@@ -8,6 +8,7 @@
 ///     blocked           The cut is active, and leaves no route to n3.
 ///     unblockedInTime   The cut has healed before the value reached n2.
 ///     expectedLate      The cut has healed, but the value has had to wait at n2.
+///     arrivedLate       The value has reached n3, and was late.
 ///
 /// A crash of n3 blocks it in the same way, until its restart.
 ///
@@ -15,17 +16,18 @@
 /// shortest paths over known links; with random peers, for example, they are not. Shortest paths
 /// depend on the *origin*, the node where a value began, so each origin has its own `routeMap`.
 extension LateDeliveryLog {
-    /// Marks the nodes that the active faults keep from a value as `blocked`. At `instant`, the
-    /// value has begun or the faults have changed. Any earlier block must have been released.
+    /// Marks the nodes that the active faults, the `obstacles`, keep from a value as `blocked`.
+    /// Call it when the value begins, and after `releaseBlockedNodes` when the faults change.
     mutating func markBlockedNodes(of spread: ValueSpread, at instant: Instant) {
         guard !obstacles.isEmpty else { return }
 
-        // Leave out the nodes that hold the value, and those that will be late in any case: an
-        // earlier fault has cost them time, or they have missed the value in a crash that is over.
+        // A node that has missed the value in a crash stays late after its restart.
         let entry = self[spread.value] ?? Entry()
-        let missedBeforeRestart = nodesDownOrRestarted(during: spread).subtracting(downNodes)
-        let candidates = spread.holders.union(entry.expectedLate).union(missedBeforeRestart)
-            .complement(nodeCount: nodeCount)
+        let restartedTooLate = nodesDownOrRestarted(during: spread).subtracting(downNodes)
+        let lateInAnyCase = entry.expectedLate.union(restartedTooLate)
+
+        // The candidates lack the value, and could still get it on time.
+        let candidates = spread.holders.union(lateInAnyCase).complement(nodeCount: nodeCount)
         guard !candidates.isEmpty else { return }
 
         // Only a node that got the value on time can pass it on in time.
@@ -34,7 +36,8 @@ extension LateDeliveryLog {
             .nodesCutOff(from: onTimeHolders, by: obstacles)
             .intersection(candidates)
 
-        if !routes.areExact { setTimeLimits(of: spread, at: instant) }
+        // With inexact routes, `blocked` may miss some of the nodes that the faults delay.
+        if !routes.areExact { setDeadlinesForAllNodes(of: spread, at: instant) }
 
         guard !blocked.isEmpty else { return }
         update(spread.value) { [routeVersion] in
@@ -42,16 +45,15 @@ extension LateDeliveryLog {
         }
     }
 
-    /// Sets time limits for all nodes, because with inexact routes `blocked` may miss some that a
-    /// fault delays.
-    private mutating func setTimeLimits(of spread: ValueSpread, at instant: Instant) {
+    /// Gives a value deadlines, after which a delivery counts as late even at an unblocked node.
+    private mutating func setDeadlinesForAllNodes(of spread: ValueSpread, at instant: Instant) {
         // A delivery is late if it takes longer than values usually do.
-        setDeadline(of: spread)
+        setOverallDeadline(of: spread)
 
-        // From now on, a delivery by a repair, such as anti-entropy, is late too. A new value is
-        // exempt, because repairs also deliver values when nothing is wrong.
+        // If the fault has interrupted the value, a delivery by a repair, such as anti-entropy, is
+        // late from now on. For a new value a repair proves nothing: it also occurs without faults.
         let wasAlreadySpreading = spread.acceptedAt < instant
-        if wasAlreadySpreading { setRepairDeadline(of: spread.value, after: instant) }
+        if wasAlreadySpreading { setRepairDeadline(of: spread.value, to: instant) }
     }
 
     /// Moves each node that the `previous` faults have blocked to `unblockedInTime` if those faults
@@ -65,7 +67,7 @@ extension LateDeliveryLog {
         if routes.areExact {
             inTime = nodesReachedWithoutWaiting(by: spread, entry, despite: previous, at: instant)
         } else {
-            // Inexact routes cannot tell which nodes have waited, so judge by the fault's length.
+            // Inexact routes cannot tell which nodes have waited, so judge by the block's length.
             let wasShorterThanHop = instant - entry.firstBlockedAt < routes.hopTime
             inTime = wasShorterThanHop ? entry.blocked : NodeSet()
         }
@@ -77,16 +79,16 @@ extension LateDeliveryLog {
     private mutating func nodesReachedWithoutWaiting(
         by spread: ValueSpread, _ entry: Entry, despite previous: Obstacles, at instant: Instant
     ) -> NodeSet {
-        // A value that has halted is assumed to stand at the fault: all blocked nodes have waited.
-        guard !entry.hasHalted(at: instant, hopTime: routes.hopTime) else { return NodeSet() }
-        // The search below needs the routes by which the nodes were found to be blocked.
-        guard entry.routeVersion == routeVersion else { return NodeSet() }
+        // A value that has stopped spreading is assumed to be waiting at the fault.
+        if entry.hasStoppedSpreading(at: instant, hopTime: routes.hopTime) { return NodeSet() }
+        // If the routes have changed since the block, no node can be shown to be in time.
+        if entry.routeVersion != routeVersion { return NodeSet() }
 
         let onTimeHolders = spread.holders.subtracting(entry.arrivedLate)
         let lateHolders = spread.holders.intersection(entry.arrivedLate)
-        let map = routeMap(from: spread.origin)
-        let reachedOnTime = map.reach(from: onTimeHolders) { source, destination in
-            // The value counts as having waited once it is at the start of a hindered link.
+
+        func canCrossInTime(from source: NodeID, to destination: NodeID) -> Bool {
+            // The value has waited if it is already at the start of a link that was faulty.
             let hasWaitedAtLink =
                 onTimeHolders.contains(source) && previous.hinder(from: source, to: destination)
             if hasWaitedAtLink { return false }
@@ -94,6 +96,9 @@ extension LateDeliveryLog {
             // A late node would pass its delay on.
             return !lateHolders.contains(destination) && !entry.expectedLate.contains(destination)
         }
+
+        let reachedOnTime = routeMap(from: spread.origin)
+            .reach(from: onTimeHolders, overLinksWhere: canCrossInTime)
         return reachedOnTime.intersection(entry.blocked)
     }
 }

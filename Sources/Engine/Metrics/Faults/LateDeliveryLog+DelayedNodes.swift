@@ -3,8 +3,8 @@
 /// 1. The node has lost or missed the value in a crash.
 /// 2. A fault blocks the routes to the node, or has made the value wait on its way there.
 /// 3. A copy for the node was dropped, and would have arrived by now.
-/// 4. A deadline of the value has passed. Deadlines are set when the log cannot list the nodes that
-///    a fault delays, as after a random loss. The fault is then blamed for every node.
+/// 4. A deadline for all nodes has passed. The log sets those when it cannot list the nodes that a
+///    fault delays, as after a random loss. The fault is then blamed for every node.
 extension LateDeliveryLog {
     /// Returns the nodes that lack a value at `now` because of a fault.
     func faultDelayedNodes(of spread: ValueSpread, in state: ValueState, at now: Instant) -> NodeSet
@@ -21,11 +21,13 @@ extension LateDeliveryLog {
         if !mayPassFault { nodes = nodes.union(entry.delayedNodes) }
 
         // Cause 3.
-        for (node, due) in entry.droppedCopyDueTimes where due < now { nodes.insert(node) }
+        for (node, deadline) in entry.droppedCopyDeadlines where deadline < now {
+            nodes.insert(node)
+        }
 
         // Cause 4. Only a stranded value depends on a repair, such as anti-entropy.
         let isRepairOverdue = state.isStranded && entry.repairDeadline < now
-        if entry.deadline < now || isRepairOverdue {
+        if entry.overallDeadline < now || isRepairOverdue {
             let allNodes = NodeSet().complement(nodeCount: nodeCount)
             return allNodes.subtracting(spread.holders)
         }

@@ -1,6 +1,6 @@
 extension LateDeliveryLog {
-    /// The effects of faults on one value: sets of nodes, and time limits. The log uses them to
-    /// decide which *deliveries*, the arrivals of the value at single nodes, are late.
+    /// The effects of faults on one value. The log uses them to decide which *deliveries*, the
+    /// arrivals of the value at single nodes, are late.
     ///
     /// Suppose that the value travels along n0 → n1 → n2 → n3, and the link from n2 to n3 is cut.
     /// Now n3 is `blocked`. If the cut heals while the value is at n1, n3 is `unblockedInTime`. If
@@ -10,8 +10,7 @@ extension LateDeliveryLog {
     ///     blocked ─ fault ends ──┤
     ///                            └─▶ unblockedInTime
     ///
-    /// A delivery is also late if it misses a time limit. The two deadlines are for faults whose
-    /// victims the log cannot list, as with random losses or random peers.
+    /// A delivery is also late if it comes after one of the deadlines below.
     struct Entry: Sendable {
         // MARK: Sets of nodes
 
@@ -19,12 +18,11 @@ extension LateDeliveryLog {
         var blocked = NodeSet()
         /// The nodes that were blocked, and have lost time by it.
         var expectedLate = NodeSet()
-        /// The nodes that were blocked, but have lost no time by it. A node that has restarted
-        /// since the value began counts as late unless it is in this set.
+        /// The nodes that were blocked, but have lost no time by it.
         var unblockedInTime = NodeSet()
         /// The nodes that have got the value, and got it late.
         var arrivedLate = NodeSet()
-        /// The version of the log's routes for which `blocked` was computed.
+        /// The version of the log's routes, the paths that values take, when `blocked` was set.
         var routeVersion = 0
 
         /// The nodes for which a present or an earlier fault delays the value. Some may have
@@ -32,25 +30,28 @@ extension LateDeliveryLog {
         var delayedNodes: NodeSet { blocked.union(expectedLate) }
 
         // MARK: Progress
+        //
+        // These times tell if the value has stopped spreading. If it has stopped by the end of a
+        // fault, the log assumes that it has waited at that fault.
 
         /// The time at which a fault first blocked some node.
         var firstBlockedAt = Instant.distantFuture
         /// The time of the value's latest delivery, or `firstBlockedAt` if that is later.
         var lastProgressAt = Instant.zero
-        /// The value's normal pace: the longest wait for a delivery that was not late, measured
-        /// while some node was blocked.
+        /// The value's normal pace: the longest time from `lastProgressAt` to a delivery that was
+        /// not late. It is measured only while some node is blocked.
         var longestGap = TimeSpan.zero
 
-        // MARK: Time limits
+        // MARK: Deadlines
 
         /// For each receiver of a dropped copy, the time by which that copy would have arrived.
-        var droppedCopyDueTimes: [NodeID: Instant] = [:]
-        /// The time after which a delivery by a repair, such as anti-entropy, is late;
-        /// `distantFuture` for no limit.
+        var droppedCopyDeadlines: [NodeID: Instant] = [:]
+        /// The time by which the value would have reached every node without faults. It stays
+        /// `distantFuture` if the log can tell exactly which nodes the faults delay.
+        var overallDeadline = Instant.distantFuture
+        /// The time after which a delivery by a *repair*, such as anti-entropy, is late at any
+        /// node. It too stays `distantFuture` if the log can tell the delayed nodes.
         var repairDeadline = Instant.distantFuture
-        /// The limit for all deliveries: the time by which a value that met no fault would have
-        /// reached every node. `distantFuture` for no limit.
-        var deadline = Instant.distantFuture
 
         // MARK: Queries
 
@@ -59,14 +60,15 @@ extension LateDeliveryLog {
             blocked.contains(node) || expectedLate.contains(node)
         }
 
-        /// Returns the time after which a delivery to `node` is late, whichever message brings it.
-        func dueTime(at node: NodeID) -> Instant {
-            min(droppedCopyDueTimes[node] ?? .distantFuture, deadline)
+        /// Returns the earliest of the deadlines that apply to a delivery to `node`.
+        func deadline(for node: NodeID, isRepair: Bool) -> Instant {
+            let forAnyMessage = min(droppedCopyDeadlines[node] ?? .distantFuture, overallDeadline)
+            return isRepair ? min(forAnyMessage, repairDeadline) : forAnyMessage
         }
 
-        /// Returns true if the value has reached no node for longer than a hop takes, and for more
-        /// than twice its longest gap so far.
-        func hasHalted(at instant: Instant, hopTime: TimeSpan) -> Bool {
+        /// Returns true if the time without a delivery exceeds both `hopTime`, the time that one
+        /// hop may take, and twice the `longestGap`.
+        func hasStoppedSpreading(at instant: Instant, hopTime: TimeSpan) -> Bool {
             instant > lastProgressAt + max(hopTime, longestGap * 2)
         }
 
@@ -91,6 +93,12 @@ extension LateDeliveryLog {
             blocked = NodeSet()
         }
 
+        /// Removes `nodes` from the `delayedNodes`.
+        mutating func removeFromDelayed(_ nodes: NodeSet) {
+            blocked = blocked.subtracting(nodes)
+            expectedLate = expectedLate.subtracting(nodes)
+        }
+
         /// Records that the value has arrived at `node`.
         mutating func recordDelivery(to node: NodeID, isLate: Bool, at instant: Instant) {
             if isLate {
@@ -102,7 +110,7 @@ extension LateDeliveryLog {
 
             // The node may lose the value in a crash and get it again. These two records must not
             // apply to that second delivery.
-            droppedCopyDueTimes.removeValue(forKey: node)
+            droppedCopyDeadlines.removeValue(forKey: node)
             unblockedInTime.remove(node)
         }
     }

@@ -1,11 +1,13 @@
-/// Keeping track of the active faults, the `obstacles`, and applying them to the values.
+/// Keeping track of the active faults, the `obstacles`, so that the log can tell which deliveries
+/// are *late*: delayed by a fault. A delivery is the arrival of a value at a node.
 ///
 /// A fault *blocks* a node if it leaves a value no route to that node. The blocked nodes are worked
-/// out when a value begins, and again whenever the faults change.
+/// out when a value begins, and again whenever the faults change. Each time costs one search of the
+/// graph for each value concerned.
 ///
 /// With a failure detector, a fault outlasts its end: nodes keep avoiding the peers that they have
-/// declared dead. Such a cluster is *recovering* until the values that existed at the fault's end,
-/// the first `valueCountAtLastFaultChange` values, have reached all live nodes.
+/// declared dead. The log assumes that this *recovery* lasts until the values that existed at its
+/// start are *complete*, which means that every live node holds them.
 extension LateDeliveryLog {
     /// Records that a node has accepted a new value from a client.
     mutating func recordAcceptance(_ spread: ValueSpread, _ ledger: SpreadLedger) {
@@ -13,14 +15,20 @@ extension LateDeliveryLog {
 
         // During a recovery, a value can be slow although no node is blocked. The deadline makes
         // its deliveries late if they take longer than values usually do.
-        let isRecovering = ledger.firstPossiblyIncomplete < valueCountAtLastFaultChange
-        if isRecovering { setDeadline(of: spread) }
+        if isRecovering(ledger) { setOverallDeadline(of: spread) }
     }
 
-    /// Records the start or the end of a fault, which `ledger` must already include.
-    /// O(incomplete values x links).
+    /// Returns true if a value from before the latest recovery may still be incomplete.
+    private func isRecovering(_ ledger: SpreadLedger) -> Bool {
+        // Values are numbered from 0, in order.
+        let valuesBeforeRecovery = 0..<valueCountAtRecoveryStart
+        return valuesBeforeRecovery.contains(ledger.firstPossiblyIncomplete)
+    }
+
+    /// Records the start or the end of a fault, which `ledger` must already include. Other events
+    /// are ignored, including the `delay` command for a single message.
     mutating func record(_ event: RunEvent, at instant: Instant, _ ledger: SpreadLedger) {
-        let previous = obstacles
+        let previousObstacles = obstacles
         switch event {
         case .cut(let links): obstacles.cuts = links
         case .impaired(let faults): obstacles.clogs = cloggedLinks(by: faults)
@@ -28,14 +36,16 @@ extension LateDeliveryLog {
         default: return
         }
 
-        // A fault may have just ended. With a failure detector, the recovery starts from here.
-        let hadFaults = !previous.isEmpty
-        if routes.keepAvoidingDeadPeers, hadFaults {
-            valueCountAtLastFaultChange = ledger.valueCount
+        // Any change while a fault was active starts the recovery anew, even the start of a second
+        // fault. The last such change is the end of the last fault.
+        let wasFaultActive = !previousObstacles.isEmpty
+        if routes.nodesDetectFailures, wasFaultActive {
+            valueCountAtRecoveryStart = ledger.valueCount
         }
 
         for spread in ledger.incompleteSpreads() {
-            releaseBlockedNodes(of: spread, blockedBy: previous, at: instant)
+            // End the old blocks, and record which of their nodes have lost time and will be late.
+            releaseBlockedNodes(of: spread, blockedBy: previousObstacles, at: instant)
             markBlockedNodes(of: spread, at: instant)
         }
     }
@@ -49,14 +59,18 @@ extension LateDeliveryLog {
             })
     }
 
+    /// Updates the `downNodes`, which were killed, and the `stoppedNodes`: those down or paused.
     private mutating func record(_ change: NodeChange, of nodes: NodeSet, at instant: Instant) {
         let stops = change == .killed || change == .paused
         let stopped = obstacles.stoppedNodes
         obstacles.stoppedNodes = stops ? stopped.union(nodes) : stopped.subtracting(nodes)
         downNodes = change == .killed ? downNodes.union(nodes) : downNodes.subtracting(nodes)
-        guard change == .restarted else { return }
+        if change == .restarted { recordRestart(of: nodes, at: instant) }
+    }
 
-        // Keep the latest restart of each node, which tells the values that it may have missed.
+    /// Replaces any earlier restart of `nodes`. A node may have missed the values that began before
+    /// its latest restart.
+    private mutating func recordRestart(of nodes: NodeSet, at instant: Instant) {
         restarts = restarts.map { Restart(nodes: $0.nodes.subtracting(nodes), at: $0.at) }
             .filter { !$0.nodes.isEmpty }
         restarts.append(Restart(nodes: nodes, at: instant))

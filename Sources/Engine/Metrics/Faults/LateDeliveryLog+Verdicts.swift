@@ -2,66 +2,58 @@
 /// late if any of these rules applies:
 ///
 /// 1. The node has lost or missed the value in a crash.
-/// 2. The node is *delayed*: a fault blocks the routes to it, or has made the value wait on its way
-///    there. A message that was under way before the first block is exempt, unless the node has
-///    been down or paused since the sending.
-/// 3. The value is overdue: a dropped copy would have reached the node by now, or the value's
-///    deadline has passed.
-/// 4. A *repair*, such as anti-entropy, brings the value after its `repairDeadline`.
-/// 5. The sender was late itself.
+/// 2. A fault has *delayed* the node: it blocks the routes to the node, or has made the value wait
+///    on its way there. The rule does not apply if the message has outrun the fault.
+/// 3. The delivery misses a deadline, such as the time when a dropped copy would have arrived.
+/// 4. The sender was late itself.
 ///
-/// The value's `Entry` has the facts for rules 2 to 5. It has deadlines only if the log cannot list
-/// the nodes that a fault delays, as with random losses or random peers.
+/// The facts for rules 2 to 4 are in the value's `Entry`, which exists once a fault affects it.
 extension LateDeliveryLog {
-    /// Records that `node` gets the value of `spread`, which does not include it yet. Returns true
-    /// if the delivery is late. `messageBeingDelivered` must describe the message that brings the value.
+    /// Records that the `messageBeingDelivered` brings a value to `node`, and returns true if that
+    /// delivery is late. `spread` must not list `node` among the value's holders yet.
     mutating func classifyDelivery(
         _ spread: ValueSpread, to node: NodeID, from source: NodeID?, at instant: Instant,
         _ faults: FaultLog
     ) -> Bool {
-        // Rule 1.
         let hasCrashed = nodesDownOrRestarted(during: spread).contains(node)
         guard hasCrashed || isAffectedByFault(spread.value) else { return false }
 
+        let sentAt = messageBeingDelivered.sentAt
+        // Any message but the normal spreading of new values is a repair, as in anti-entropy.
+        let isRepair = messageBeingDelivered.kind != .dissemination
+        // In an outage, a node is down or paused.
         let latestOutageEnd = faults.outages(of: node).last?.end ?? .zero
-        let wasStoppedSinceSending = latestOutageEnd > messageBeingDelivered.sentAt
 
         var wasDelayed = false
         var isLate = false
-        update(spread.value) { [messageBeingDelivered] entry in
-            // Rule 2.
+        update(spread.value) { entry in
             wasDelayed = entry.isDelayed(node)
-            let hasEscapedFault =
-                messageBeingDelivered.sentAt < entry.firstBlockedAt && !wasStoppedSinceSending
-            let wasHeldUp = wasDelayed && !hasEscapedFault
 
-            // Rule 3.
-            let isOverdue = entry.dueTime(at: node) < instant
-
-            // Rule 4.
-            let isRepair = messageBeingDelivered.kind != .dissemination
-            let isLateRepair = isRepair && entry.repairDeadline < instant
-
-            // Rule 5.
+            // A message has outrun the fault if it left before any node was blocked, and its
+            // receiver has been running ever since.
+            let hasOutrunFault = sentAt < entry.firstBlockedAt && latestOutageEnd <= sentAt
+            let hasMissedDeadline = entry.deadline(for: node, isRepair: isRepair) < instant
             let isFromLateNode = if let source { entry.arrivedLate.contains(source) } else { false }
 
-            isLate = hasCrashed || wasHeldUp || isOverdue || isLateRepair || isFromLateNode
+            isLate =
+                hasCrashed  // Rule 1.
+                || (wasDelayed && !hasOutrunFault)  // Rule 2.
+                || hasMissedDeadline  // Rule 3.
+                || isFromLateNode  // Rule 4.
             entry.recordDelivery(to: node, isLate: isLate, at: instant)
         }
 
-        if wasDelayed, !isLate { freeNodes(behind: node, for: spread) }
+        // A delayed node has got the value on time after all, so the value is past the fault.
+        if wasDelayed, !isLate { clearDelays(from: node, for: spread) }
         return isLate
     }
 
-    /// Stops counting `node`, and the nodes that it can reach, as delayed. It has got the value on
-    /// time, so the value is past the fault.
-    private mutating func freeNodes(behind node: NodeID, for spread: ValueSpread) {
+    /// Stops counting as delayed `node` and the nodes that it can reach in spite of the active
+    /// faults, the `obstacles`.
+    private mutating func clearDelays(from node: NodeID, for spread: ValueSpread) {
         let routesOfValue = routeMap(from: spread.origin)
-        let freed = routesOfValue.reach(from: NodeSet([node]), despite: obstacles)
-        update(spread.value) {
-            $0.blocked = $0.blocked.subtracting(freed)
-            $0.expectedLate = $0.expectedLate.subtracting(freed)
-        }
+        let reachable = routesOfValue.reach(from: NodeSet([node]), despite: obstacles)
+        update(spread.value) { $0.removeFromDelayed(reachable) }
     }
 
     /// Returns the nodes at which a delivery of `value` was late.

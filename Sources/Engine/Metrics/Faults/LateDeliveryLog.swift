@@ -1,26 +1,19 @@
-/// The record of the deliveries that faults hold up. A *delivery* is the arrival of one value at
-/// one node. This log is the only place that decides what is *late*: a delivery is late if it was
-/// held up before it arrived. `Measurements` feeds the log, and the dashboard shows its verdicts.
+/// The record of the deliveries that faults have made late, for the dashboard. A *delivery* is the
+/// arrival of one value at one node. Only a watched run, such as the dashboard's, keeps this log.
 ///
-/// The log works from causes, because no threshold suits all protocols: a second is late for a
-/// flood, and early for an epidemic. A fault holds up the delivery of a value to a node if
+/// Latency alone cannot tell what is late: a second is slow for a flood, and fast for an epidemic.
+/// The log therefore follows causes. A delivery to a node is *late* if
 ///
-/// * it blocks all of the value's `Routes` to the node;
-/// * it drops a copy for the node that would have arrived sooner;
+/// * a fault has blocked all of the value's routes to the node;
+/// * a fault has dropped a copy for the node that would have arrived sooner;
 /// * the node has lost or missed the value in a crash; or
 /// * the node gets the value from a node that was late.
 ///
-/// Sometimes the log cannot tell which nodes a fault delays, as when a message is lost or peers are
-/// chosen at random. It then falls back on time limits, such as the `usualLatency`. It does not
-/// trace the `delay` command for a single message, nor any effect of an ended fault on new values
-/// other than that of `valueCountAtLastFaultChange`.
+/// Sometimes the log cannot tell which nodes a fault delays, as when nodes choose their peers at
+/// random. It then gives the value a *deadline*: a time after which its deliveries count as late.
 ///
 /// This file has the log's state: the active faults, and an `Entry` for each value that a fault has
 /// affected. The extensions record the faults and judge the deliveries.
-///
-/// The log costs one search of the graph for each value that starts during a fault, and for each
-/// incomplete value when a fault begins or ends. Only a watched run, such as the dashboard's, keeps
-/// it.
 struct LateDeliveryLog: Sendable {
     /// Nodes that restarted at the same time.
     struct Restart: Sendable {
@@ -28,7 +21,7 @@ struct LateDeliveryLog: Sendable {
         let at: Instant
     }
 
-    /// The routes that values take without faults. The cluster updates them before a fault or a
+    /// The paths that values take without faults. The cluster updates them before a fault or a
     /// broadcast is recorded.
     var routes = Routes() {
         didSet {
@@ -38,7 +31,8 @@ struct LateDeliveryLog: Sendable {
         }
     }
 
-    /// The message that brought the values whose deliveries are judged next. The cluster sets it.
+    /// The message that a node is receiving now. It is set before the deliveries of the message's
+    /// values are judged.
     var messageBeingDelivered = (sentAt: Instant.zero, kind: Message.Kind.dissemination)
 
     let nodeCount: Int
@@ -47,13 +41,16 @@ struct LateDeliveryLog: Sendable {
     var downNodes = NodeSet()
     /// The latest restart of each node that has had one, oldest first.
     var restarts: [Restart] = []
-    /// The number of values that existed when a fault last ended or changed; 0 unless the nodes
-    /// have a failure detector. Such nodes keep avoiding the peers that they have declared dead. So
-    /// until these values have reached every live node, new values get a time limit too.
-    var valueCountAtLastFaultChange = 0
+    /// The number of values that existed when the latest recovery began; 0 before the first.
+    ///
+    /// A *recovery* is the time after a fault in which nodes with a failure detector still avoid
+    /// the peers that they have declared dead. The log assumes that it lasts until these values
+    /// have reached every live node.
+    var valueCountAtRecoveryStart = 0
 
-    /// The longest latency, with some tolerance, of the values under the present settings that no
-    /// fault has affected; nil if there is none.
+    /// The longest time that a value unaffected by faults has taken to reach every live node, plus
+    /// a tolerance; nil until there is such a value under the present settings. A deadline gives a
+    /// value this much time.
     private(set) var usualLatency: TimeSpan?
     /// The number of times that `routes` has changed.
     private(set) var routeVersion = 0
@@ -74,8 +71,11 @@ struct LateDeliveryLog: Sendable {
         _ value: ValueID, after latency: TimeSpan, over network: NetworkModel
     ) {
         guard !isAffectedByFault(value) else { return }
-        let tolerance = network.tolerance(onLinkOf: network.meanLatencies.lowerBound)
-        usualLatency = max(usualLatency ?? .zero, latency + tolerance)
+
+        // Each link has its own tolerance. The smallest, that of the fastest link, is added once.
+        let fastestLinkLatency = network.meanLatencies.lowerBound
+        let smallestTolerance = network.tolerance(onLinkOf: fastestLinkLatency)
+        usualLatency = max(usualLatency ?? .zero, latency + smallestTolerance)
     }
 
     /// Forgets the usual latency, because the settings have changed.
@@ -100,6 +100,7 @@ struct LateDeliveryLog: Sendable {
         }
     }
 
+    /// Returns the routes of the values that begin at `origin`. O(links), unless they are cached.
     mutating func routeMap(from origin: NodeID) -> RouteMap {
         if let cachedMap, cachedMap.origin == origin { return cachedMap }
         let map = RouteMap(routes, from: origin, nodeCount: nodeCount)

@@ -10,7 +10,8 @@
 /// in `periods.changed` as well.
 ///
 /// A *delivery* is the arrival of a value at one node, and is *late* if a fault has held it up. A
-/// value is *complete* once every live node holds it.
+/// value is *complete* once every live node holds it, and is then *timely* if it is known to be
+/// unaffected by faults.
 package struct PartitionRecovery: Hashable, Sendable {
     /// The two periods that the dashboard compares. `changed` runs on after the healing.
     package internal(set) var periods: Pair<RunPeriod>
@@ -29,9 +30,9 @@ package struct PartitionRecovery: Hashable, Sendable {
     package private(set) var slowest: RunPeriod.Completion?
 
     /// Creates the record of a partition that begins at `instant`, with `period` as its baseline.
-    /// `openValues` run from the first value that may still be spreading to the newest value.
-    init(dividing period: RunPeriod, at instant: Instant, openValues: Range<Int>) {
-        let firstValueOfPartition = openValues.upperBound
+    /// `spreadingValues` run from the first value that may still be spreading to the newest value.
+    init(dividing period: RunPeriod, at instant: Instant, openValues spreadingValues: Range<Int>) {
+        let firstValueOfPartition = spreadingValues.upperBound
         let sincePartition = RunPeriod(
             of: period.scenario, start: instant, firstValue: firstValueOfPartition,
             hasExactQuantiles: true)
@@ -39,14 +40,14 @@ package struct PartitionRecovery: Hashable, Sendable {
 
         // The baseline takes no values from the partition on.
         periods.baseline.end(valueCount: firstValueOfPartition)
-        valuesSpreadingAtCut = openValues
+        valuesSpreadingAtCut = spreadingValues
     }
 
     /// True until the partition heals.
     var isStillPartitioned: Bool { countAtHealing == nil }
 
     /// Records that the partition has healed, at a moment when the run has `valueCount` values.
-    mutating func heal(valueCount: Int) { self.countAtHealing = valueCount }
+    mutating func heal(valueCount: Int) { countAtHealing = valueCount }
 
     /// Records new settings, under which the period since the partition runs on.
     mutating func recordSettings(_ scenario: Scenario) { periods.changed.scenario = scenario }
@@ -57,7 +58,8 @@ package struct PartitionRecovery: Hashable, Sendable {
         if periods.changed.values.contains(value.index) { update(&periods.changed) }
     }
 
-    /// Adds a late delivery to the changed period, if its value was spreading at the cut.
+    /// Adds a late delivery to the changed period, if its value is one of the
+    /// `valuesSpreadingAtCut`.
     mutating func recordLateDelivery(of value: ValueID, after latency: TimeSpan) {
         guard valuesSpreadingAtCut.contains(value.index) else { return }
         periods.changed.recordDeliveries(1, after: latency)
@@ -65,22 +67,28 @@ package struct PartitionRecovery: Hashable, Sendable {
         hasDelayedEarlierValue = true
     }
 
-    /// Records what a complete value says about the partition's cost and about the recovery.
+    /// Records a value that has become complete at `instant`.
     ///
-    /// `stableLatency` is the value's latency as the clients saw it: until the last read that
-    /// lacked it. `isTimely` is true if the value is known to be unaffected by faults.
+    /// A period keeps two latencies of a value. `completion` has the time until all live nodes held
+    /// it. `stableLatency` is the clients' view: the time until their last read that lacked it.
     mutating func record(
         _ completion: RunPeriod.Completion, stableLatency: TimeSpan, isTimely: Bool,
         at instant: Instant
     ) {
-        // An earlier value that a fault has affected also counts as a cost of the partition.
-        if !isTimely, valuesSpreadingAtCut.contains(completion.value.index) {
+        let isCostOfPartition = !isTimely && valuesSpreadingAtCut.contains(completion.value.index)
+        if isCostOfPartition {
+            // The nil keeps the value out of the period's separate statistics of timely values.
             periods.changed.record(completion, stableLatency: stableLatency, timelyLatencies: nil)
         }
+        recordProgressSinceHealing(completion, at: instant)
+    }
 
-        // The recovery is about values from before the healing that complete after it.
-        guard let countAtHealing, completion.value.index < countAtHealing
-        else { return }
+    /// Updates `latestCompletionAt` and `slowest`, if the partition has healed and the value is
+    /// from before the healing.
+    private mutating func recordProgressSinceHealing(
+        _ completion: RunPeriod.Completion, at instant: Instant
+    ) {
+        guard let countAtHealing, completion.value.index < countAtHealing else { return }
         latestCompletionAt = instant
         if replacesSlowest(completion) { slowest = completion }
     }

@@ -14,10 +14,10 @@ struct Routes: Equatable, Sendable {
     var hopTime = TimeSpan.zero
     /// True if a value that arrives by anti-entropy or another exchange counts as repaired. It is
     /// false if such exchanges are the normal way in which the protocol works.
-    var exchangesAreRepairs = true
+    var countsAntiEntropyAsRepair = true
     /// True if nodes have a failure detector, and so avoid the peers that they have declared dead
     /// even after the fault has ended.
-    var keepAvoidingDeadPeers = false
+    var nodesDetectFailures = false
 
     var hasKnownLinks: Bool { links != nil }
 
@@ -45,8 +45,8 @@ extension Routes {
         self.init(
             links: links, areShortest: usesAllLinks && network.hasSingleMeanLatency,
             hopTime: hopTime,
-            exchangesAreRepairs: !areExchangesNormal,
-            keepAvoidingDeadPeers: scenario.detectsFailures)
+            countsAntiEntropyAsRepair: !areExchangesNormal,
+            nodesDetectFailures: scenario.detectsFailures)
     }
 }
 
@@ -99,7 +99,7 @@ struct RouteMap: Sendable {
 
     /// Returns `sources` and the nodes to which a route of open links leads from them. If the links
     /// are not known, it returns only `sources`.
-    func reach(from sources: NodeSet, where isOpen: (NodeID, NodeID) -> Bool) -> NodeSet {
+    func reach(from sources: NodeSet, overLinksWhere isOpen: (NodeID, NodeID) -> Bool) -> NodeSet {
         guard let links = routes.links else { return sources }
         return Self.search(links, from: sources) { source, destination in
             let isDetour = routes.areShortest && hops[destination.index] != hops[source.index] + 1
