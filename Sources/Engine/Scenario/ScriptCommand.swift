@@ -1,11 +1,10 @@
 /// A command of a `Script` as it was typed, before a run has chosen its nodes.
 ///
-/// For example, `kill 30%` crashes other nodes with each seed, and `restart` stands for as many
+/// For example, `kill 30%` crashes different nodes with each seed, and `restart` stands for as many
 /// `LiveCommand`s as the cluster has nodes. `resolved(in:)` makes these choices for one run.
 ///
-/// A `share` is such a percentage. In a case such as `strike(fault, share:)`, the fault still has
-/// the nodes that the share stood for when the command was parsed. Resolving replaces them with the
-/// nodes for this run.
+/// A `share` is a percentage of the nodes, such as that `30%`. The fault, links or nodes beside it
+/// name the nodes that were drawn for it during parsing. Resolving draws them again for the run.
 package enum ScriptCommand: Hashable, Sendable {
     /// A command that is the same in every run.
     case fixed(LiveCommand)
@@ -43,6 +42,7 @@ package enum ScriptCommand: Hashable, Sendable {
 
         case .edit(let edit):
             let edited = scenario.overlay.editing(edit, nodeCount: nodeCount)
+            // A change carries no seed of its own: the scenario that adopts it puts its seed back.
             return [.change(.overlay(edited.withDefaultSeed))]
 
         case .strike(let parsedFault, let share):
@@ -89,8 +89,8 @@ package enum ScriptCommand: Hashable, Sendable {
 }
 
 extension LinkGroup {
-    /// True if both ends are the same single node, so that the group has no link. With some seeds,
-    /// the percentage in `4%|n3` chooses just n3, and such a command is left out.
+    /// True if both ends are the same single node, so that the group has no link. For example,
+    /// `cut 4%|n3` cuts the links between 4% of the nodes and n3, and a seed may draw just n3.
     package var isSelfLoop: Bool {
         guard case .nodes(let nodes) = sources else { return false }
         return nodes.count == 1 && sources == destinations
@@ -101,8 +101,7 @@ extension Scenario {
     /// The node at which a run without a time limit gets its first value: the middle node.
     ///
     /// If the protocol gossips in rounds, a node that crashes at time zero could never send the
-    /// value. If a scheduled fault names the middle node for such a crash, the origin is the next
-    /// node by number that no such fault names.
+    /// value. Such nodes are skipped, counting up from the middle node and wrapping around.
     package var defaultOrigin: NodeID {
         var crashing = NodeSet()
         for scheduled in crashesBeforeFirstRound {

@@ -5,16 +5,15 @@
 /// outside the workload's random schedule, such as a broadcast by the user, come from *extra*
 /// clients, of which there may be any number.
 ///
-/// Regular clients take turns as the workers of Jepsen, the test library under Maelstrom, do. A
-/// round-robin pointer advances by one per operation, over all clients and one extra slot for the
-/// nemesis (Jepsen's fault injector). The operation goes to the first idle client at or after the
-/// pointer, wrapping around. With three idle clients, the first thus gets two turns in four:
+/// Regular clients take turns. A round-robin pointer advances by one per operation, over all
+/// clients and one empty slot. The operation goes to the first idle client at or after the pointer,
+/// wrapping around. With three idle clients, the first thus gets two turns in four:
 ///
 ///     pointer  0  1  2  3  0  1 …
 ///     client   0  1  2  0  0  1 …
 ///
-/// Unlike in Jepsen, the nemesis does not advance the pointer, so the same operations go to the
-/// same nodes whatever the faults.
+/// The empty slot imitates Jepsen, the test library under Maelstrom, where that slot belongs to the
+/// fault injector. Here faults do not move the pointer, so they do not change whose turn it is.
 struct Clients: Sendable {
     private var workload: Workload
     private var random: RandomStream
@@ -143,13 +142,13 @@ struct Clients: Sendable {
 
     // MARK: Final reads
 
-    // At the end of a run, the regular clients read once more to see which values have arrived. The
-    // tester of real nodes may make a client repeat that read.
+    // At the end of a run, the regular clients read once more to see which values have arrived. In
+    // a test of real node programs, a client may be told to repeat that read.
 
     /// Begins the final read of every client whose node `isAsked`, in random order. If such a
     /// client still waits for a reply, it abandons that operation.
     ///
-    /// The clients that are not asked must be idle, because only the reads then count as open.
+    /// The other clients must be idle: the count of open operations is reset to these reads.
     mutating func beginFinalReads(
         where isAsked: (NodeID) -> Bool = { _ in true }
     ) -> [ClientOperation] {
@@ -202,12 +201,15 @@ struct Clients: Sendable {
         return operation
     }
 
-    /// Begins a copy of an operation of another run, by an extra client, so that both runs get the
-    /// same requests. Returns nil for a broadcast whose value this run has already sent. Both runs
-    /// number their values in the order of broadcast, so the copy gets the next unused value.
+    /// Begins a copy of `original` by an extra client. An experiment that compares two runs uses
+    /// this to give one run the requests of the other.
+    ///
+    /// Returns nil for a broadcast whose value this run has already sent. Broadcasts are copied in
+    /// order, so any other copy gets the value of its original, which is the next unused value.
     mutating func beginRepetition(of original: ClientOperation) -> ClientOperation? {
         if case .broadcast(let value) = original.action {
-            return value.index < valueCount ? nil : beginExtraBroadcast(at: original.node)
+            let isAlreadySent = value.index < valueCount
+            return isAlreadySent ? nil : beginExtraBroadcast(at: original.node)
         }
 
         let operation = makeOperation(original.action, at: original.node)

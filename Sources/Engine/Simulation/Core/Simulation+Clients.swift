@@ -1,121 +1,12 @@
-/// The operations of clients, from the request to the reply.
+/// The requests of clients, from the sending to the reply.
 ///
-///     scheduleOperation -> beginDueOperation -> invoke -> submit -> serve
-///         -> complete, fail or timeOut
+///     invoke -> submit -> serve -> passToNode -> complete, fail or timeOut
 ///
-/// A run gets its operations in one of three ways:
-///
-/// - Normally, they come at random times from the regular `clients`.
-/// - A `pacer` schedules broadcasts one at a time, or in short bursts to one node.
-/// - A simulated run that ends at convergence broadcasts a single value.
-///
-/// The last two, and broadcasts by the user, come from *extra* clients, which are created as needed
-/// and so never have to wait. The end of a run is in `Simulation+FinalReads.swift`.
+/// On the *ideal* network, a request reaches its node at once. The other network imitates
+/// Maelstrom's, where requests and messages wait for their turn in the inbox of the node.
 extension Simulation {
     /// The time that a client waits for a reply.
     static var clientTimeout: TimeSpan { .seconds(5) }
-
-    // MARK: Beginning operations
-
-    /// Queues the next operation, if there is one before the time limit. Any operation that was
-    /// queued for another time is then outdated.
-    mutating func scheduleOperation() {
-        // The only operation of such a run is arranged at the start, by `startRounds`.
-        if sendsSingleValue { return }
-
-        let limit = initialScenario.workload.timeLimit
-        if let next = pacer?.nextValueTime {
-            let isBeforeLimit = if let limit { next.sinceStart < limit } else { true }
-            nextOperationTime = isBeforeLimit ? next : nil
-        } else {
-            nextOperationTime = clients.drawNextOperationTime(before: limit)
-        }
-        if let nextOperationTime { queue.insert(.operation, at: nextOperationTime) }
-    }
-
-    /// True if the run broadcasts one value, and has no stream of operations.
-    ///
-    /// The getter is mutating, because the compiler would otherwise copy the simulation for it.
-    private var sendsSingleValue: Bool {
-        mutating get { initialScenario.endsAtConvergence && !hasRealNodes }
-    }
-
-    /// Starts the operation that is due now; ignored if the event is outdated. If all clients are
-    /// busy, the operation waits for the first client to become idle.
-    mutating func beginDueOperation(_ nodes: inout some ClusterNodes) {
-        guard phase == .operating, nextOperationTime == now else { return }
-
-        if sendsSingleValue {
-            nextOperationTime = nil
-            return broadcastSingleValue(&nodes)
-        }
-
-        if let pacer {
-            // The pacer may have postponed the value since this event was queued.
-            if pacer.nextValueTime <= now { broadcastPacedValue(&nodes) }
-            return scheduleOperation()
-        }
-
-        guard let operation = clients.beginOperation() else {
-            isOperationWaitingForClient = true
-            return
-        }
-        invoke(operation, &nodes)
-        scheduleOperation()
-    }
-
-    /// Broadcasts the next paced value at a running node.
-    private mutating func broadcastPacedValue(_ nodes: inout some ClusterNodes) {
-        let running = runningNodes
-        guard !running.isEmpty else {
-            pacer?.restartWait(at: now)
-            return
-        }
-        let node = pacer?.nextNode ?? NodeID(clients.drawNode(among: running))
-        broadcastFromExtraClient(node, &nodes)
-        updateBurst(at: node)
-    }
-
-    /// Broadcasts the only value of a run, after its warm-up. If no node is running, n0 gets it.
-    private mutating func broadcastSingleValue(_ nodes: inout some ClusterNodes) {
-        let running = runningNodes
-        let origin = running.isEmpty ? 0 : clients.drawNode(among: running)
-        broadcastFromExtraClient(NodeID(origin), &nodes)
-    }
-
-    /// The indices of the nodes that are neither down nor paused.
-    private var runningNodes: [Int] {
-        outages.states.indices.filter { outages.states[$0] == .running }
-    }
-
-    /// Tells the pacer, after a value was sent to `node`, whether more may follow there in a burst.
-    /// Bursts are sent only if nodes batch their values, because single values would leave them
-    /// nothing to batch.
-    private mutating func updateBurst(at node: NodeID) {
-        if currentScenario.broadcastProtocol.batching == .eager {
-            pacer?.endBurst()
-        } else {
-            pacer?.continueBurst(at: node, now: now)
-        }
-    }
-
-    /// Broadcasts a value at the node that the user has chosen.
-    mutating func broadcastManually(at node: NodeID, _ nodes: inout some ClusterNodes) {
-        broadcastFromExtraClient(node, &nodes)
-        reportManualBroadcast(at: node, &nodes)
-
-        guard pacer != nil, phase == .operating else { return }
-
-        // The pacer continues from the user's value, which ends any burst and may begin a new one.
-        pacer?.endBurst()
-        updateBurst(at: node)
-        scheduleOperation()
-    }
-
-    /// Broadcasts a new value at `node` by an extra client, at any time.
-    mutating func broadcastFromExtraClient(_ node: NodeID, _ nodes: inout some ClusterNodes) {
-        invoke(clients.beginExtraBroadcast(at: node), &nodes)
-    }
 
     // MARK: Requests
 
@@ -127,7 +18,8 @@ extension Simulation {
         // On an ideal network, a running simulated node is sure to reply. `handleAtStoppedNode`
         // schedules the time-out if the node turns out to be stopped.
         let needsTimeout = !isNetworkIdeal || hasRealNodes
-        // The tester of real nodes turns off `schedulesClientTimeouts`, and calls `timeOut` itself.
+
+        // A test of real nodes turns off `schedulesClientTimeouts`, and calls `timeOut` itself.
         if schedulesClientTimeouts && needsTimeout {
             queue.insert(.timeout(operation), at: now + Self.clientTimeout)
         }
@@ -139,6 +31,7 @@ extension Simulation {
         if isNetworkIdeal {
             serve(operation, &nodes)
         } else {
+            // An inbox entry does not hold the operation, only the slot under which it is stored.
             let slot = requests.insert(operation)
             postToInbox(.request(slot: slot, to: operation.node, at: now), due: now)
         }
@@ -170,7 +63,8 @@ extension Simulation {
         passToNode(operation, &nodes)
     }
 
-    /// Gives the request to the code of its node, which must be running.
+    /// Gives the request to the code of its node, which must be running. The node becomes the
+    /// *acting* node, on whose behalf messages are sent and timers are set.
     private mutating func passToNode(_ operation: ClientOperation, _ nodes: inout some ClusterNodes)
     {
         makeActingNode(operation.node, of: &nodes)
@@ -207,12 +101,11 @@ extension Simulation {
         continueAfterOperation()
     }
 
-    /// Continues whatever has waited for a client to become idle: the end of the operations, an
-    /// overdue operation, or the end of the run.
+    /// Continues whatever has waited for a client to become idle: the recovery (the quiet time
+    /// before the final reads), the next operation, or the end of the run.
     private mutating func continueAfterOperation() {
-        if isAwaitingLastReplies {
-            // The time limit has passed. With real nodes, as in Maelstrom, the recovery before the
-            // final reads begins only when no client waits for a reply any more.
+        if isRecoveryPostponed {
+            // The time limit has passed, and the recovery begins once no client waits for a reply.
             if clients.openRegularOperationCount == 0 { queue.insert(.endOfOperations, at: now) }
         } else if isOperationWaitingForClient {
             // An operation was due while all clients were busy. It starts now, and the random gap

@@ -12,7 +12,7 @@ extension Simulation {
         case .partition(let kind):
             // The new partition replaces the cuts that `heal` would end. They are removed without
             // updating the network, so that `begin` changes the links in a single step.
-            activeFaults.removeAll { $0.blockedLinks != nil && $0.isManuallyHealable }
+            activeFaults.removeAll { $0.blocksLinks && $0.isManuallyHealable }
             begin(.partition(kind), cause: .command, &nodes)
         case .strike(let fault):
             begin(fault, cause: .command, &nodes)
@@ -21,16 +21,22 @@ extension Simulation {
         case .heal:
             endFaults(&nodes, where: \.isManuallyHealable)
         case .healLinks(let links):
-            endFaults(&nodes) { active in
-                guard active.cause == .command, let faultyLinks = active.fault.links else {
-                    return false
-                }
-                return links.isSame(as: faultyLinks)
-            }
+            heal(links, &nodes)
         case .restart(let node):
             release(node, from: .kill, &nodes)
         case .resume(let node):
             release(node, from: .pause, &nodes)
+        }
+    }
+
+    /// Ends the faults that commands have put on exactly `links`: cuts, losses, duplications and
+    /// delays.
+    private mutating func heal(_ links: LinkGroup, _ nodes: inout some ClusterNodes) {
+        endFaults(&nodes) { active in
+            guard active.cause == .command, let faultyLinks = active.fault.links else {
+                return false
+            }
+            return links.isSame(as: faultyLinks)
         }
     }
 
@@ -39,7 +45,7 @@ extension Simulation {
     private mutating func release(
         _ node: NodeID, from stoppage: ActiveFault.Stoppage, _ nodes: inout some ClusterNodes
     ) {
-        // The work below is O(nodes), and a `restart` of all nodes calls this for each of them.
+        // Skip running nodes: the work below is O(nodes), and one `restart` may name every node.
         guard outages.isPausedOrDown(node) else { return }
 
         for index in activeFaults.indices {
@@ -98,7 +104,7 @@ extension Simulation {
         pacer?.recountNodes(outages.states, holdings)
         clients.setRate(currentScenario.workload.rate, at: now)
 
-        // An overdue operation begins when a client becomes idle, and then schedules the next.
+        // An operation that waits for an idle client will schedule the next one when it begins.
         if phase == .operating && !isOperationWaitingForClient { scheduleOperation() }
     }
 
@@ -118,6 +124,7 @@ extension Simulation {
     /// Tells `node` the current protocol. It need not be told a new topology, because it gets its
     /// neighbours from the simulation.
     mutating func notifyOfProtocol(_ node: NodeID, of nodes: inout some ClusterNodes) {
+        // The node may react with messages and timers, which are attributed to the acting node.
         makeActingNode(node, of: &nodes)
         nodes.change(node, to: currentScenario.broadcastProtocol, at: now, on: &self)
     }

@@ -10,10 +10,11 @@ extension Simulation {
     /// The value has died out if no node holds it. The ending is `.unreachable` if its holders
     /// cannot pass it on. The numbered steps are the ways in which the value may still spread.
     func endingByDeadEnd() -> RunEnding? {
-        // Until its client has the reply, the value may not have reached its first node.
-        let isBroadcastOpen = clients.openExtraOperationCount > 0
+        // The value is broadcast by an extra client, which is created for that request. Until it
+        // has the reply, the value may not have reached its first node.
+        let isBroadcastUnanswered = clients.openExtraOperationCount > 0
         let hasHadFault = workCounts.faultChangeCount > 0
-        guard initialScenario.convergesOnLiveNodes, hasHadFault, !isBroadcastOpen else {
+        guard initialScenario.convergesOnLiveNodes, hasHadFault, !isBroadcastUnanswered else {
             return nil
         }
 
@@ -49,21 +50,29 @@ extension Simulation {
     /// Returns true if one of `holders` can push its value to another node, or that node can pull
     /// it.
     private func canSpread(from holders: NodeSet) -> Bool {
-        let broadcastProtocol = currentScenario.broadcastProtocol
-        let antiEntropyMode = broadcastProtocol.antiEntropy?.mode
-
-        // Holders push, unless the protocol consists of nothing but anti-entropy by pull.
-        let onlyPulls = antiEntropyMode == .pull && broadcastProtocol.rule.sendsNothing
-        let holdersPush = !onlyPulls
-
-        // Nodes ask for what they lack only as part of a repair, such as anti-entropy.
-        let repairOnlyPushes = antiEntropyMode == .push
-        let othersPull = broadcastProtocol.hasFullLossRepair && !repairOnlyPushes
+        let holdersPush = currentScenario.broadcastProtocol.canPushValues
+        let othersPull = currentScenario.broadcastProtocol.canPullValues
 
         // Try each contact between a holder and another node. If the holder initiates it, it must
         // push the value. Otherwise the initiator must pull it, which needs the link back as well.
         return canTransferValue(across: holders) { isInitiatorHolder, canReply in
             isInitiatorHolder ? holdersPush : (othersPull && canReply)
         }
+    }
+}
+
+extension BroadcastProtocol {
+    /// True if a node may send a value unasked. It may, unless the protocol consists of nothing but
+    /// anti-entropy by pull.
+    fileprivate var canPushValues: Bool {
+        let onlyPulls = antiEntropy?.mode == .pull && rule.sendsNothing
+        return !onlyPulls
+    }
+
+    /// True if a node may ask for a value that it lacks: by anti-entropy that does not only push,
+    /// or by a rule that recovers all missed values itself.
+    fileprivate var canPullValues: Bool {
+        if let antiEntropy { return antiEntropy.mode != .push }
+        return traits.recovery.hasBuiltInFullRepair
     }
 }

@@ -1,13 +1,14 @@
-/// The path of a message: sent, queued, then delivered or dropped.
+/// The first half of the path of a message: from its sender into a queue, unless it is dropped.
 ///
-///     send -> dispatch -> enqueue -+-> event queue -> arrive -----------+-> deliver
-///                                  +-> postToInbox -> deliverFromInbox -+
+///     send -> dispatch -+-----------------------+-> enqueue
+///                       +-> impair -> admit ----+             (while the network has faults)
 ///
-/// The upper path is that of the ideal network, where each message is an event. The lower path
-/// imitates Maelstrom, where each receiver has an `Inbox` that delivers its messages one by one.
+/// On the ideal network, each message then waits in the event queue. The other network imitates
+/// Maelstrom's, where each receiver has an `Inbox` that delivers its messages one by one.
+/// `Simulation+Arrival.swift` has the second half.
 ///
-/// Three faults recur below. A cut blocks a link, a clog adds a delay to it, and a stopped node is
-/// either paused or down.
+/// A *clog* adds a delay to a link, and a *cut* blocks it. The ideal network checks for a cut when
+/// a message is sent, and again when it arrives. Maelstrom's checks when the inbox takes it.
 extension Simulation {
     /// Sends a message, which the network may lose, delay or duplicate.
     mutating func send(
@@ -25,7 +26,7 @@ extension Simulation {
         let departure = transmit(message)
         let latency = network.drawLatency(from: source, to: destination)
         let clog = network.drawImpairment(from: source, to: destination).delay
-        queueUnlessCut(message, due: departure + latency + clog)
+        admit(message, due: departure + latency + clog)
     }
 
     /// Records that a message is sent, and returns it for `dispatch`.
@@ -51,7 +52,7 @@ extension Simulation {
         else { return drop(message, .lost) }
 
         // `hasFaults` is also true while a command waits to drop, delay or duplicate a message.
-        if network.hasFaults { return queueDespiteFaults(message, leaving: departure, due: due) }
+        if network.hasFaults { return impair(message, leaving: departure, due: due) }
         enqueue(message, due: due)
     }
 
@@ -74,8 +75,9 @@ extension Simulation {
         return transmission.total
     }
 
-    /// Queues `message` with the faults of its link, which may lose, delay or duplicate it.
-    private mutating func queueDespiteFaults(
+    /// Applies the faults of the link that may lose, delay or duplicate `message`, and passes on
+    /// the copies that remain.
+    private mutating func impair(
         _ message: QueuedMessage, leaving departure: Instant, due: Instant
     ) {
         // Services are numbered after the nodes, and faults do not affect them.
@@ -86,31 +88,30 @@ extension Simulation {
         let impairment = network.drawImpairment(from: message.source, to: message.destination)
         if impairment.isLost { return drop(message, .lost) }
         guard let duplicateLatency = impairment.duplicateLatency else {
-            return queueUnlessCut(message, due: due + impairment.delay)
+            return admit(message, due: due + impairment.delay)
         }
 
-        // Record the duplicate before queueing the first copy, which a cut may drop at once.
+        // Record the duplicate before admitting the first copy, which a cut may drop at once.
         let content = messageStore.content(message.content)
         record(.duplicated(Message(message, content)))
 
         // Delivering or dropping a message frees its stored content, so each copy needs its own.
         var duplicate = message
         duplicate.content = messageStore.insert(content)
-        queueUnlessCut(message, due: due + impairment.delay)
-        queueUnlessCut(duplicate, due: departure + duplicateLatency + impairment.delay)
+        admit(message, due: due + impairment.delay)
+        admit(duplicate, due: departure + duplicateLatency + impairment.delay)
     }
 
-    /// Queues `message`. On an ideal network, a blocked link drops it at the time of sending.
-    private mutating func queueUnlessCut(_ message: QueuedMessage, due: Instant) {
-        if isNetworkIdeal && !passCutsOrDrop(message) { return }
+    /// Enqueues `message`, unless a cut of the ideal network or a user's command stops it.
+    private mutating func admit(_ message: QueuedMessage, due: Instant) {
+        if isNetworkIdeal, dropIfCut(message) { return }
+        guard network.hasPendingMessageCommands else { return enqueue(message, due: due) }
 
-        // A user's command may be waiting to drop, delay or duplicate this message. If it drops or
-        // delays the message, `intercept` takes the message over and returns nil.
-        let dueUnlessTaken = network.hasPendingMessageCommands ? intercept(message, due: due) : due
-        guard let due = dueUnlessTaken else { return }
-        enqueue(message, due: due)
+        // `intercept` returns nil if a command has taken the message over, to drop or delay it.
+        if let due = intercept(message, due: due) { enqueue(message, due: due) }
     }
 
+    /// Puts `message` where it waits until it is due: in the event queue, or in an inbox.
     @inline(__always)
     private mutating func enqueue(_ message: QueuedMessage, due: Instant) {
         if isNetworkIdeal {
@@ -118,88 +119,5 @@ extension Simulation {
         } else {
             postToInbox(message, due: due)
         }
-    }
-
-    // MARK: Arrival
-
-    /// Delivers a message whose latency is over, unless its link is blocked.
-    mutating func arrive(_ message: QueuedMessage, at nodes: inout some ClusterNodes) {
-        if passCutsOrDrop(message) { deliver(message, to: &nodes) }
-    }
-
-    /// Returns true if the link of `message` is not blocked now, and otherwise drops the message.
-    @inline(__always)
-    mutating func passCutsOrDrop(_ message: QueuedMessage) -> Bool {
-        guard network.isCut(from: message.source, to: message.destination) else { return true }
-        drop(message, .cut)
-        return false
-    }
-
-    /// Gives `message` to its receiver, unless the receiver is stopped.
-    @inline(__always)
-    mutating func deliver(_ message: QueuedMessage, to nodes: inout some ClusterNodes) {
-        let receiver = message.destination
-        if outages.isPausedOrDown(receiver) { return handleAtStoppedNode(.message(message)) }
-        makeActingNode(receiver, of: &nodes)
-
-        // Nearly all messages carry a single value, which `message` holds itself. Any other content
-        // must be taken out of `messageStore`.
-        if let value = message.content.value {
-            recordDelivery(of: value, in: message)
-            nodes.receive(
-                .disseminating(value), number: message.number, from: message.source, by: receiver,
-                on: &self)
-        } else {
-            let content = messageStore.remove(message.content)
-            recordDelivery(of: content, in: message)
-            nodes.receive(
-                content, number: message.number, from: message.source, by: receiver, on: &self)
-        }
-    }
-
-    /// Handles an item that reaches a stopped node: it waits if the node is paused, and is lost if
-    /// the node is down.
-    mutating func handleAtStoppedNode(_ item: TransitItem) {
-        // On an ideal network, `invoke` has scheduled no time-out for this request, because a
-        // running simulated node is sure to reply. This node is stopped, so schedule it now.
-        if isNetworkIdeal && !hasRealNodes, case .request(let operation) = item {
-            queue.insert(.timeout(operation), at: now + Self.clientTimeout)
-        }
-
-        if outages.states[item.receiver.index] == .paused {
-            outages.keep(item, at: now)
-            if isObserved, case .message(let message) = item {
-                watchLog.messages.noteWaiting(of: message.number, since: now)
-            }
-        } else {
-            dropAtDownNode(item)
-        }
-    }
-
-    /// Delivers an item that has waited for a paused node.
-    mutating func deliverWaiting(_ item: TransitItem, to nodes: inout some ClusterNodes) {
-        switch item {
-        case .message(let message): deliver(message, to: &nodes)
-        case .request(let operation): serve(operation, &nodes)
-        }
-    }
-
-    /// Drops a message whose receiver is down; a request just gets no reply.
-    mutating func dropAtDownNode(_ item: TransitItem) {
-        if case .message(let message) = item { drop(message, .down) }
-    }
-
-    mutating func drop(_ message: QueuedMessage, _ reason: DropReason) {
-        record(.dropped(Message(message, messageStore.remove(message.content)), reason))
-    }
-}
-
-extension Message {
-    /// Creates the full message from its compact form and its content.
-    @inline(__always)
-    init(_ queued: QueuedMessage, _ content: Content) {
-        self.init(
-            number: queued.number, source: queued.source, destination: queued.destination,
-            content: content, sentAt: queued.sentAt)
     }
 }

@@ -54,7 +54,7 @@ extension Simulation {
         while let entry = inboxes[node.index].take() {
             // Cuts do not affect the requests of clients.
             let mayBeCut = network.hasFaults && !entry.message.isRequest
-            if mayBeCut && !passCutsOrDrop(entry.message) { continue }
+            if mayBeCut, dropIfCut(entry.message) { continue }
             return drawDeliveryTime(of: entry, wasIdle: wasIdle)
         }
         return nil

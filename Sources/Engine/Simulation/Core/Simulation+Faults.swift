@@ -19,11 +19,13 @@ extension Simulation {
         }
     }
 
-    /// Begins or ends a fault of the schedule or the nemesis, unless the time for operations is
-    /// over.
+    /// Begins or ends a fault of the schedule or the nemesis. The event is discarded once the
+    /// clients have stopped their operations.
     mutating func handle(_ event: FaultEvent, _ nodes: inout some ClusterNodes) {
-        // While the end of the operations is overdue, the faults stay as they are.
-        guard phase == .operating, !isAwaitingLastReplies else { return }
+        // Past the time limit, the phase stays `.operating` while the next phase, the recovery, is
+        // postponed until real nodes have replied.
+        guard phase == .operating, !isRecoveryPostponed else { return }
+
         switch event {
         case .beginning(let number):
             begin(initialScenario.faults[number].fault, cause: .schedule(number), &nodes)
@@ -78,10 +80,11 @@ extension Simulation {
     private mutating func applyFaults(_ changed: [ActiveFault], _ nodes: inout some ClusterNodes) {
         workCounts.faultChangeCount += 1
 
-        // To tell which deliveries a fault delays, the dashboard needs the links that values take.
+        // Note the routes: the links that values have taken up to this change. From them, the
+        // dashboard tells which deliveries a fault delays.
         updateRoutes(of: nodes)
 
-        let changesCuts = changed.contains { $0.blockedLinks != nil }
+        let changesCuts = changed.contains(where: \.blocksLinks)
         let changesImpairments = changed.contains { $0.impairment != nil }
         let changesNodes = changed.contains { $0.killedGroup != nil || $0.pausedGroup != nil }
         if changesCuts { applyCuts() }
@@ -89,65 +92,29 @@ extension Simulation {
         if changesNodes { applyNodeFaults(&nodes) }
     }
 
-    /// Blocks exactly the links that some active fault cuts.
+    /// Replaces the network's *cut*, its set of blocked links, with those of the active faults.
     private mutating func applyCuts() {
-        let links = BlockedLinks.union(of: activeFaults.compactMap(\.blockedLinks))
-        guard links != network.blockedLinks else { return }
+        let oldCut = network.blockedLinks
+        let newCut = BlockedLinks.union(of: activeFaults.compactMap(\.blockedLinks))
+        guard newCut != oldCut else { return }
 
         // `connectionVersion` numbers the changes of links and of the nodes' states.
         connectionVersion += 1
 
-        // A cut closes the connections of a protocol with a mesh, such as GossipSub. A node checks
-        // its connections only now and then, so the history keeps past cuts. If a cut ended at
-        // version 6, a node that last checked at version 4 learns that it has missed the cut.
+        // A cut closes the standing connections of a protocol with a mesh, such as GossipSub. A
+        // node checks them only now and then, so the history keeps each cut that is replaced.
         if currentScenario.broadcastProtocol.traits.sending.hasMesh {
-            let endingCut = network.blockedLinks
-            connectionHistory.recordEnd(of: endingCut, at: connectionVersion)
+            connectionHistory.recordEnd(of: oldCut, at: connectionVersion)
         }
 
-        network.blockedLinks = links
-        record(.cut(links))
+        network.blockedLinks = newCut
+        record(.cut(newCut))
     }
 
+    /// Gives the network the losses, duplications and delays of the active faults.
     private mutating func applyImpairments() {
         let impairing = activeFaults.filter { $0.impairment != nil }
         network.impairments = impairing.compactMap(\.impairment)
         record(.impaired(impairing.map(\.fault)))
-    }
-
-    // MARK: The end of the operations
-
-    /// Stops the clients at the time limit, and begins the *recovery*, the quiet time before the
-    /// final reads. A run without final reads keeps its faults, and finishes with the last reply.
-    mutating func endOperations(_ nodes: inout some ClusterNodes) {
-        guard initialScenario.workload.hasFinalReads else { return awaitLastReplies() }
-
-        // Simulated nodes have their final reads queued from the start. With real nodes, as in
-        // Maelstrom, the recovery begins only when no client waits for a reply. Until then the end
-        // is overdue; the last reply or time-out queues it again.
-        if hasRealNodes {
-            isAwaitingLastReplies = clients.openRegularOperationCount > 0
-            if isAwaitingLastReplies { return }
-            queue.insert(.finalReads, at: now + initialScenario.recovery)
-        }
-        beginRecovery(&nodes)
-    }
-
-    /// Enters the recovery, and ends all faults unless the run keeps them for the final reads.
-    private mutating func beginRecovery(_ nodes: inout some ClusterNodes) {
-        // With no time to recover, a node that is down now cannot catch up before the final reads.
-        // The statistics leave these nodes out.
-        if initialScenario.recovery == .zero {
-            convergence.nodesDownUntilFinalReads = nodeSet(
-                unionOf: activeFaults.compactMap(\.killedGroup))
-        }
-
-        if !keepsFaultsForFinalReads {
-            // Note for the report that faults were cut short, unless all of them are faults of the
-            // nemesis, which would have ended them anyway.
-            if !activeFaults.allSatisfy(\.isFromNemesis) { convergence.forcedHealingTime = now }
-            endFaults(&nodes) { _ in true }
-        }
-        enter(.recovering)
     }
 }

@@ -21,6 +21,7 @@ extension Simulation {
             return
         }
 
+        // A dropped or delayed message leaves its place. The original of a duplicate stays.
         if command.effect != .duplicate { withdraw(oldest.message, due: oldest.due) }
         apply(command.effect, to: oldest.message, due: max(now, oldest.due))
     }
@@ -106,9 +107,11 @@ extension Simulation {
         if !isNetworkIdeal {
             let receiver = message.destination
             if inboxes[receiver.index].taken?.message == message {
-                // It is the inbox's next delivery. Cancel that, and let the inbox take another.
+                // The inbox's simulated thread has taken it for the next delivery. Cancel that
+                // delivery, and let the thread take another message.
                 removeFirstEvent { event, _ in event == .inboxDelivery(receiver) }
-                return wakeDeliveryThread(receiver)
+                wakeDeliveryThread(receiver)
+                return
             }
             if inboxes[receiver.index].withdraw(message) { return }
         }
@@ -128,31 +131,29 @@ extension Simulation {
         queue = EventQueue()
 
         var isRemoved = false
-        func requeueUnlessMatch(
-            _ event: PendingEvent, at instant: Instant, in queue: inout EventQueue
-        ) {
+        while let (instant, event) = popUnbatchedEvent(from: &oldQueue) {
             if !isRemoved && isMatch(event, instant) {
                 isRemoved = true
             } else {
                 queue.insert(event, at: instant)
             }
         }
+    }
 
-        while true {
-            // The rest of a batch that has begun to arrive comes before the next queued event.
-            while relayBatches.arrivingBatch.remainingCount > 0,
-                let next = relayBatches.arrivingBatch.next()
-            {
-                requeueUnlessMatch(.arrival(next), at: relayBatches.arrivingBatch.due, in: &queue)
-            }
-
-            guard let (instant, event) = oldQueue.popNext(until: .distantFuture) else { return }
-            if case .relayBatch(let slot) = event {
-                // It becomes the `arrivingBatch`, which the next pass of the loop unpacks.
-                relayBatches.beginArrival(slot)
-            } else {
-                requeueUnlessMatch(event, at: instant, in: &queue)
-            }
+    /// Removes and returns the next event of `oldQueue`; nil if none is left. A relay batch comes
+    /// out as one `.arrival` for each of its messages.
+    private mutating func popUnbatchedEvent(
+        from oldQueue: inout EventQueue
+    ) -> (Instant, PendingEvent)? {
+        // The rest of a batch that has begun to arrive comes before the next queued event.
+        let isBatchArriving = relayBatches.arrivingBatch.remainingCount > 0
+        if isBatchArriving, let message = relayBatches.arrivingBatch.next() {
+            return (relayBatches.arrivingBatch.due, .arrival(message))
         }
+
+        guard let (instant, event) = oldQueue.popNext(until: .distantFuture) else { return nil }
+        guard case .relayBatch(let slot) = event else { return (instant, event) }
+        relayBatches.beginArrival(slot)
+        return popUnbatchedEvent(from: &oldQueue)
     }
 }

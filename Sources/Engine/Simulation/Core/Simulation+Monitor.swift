@@ -10,22 +10,22 @@ extension Simulation {
             hasRealNodes ? nil : currentScenario.broadcastProtocol.traits.reporting.monitor
         convergence.monitor?.restart(at: now)
 
-        // Samples are taken only if someone may read them: the dashboard, or the consumer of a
-        // buffered trace, if a protocol written in Python declares quantities to record.
-        let file = currentScenario.broadcastProtocol.traits.file
-        let recordNames = file?.declarations?.recordNames ?? []
-        let needsSamples = isObserved || (!isTraceMeasured && !recordNames.isEmpty)
+        // Take samples only if someone may read them. The dashboard does (`isObserved`). So may the
+        // reader of the trace, the run's list of events, unless the trace is only measured here.
+        let isTraceReadElsewhere = !isTraceMeasured
+        let recordsQuantities = currentScenario.broadcastProtocol.declaresRecordedQuantities
+        let needsSamples = isObserved || (isTraceReadElsewhere && recordsQuantities)
         let firstSampleTime = needsSamples ? convergence.monitor?.nextSample : nil
         convergence.nextSampleTime = firstSampleTime ?? .distantFuture
     }
 
     /// Gives the monitor the sample that is due. All events up to its time must be over.
     mutating func takeMonitorSample(of nodes: some ClusterNodes) {
-        var monitor = convergence.monitor
         var cluster = monitoredCluster(nodes)
         cluster.now = convergence.nextSampleTime
-        monitor?.sample(cluster)
 
+        var monitor = convergence.monitor
+        monitor?.sample(cluster)
         convergence.monitor = monitor
         convergence.nextSampleTime = monitor?.nextSample ?? .distantFuture
     }
@@ -40,8 +40,8 @@ extension Simulation {
     }
 
     /// Tells `node` and the monitor of a broadcast by the user, which may move the protocol's goal.
-    /// In push-sum, it raises the node's input and so the average, and the monitor must count the
-    /// rounds until convergence again.
+    /// For example, in a protocol that averages the nodes' inputs, it raises the input of `node`.
+    /// The monitor therefore starts again to count the rounds until convergence.
     ///
     /// A broadcast at time zero is the one that opens the run, and is not reported.
     mutating func reportManualBroadcast(at node: NodeID, _ nodes: inout some ClusterNodes) {
@@ -53,8 +53,8 @@ extension Simulation {
 
     /// Returns the cluster as a monitor sees it.
     func monitoredCluster(_ nodes: some ClusterNodes) -> MonitoredCluster {
-        // A restarted node is dormant until its first input, unless it is durable: with values on
-        // its disk to send, it soon starts by itself.
+        // A restarted node is *dormant*: its code waits for a first input. Leave out *durable*
+        // nodes, which have values on disk to send, and soon start by themselves.
         let areNodesDurable = !durableStores.isEmpty
         let nodesAwaitingInput = areNodesDurable ? NodeSet() : dormantNodes
 
@@ -65,15 +65,24 @@ extension Simulation {
             now: now, broadcastProtocol: currentScenario.broadcastProtocol, nodes: nodes.all,
             nodeStates: outages.states, roundLength: roundLength, isObserved: isObserved,
             messagesInFlight: { messagesInFlight().messages.map(\.message) },
-            // Runs stored by older versions wait even for the nodes that are down.
+            // With `--legacy-convergence`, the results include the nodes that are down.
             countsDownNodes: initialScenario.workload.hasLegacyConvergence,
             dormantNodes: nodesAwaitingInput,
-            // Once no fault is due to end: the groups of nodes that can still reach each other.
+            // A component is a group of live nodes that can reach each other. The groups are
+            // permanent once no fault is due to end.
             permanentComponents: { areFaultsPermanent ? liveComponents() : nil },
             hasValues: hasValues,
             inFlightCount: max(0, measurements.traffic.inFlightCount),
             hasTimeLimit: initialScenario.workload.timeLimit != nil,
             nodesRestartedForFinalReads: convergence.nodesDownUntilFinalReads
         )
+    }
+}
+
+extension BroadcastProtocol {
+    /// True if the protocol is written in Python, and declares quantities for samples to record.
+    fileprivate var declaresRecordedQuantities: Bool {
+        let names = traits.file?.declarations?.recordNames ?? []
+        return !names.isEmpty
     }
 }

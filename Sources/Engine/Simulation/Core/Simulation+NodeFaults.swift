@@ -1,7 +1,9 @@
 /// The effects of faults on nodes: crashes, restarts, pauses and resumptions.
 ///
-/// Each change is recorded in the trace, and reported to the nodes with `carryOut`. Messages and
-/// requests for a paused node wait in `outages`.
+/// Each change is recorded in the trace. `nodes.carryOut` then applies it to the nodes themselves:
+/// for example, it has a real process stopped, or replaces a restarted simulated node with a new
+/// one. The rest of each method updates the state that the simulation keeps for the nodes, such as
+/// their timers, and the messages and requests that wait in `outages` for a paused node.
 extension Simulation {
     /// Updates the states of nodes. A node is down or paused as long as at least one fault keeps it
     /// so.
@@ -13,10 +15,7 @@ extension Simulation {
 
         if !changes.killed.isEmpty { kill(changes.killed, of: &nodes) }
         if !changes.restarted.isEmpty { restart(changes.restarted, of: &nodes) }
-        if !changes.paused.isEmpty {
-            record(.nodes(changes.paused, .paused))
-            nodes.carryOut(.paused, of: changes.paused, in: currentScenario)
-        }
+        if !changes.paused.isEmpty { pause(changes.paused, of: &nodes) }
         if !changes.resumed.isEmpty { resume(changes.resumed, of: &nodes) }
 
         // If values are sent one at a time, the pacer may be waiting for the latest to reach all
@@ -31,6 +30,7 @@ extension Simulation {
 
     /// Crashes nodes. Their timers and everything that waits for them are lost.
     private mutating func kill(_ killed: NodeSet, of nodes: inout some ClusterNodes) {
+        // A simultaneous crash of several nodes counts once.
         workCounts.crashCount += 1
         recordCrash(of: killed)
         holdings.clear(killed)
@@ -64,6 +64,12 @@ extension Simulation {
         }
     }
 
+    /// Pauses nodes. They keep their state and their timers.
+    private mutating func pause(_ paused: NodeSet, of nodes: inout some ClusterNodes) {
+        record(.nodes(paused, .paused))
+        nodes.carryOut(.paused, of: paused, in: currentScenario)
+    }
+
     /// Resumes nodes. They learn of the changes of settings that they missed, fire their overdue
     /// timers, and receive the waiting messages and requests in the order of arrival.
     private mutating func resume(_ resumed: NodeSet, of nodes: inout some ClusterNodes) {
@@ -75,8 +81,11 @@ extension Simulation {
                 nodesAwaitingSettings.remove(node)
                 notifyOfProtocol(node, of: &nodes)
             }
+
+            // Let the node's protocol react to the end of the pause, as by postponing deadlines.
             actingNode = node
             nodes.resume(node, on: &self)
+
             // `fire` skips a timer that is not set or not yet due.
             for timer in 0..<timers.count { fire(timer, of: node, of: &nodes) }
         }

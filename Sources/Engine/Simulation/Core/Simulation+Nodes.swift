@@ -14,8 +14,8 @@ extension Simulation {
     /// starts it if it is dormant. Call this before anything reaches the node.
     @inline(__always)
     mutating func makeActingNode(_ node: NodeID, of nodes: inout some ClusterNodes) {
-        if hasDormantNodes { startIfDormant(node, of: &nodes) }
         actingNode = node
+        if hasDormantNodes { startIfDormant(node, of: &nodes) }
     }
 
     /// Returns `spread`, the record of which nodes hold a value, with a copy on disk counted too.
@@ -32,8 +32,8 @@ extension Simulation {
         return spread
     }
 
-    /// True if a node tells the others when it has restarted. In a replay of a run of version 0.9.0
-    /// (`hasLegacyRestarts`), it never does.
+    /// True if a node tells the others when it has restarted. `hasLegacyRestarts` turns this off,
+    /// to replay a run that was stored by version 0.9.0.
     var announcesRestarts: Bool {
         currentScenario.broadcastProtocol.announcesRestarts && !initialScenario.hasLegacyRestarts
     }
@@ -47,32 +47,33 @@ extension Simulation {
     /// restart. A paused node is retried later; a node that is down will be scheduled again by its
     /// next restart.
     ///
-    /// Even a node that has started earlier announces its restart only now. This imitates the real
-    /// node program, which knows that it has restarted only when no `topology` request has come for
-    /// 2 s.
+    /// Even a node that an input has started announces its restart only now, as the real node
+    /// program does. Maelstrom sends a `topology` request only at the start of a test, so the
+    /// program concludes that it has restarted when none has come for 2 s.
     mutating func endDormancy(_ node: NodeID, of nodes: inout some ClusterNodes) {
         switch outages.states[node.index] {
         case .running:
-            makeActingNode(node, of: &nodes)
+            actingNode = node
+            startIfDormant(node, of: &nodes)
             if announcesRestarts { nodes.announceRestart(of: node, on: &self) }
         case .paused: scheduleEndOfDormancy(of: node)
         case .down: break
         }
     }
 
-    /// Starts `node` if it is dormant.
+    /// Starts `node`, which must be the acting node, if it is dormant.
     private mutating func startIfDormant(_ node: NodeID, of nodes: inout some ClusterNodes) {
         guard dormantNodes.contains(node) else { return }
         dormantNodes.remove(node)
         let isDurable = !durableStores.isEmpty
         if isDurable { durableStores[node.index].recordRestart(at: now) }
-        actingNode = node
         nodes.start(node, at: now, on: &self)
     }
 
     /// Fires a timer of `node`, if it is due and the node can act.
     mutating func fire(_ timer: Int, of node: NodeID, of nodes: inout some ClusterNodes) {
-        // A scenario can let one timer, that of memberlist's failure detector, run during a pause.
+        // To imitate an overloaded machine, a scenario can let the timer of the failure detector
+        // run during a pause.
         let firesDespitePause =
             initialScenario.membership.timersRunWhilePaused && timer == timerThatRunsWhilePaused
             && outages.states[node.index] == .paused

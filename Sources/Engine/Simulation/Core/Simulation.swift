@@ -117,8 +117,9 @@ struct Simulation: Sendable {
     var pacer: ValuePacer?
     /// True if an operation is due, but no client is free.
     var isOperationWaitingForClient = false
-    /// True if the time for operations is over, but clients still wait for replies.
-    var isAwaitingLastReplies = false
+    /// True if the time limit has passed, but the recovery (the quiet time before the final reads)
+    /// cannot begin, because clients still wait for the replies of real nodes.
+    var isRecoveryPostponed = false
     /// True if clients begin no further operations, and the run finishes once they are all done.
     var awaitsLastReplies = false
     /// True if clients time out after `clientTimeout`. The tester of real nodes switches this off.

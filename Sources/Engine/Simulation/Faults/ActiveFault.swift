@@ -88,6 +88,9 @@ struct ActiveFault: Sendable {
         fault = stoppage == .kill ? .kill(remaining) : .pause(remaining)
     }
 
+    /// True if the fault blocks links: it is a cut or a partition.
+    var blocksLinks: Bool { blockedLinks != nil }
+
     /// True if the nemesis caused the fault.
     var isFromNemesis: Bool {
         if case .nemesis = cause { true } else { false }
