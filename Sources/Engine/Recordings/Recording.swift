@@ -64,19 +64,19 @@ public struct Recording: Sendable {
         self.hasKeys = hasKeys
     }
 
-    /// Appends `next`, which are all the new events up to `end`, and sets the faults that are
-    /// active then.
+    /// Appends all the new events up to `end`, and sets the faults that are active then.
     package mutating func add(
-        _ next: [RecordedEvent], until end: Instant, faults: [Fault] = [], isHealable: Bool = false
+        _ newEvents: [RecordedEvent], until end: Instant, faults: [Fault] = [],
+        isHealable: Bool = false
     ) {
-        for event in next {
+        for event in newEvents {
             let beginsBlock = events.count.isMultiple(of: Self.blockLength)
             if beginsBlock { bytesBeforeBlock.append(totalBytes) }
             totalBytes += event.estimatedBytes
             events.append(event)
         }
 
-        self.end = max(self.end, end, next.last?.instant ?? .zero)
+        self.end = max(self.end, end, newEvents.last?.instant ?? .zero)
         self.faults = faults
         self.isHealable = isHealable
     }
@@ -87,8 +87,8 @@ public struct Recording: Sendable {
         (firstKeptEvent..<events.count).contains(number)
     }
 
-    /// Returns what the reply with this event number newly showed of logs, registers or lists; nil
-    /// if there is nothing, or if the event is no longer kept.
+    /// Returns the new information about logs, registers or lists in the reply with this event
+    /// number; nil if it has none, or if the event is no longer kept.
     public func keyedAnswer(atEvent number: Int) -> KeyedAnswer? {
         keepsEvent(number) ? events[number].keyedAnswer : nil
     }
@@ -108,12 +108,14 @@ public struct Recording: Sendable {
         return body
     }
 
-    /// Returns how many of the newest events together take about `bytes` of memory. It counts back
-    /// by whole blocks, so the result is at least 1 unless the recording is empty.
+    /// Returns how many of the newest events it takes to fill at least `bytes` of memory, counting
+    /// back by whole blocks; the number of all events if they take less. The result is at least 1
+    /// unless the recording is empty.
     package func newestEventCount(filling bytes: Int) -> Int {
-        // Find the latest block that, with all later blocks, takes at least `bytes`. If there is
-        // none, all events fit.
-        let firstBlock = bytesBeforeBlock.lastIndex { totalBytes - $0 >= bytes } ?? 0
+        let latestSufficientBlock = bytesBeforeBlock.lastIndex { bytesBefore in
+            totalBytes - bytesBefore >= bytes
+        }
+        let firstBlock = latestSufficientBlock ?? 0
         return events.count - firstBlock * Self.blockLength
     }
 

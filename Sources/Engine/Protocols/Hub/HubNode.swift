@@ -43,7 +43,7 @@ struct HubNode: DisseminationStrategy {
     var nextSendTime: Instant?
     /// The nodes that have yet to acknowledge this node's restart.
     var restartAnnouncement = RestartAnnouncement()
-    /// Nil unless anti-entropy compares version vectors.
+    /// The anti-entropy with random peers; nil unless it compares version vectors.
     var vectorExchange: VectorExchange?
     /// True if the latest batch, sent or received, was an empty heartbeat.
     var isHubIdle = false
@@ -126,7 +126,7 @@ struct HubNode: DisseminationStrategy {
 
     var hasVectorAntiEntropy: Bool { vectorExchange != nil }
 
-    /// Describes the node for inspection.
+    /// Describes the node to the user. This is unrelated to the reports that spokes send.
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
         NodeReport(
             fields: [
@@ -152,6 +152,7 @@ struct HubNode: DisseminationStrategy {
         return true
     }
 
+    /// The values that the node has yet to send, or whose report is unacknowledged.
     var unsent: [ValueID] { (unacknowledged + queuedEntries).map(\.value) }
 
     var estimatedBytes: Int {
@@ -160,8 +161,12 @@ struct HubNode: DisseminationStrategy {
     }
 
     /// Makes this node the origin of `value`, and queues it for the next batch or report.
+    ///
+    /// Only values without a known origin come here, such as those of clients, so `source` does not
+    /// matter. The entries in reports and batches keep their origins, and bypass this method.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
-        // A value that the node stored before a restart has a fixed sequence number.
+        // If the node kept the value on disk through a restart, the host supplies its sequence
+        // number, so that each further restart does not make a new entry of it.
         let storedNumber = host.sequenceNumber(ofStored: value)
         let entry = log.addOwnValue(value, at: id, now: host.now, storedNumber: storedNumber)
         vectorExchange?.record(entry)
@@ -169,14 +174,14 @@ struct HubNode: DisseminationStrategy {
         scheduleNextSend(on: &host)
     }
 
-    /// Handles one of the three `Timer`s.
-    ///
-    /// Just after a switch of protocols, a timer that the previous protocol has set may still fire
-    /// under one of these numbers.
+    /// Handles a `Timer`, or a timer that the previous protocol has left behind at a switch.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
+        // A node that has not begun to announce a restart cannot have set that timer itself.
+        let isOwnAnnouncementTimer = timer == Timer.announcement && restartAnnouncement.hasBegun
+
         if timer == Timer.timeout {
             handleTimeout(on: &host)
-        } else if timer == Timer.announcement, restartAnnouncement.hasBegun {
+        } else if isOwnAnnouncementTimer {
             sendRestartAnnouncements(on: &host)
         } else {
             // This is `Timer.sending`, or a timer of the previous protocol.

@@ -1,15 +1,10 @@
 /// The number of gossip rounds that one peer has to reply to a comparison: a message with which a
-/// `VectorExchange` sends its version vector. A peer that misses it gets values pushed unasked.
+/// `VectorExchange` sends its version vector. A peer that is late gets values pushed unasked.
 ///
 /// The time-out is one round at first. A late reply doubles it, so the pushes to a slow peer soon
 /// end. A reply is *prompt* if it takes less than a quarter of the time-out, and a *series* is an
 /// unbroken sequence of prompt replies. A long series shows that the slow spell is over, and
 /// shortens the time-out, so that a peer which then falls silent gets its pushes in time.
-///
-/// A reply does not say which comparison it answers, so a slow reply can look like a prompt reply
-/// to a later comparison. Such a peer gives itself away when two of its replies have no comparison
-/// between them, which ends the series. To leave time for that, a series must last at least 60
-/// rounds, and at least twice the time-out.
 struct ReplyTimeout: Sendable {
     /// The state of the reply to the latest comparison.
     private enum ReplyState: Equatable {
@@ -26,9 +21,14 @@ struct ReplyTimeout: Sendable {
         var longestWait = 0
     }
 
-    /// The fewest replies in a series. In a large cluster, one peer seldom gets a comparison.
+    /// The divisor of the time-out below which a wait is prompt. A series thus cuts the time-out to
+    /// about a quarter or less, or not at all.
+    private static let promptDivisor = 4
+    /// The fewest replies that shorten the time-out. They are the hurdle in a large cluster, where
+    /// one peer seldom gets a comparison.
     private static let minPromptReplies = 3
-    /// The fewest rounds of a series. In a small cluster, many slow replies can look prompt.
+    /// The fewest rounds of a series that shortens the time-out. They are the hurdle in a small
+    /// cluster, where comparisons are so frequent that many slow replies can look prompt.
     private static let minPromptRounds = 60
 
     /// The number of rounds after which a comparison without a reply counts as missed.
@@ -60,10 +60,13 @@ struct ReplyTimeout: Sendable {
             series = nil
         case .awaited(let start):
             let wait = round - start
-            let isPrompt = 4 * wait < rounds
+            let isPrompt = Self.promptDivisor * wait < rounds
             if isPrompt { recordPromptReply(after: wait, in: round) } else { series = nil }
         case .received:
-            // No reply was awaited, so this may be a slow reply to an earlier comparison.
+            // Two replies in a row expose a slow peer that has looked prompt. A reply does not say
+            // which comparison it answers, so reply A was taken for a prompt reply to B:
+            //
+            //     compare A ──────── compare B ─ reply A ──────── reply B (now)
             series = nil
         }
     }
@@ -78,6 +81,7 @@ struct ReplyTimeout: Sendable {
         extended.longestWait = max(extended.longestWait, wait)
         series = extended
 
+        // The series must last long enough for a slow peer to be exposed by two replies in a row.
         let hasLasted = round - extended.firstRound >= max(Self.minPromptRounds, 2 * rounds)
         guard hasLasted, extended.replyCount >= Self.minPromptReplies else { return }
 

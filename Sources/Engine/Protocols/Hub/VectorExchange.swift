@@ -14,9 +14,10 @@
 /// behind a one-way cut, so it gets a *push*: a `tell` with values, and without a request. But it
 /// may also be dead, so a `RepairBudget` for each peer limits the bytes of pushes and of answers.
 ///
-/// A push has to guess which entries the peer lacks. It favours those that were never *offered*:
-/// the peer has had no chance to get them, from a push or in an exchange. A wrong guess only
-/// changes how soon pushes carry an entry.
+/// A push has to guess which entries the peer lacks. The oldest entries, up to a mark that is kept
+/// for each peer, count as *offered*. A push repeats a few of those, but mainly carries the entries
+/// after the mark. Pushes and exchanges move the mark, and a wrong mark only changes how soon
+/// pushes carry an entry.
 struct VectorExchange: Sendable {
     /// A vector that was sent to a peer, and awaits its reply.
     private struct Comparison {
@@ -37,7 +38,7 @@ struct VectorExchange: Sendable {
     /// The comparisons that have neither got a reply nor timed out, oldest first.
     private var outstanding: [Comparison] = []
     /// The peers whose requests were refused in this round, because their budgets are exhausted.
-    /// Each has got one comparison instead.
+    /// Each has been sent one comparison instead; see `serveRequest`.
     private var refusedPeers = NodeSet()
 
     init(id: NodeID, nodeCount: Int, log: OriginLog) {
@@ -65,9 +66,9 @@ struct VectorExchange: Sendable {
         for peer in timeOutComparisons() {
             push(to: peer, on: &host)
 
-            // A large value is pushed only after several misses in a row. If one is waiting,
-            // compare again now, because it may be long until this peer is a random partner.
-            let needsMoreMisses = self[budgetOf: peer].isHoldingBackLargeValue(
+            // A value that exceeds the size of a push is held back until the peer has missed
+            // several comparisons. Compare again now, rather than when chance next picks the peer.
+            let needsMoreMisses = self[budgetOf: peer].pushes.isHoldingBackOversizedValue(
                 of: arrivals, on: &host)
             if needsMoreMisses, !partners.contains(peer) { partners.append(peer) }
         }
@@ -86,9 +87,9 @@ struct VectorExchange: Sendable {
         outstanding.removeAll { [round] in $0.deadline <= round }
 
         for peer in silentPeers {
-            self[budgetOf: peer].recordMiss()
+            self[budgetOf: peer].pushes.recordMiss()
             let hasLaterComparison = outstanding.contains { $0.peer == peer }
-            if !hasLaterComparison { self[budgetOf: peer].recordAllComparisonsTimedOut() }
+            if !hasLaterComparison { self[budgetOf: peer].timeout.markReplyOverdue() }
         }
         return silentPeers
     }
@@ -104,8 +105,8 @@ struct VectorExchange: Sendable {
         case .tell(let received, let request):
             endComparisons(with: peer)
 
-            // Only a reply shows that the peer can receive, and so may renew its budget. A `tell`
-            // with values and no request does not count, because it may be a push from the peer.
+            // A reply shows that the peer can receive, which may renew its budget. A push does not,
+            // and a reply with values and no request looks just like a push.
             let mayBePush = request == nil && !received.isEmpty
             if !mayBePush { self[budgetOf: peer].recordReply(in: round) }
 
@@ -119,21 +120,21 @@ struct VectorExchange: Sendable {
     private mutating func answerComparison(
         _ vector: VersionVector, from peer: NodeID, log: OriginLog, on host: inout some NodeHost
     ) {
-        // Either the peer gets all that it lacks in this reply, or its budget is exhausted because
-        // answers seem not to reach it. In neither case is a large push of use.
-        self[budgetOf: peer].offeredEntryCount = arrivals.count
+        // The `tell` below offers all that the peer lacks. If the budget withholds it, our messages
+        // seem not to reach the peer, and pushing those entries would be of no use either.
+        self[budgetOf: peer].pushes.setOffered(upTo: arrivals.count)
 
         let missing = serveRequest(vector, of: peer, log: log, on: &host)
         host.send(
             repair: .tell(missing, request: log.vectorIfLackingEntries(for: vector)), to: peer)
     }
 
-    /// Ends all outstanding comparisons with `peer`, which has sent a `tell`. The entries in the
-    /// compared vector count as offered, because the peer could request them.
+    /// Ends all outstanding comparisons with `peer`, which has sent a `tell`. It could request
+    /// the entries in the compared vector, so the mark moves to their end, forwards or backwards.
     private mutating func endComparisons(with peer: NodeID) {
-        // A `tell` does not say which comparison it answers. The oldest has offered the least.
+        // A `tell` does not say which comparison it answers. Assume the oldest, which offers least.
         guard let oldest = outstanding.first(where: { $0.peer == peer }) else { return }
-        self[budgetOf: peer].offeredEntryCount = oldest.entryCount
+        self[budgetOf: peer].pushes.setOffered(upTo: oldest.entryCount)
         outstanding.removeAll { $0.peer == peer }
     }
 
@@ -160,7 +161,7 @@ struct VectorExchange: Sendable {
     private mutating func compare(
         _ log: OriginLog, with peer: NodeID, on host: inout some NodeHost
     ) {
-        self[budgetOf: peer].expectReply(in: round)
+        self[budgetOf: peer].timeout.expectReply(in: round)
         host.send(repair: .compare(log.vector), to: peer)
     }
 
@@ -168,8 +169,9 @@ struct VectorExchange: Sendable {
         // Pushes repeat the offered entries in rotation, and each node begins at another place.
         // With 100 offered entries and 4 nodes, they begin at 0, 25, 50 and 75, and so together
         // bring the peer all entries sooner.
-        let firstIndex = self[budgetOf: peer].offeredEntryCount * id.index / nodeCount
-        let entries = self[budgetOf: peer].nextPush(of: arrivals, firstIndex: firstIndex, on: &host)
+        let rotationStart = self[budgetOf: peer].pushes.offeredEntryCount * id.index / nodeCount
+        let entries = self[budgetOf: peer].nextPush(
+            of: arrivals, rotationStart: rotationStart, on: &host)
         if !entries.isEmpty { host.send(repair: .tell(entries), to: peer) }
     }
 

@@ -6,6 +6,7 @@
 /// the retransmit limit, which grows with the logarithm of the cluster size. Nothing detects a lost
 /// packet or a missed node: only the push/pull, a periodic exchange of all values, repairs them.
 ///
+/// The periodic push/pull is the anti-entropy that all protocols share, so it is not in this type.
 /// `SWIMNode` adds failure detection, and piggybacks values on its probes. Compression is not
 /// simulated.
 struct MemberlistNode: DisseminationStrategy {
@@ -31,8 +32,8 @@ struct MemberlistNode: DisseminationStrategy {
         queue = ValueQueue(retransmitLimit: settings.retransmitLimit(nodeCount: nodeCount))
     }
 
-    /// Returns the factor that stretches the push/pull interval. It grows by one each time the
-    /// cluster doubles beyond 32 nodes: 1 up to 32 nodes, 2 up to 64, 3 up to 128.
+    /// Returns the factor by which anti-entropy stretches the push/pull interval. It grows by one
+    /// each time the cluster doubles beyond 32 nodes: 1 up to 32 nodes, 2 up to 64, 3 up to 128.
     static func exchangeIntervalFactor(nodeCount: Int) -> Int {
         var factor = 1
         var largestCluster = 32
@@ -52,6 +53,7 @@ struct MemberlistNode: DisseminationStrategy {
         }
     }
 
+    /// Queues a value that the node has just learned.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         queue.append(value)
     }
@@ -73,6 +75,7 @@ struct MemberlistNode: DisseminationStrategy {
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool {
+        // `runsFailureDetector` is true for `SWIMNode`, and nil if the rule is not memberlist.
         let isMemberlistWithoutProbes = broadcastProtocol.rule.runsFailureDetector == false
         guard isMemberlistWithoutProbes else { return false }
         settings = GossipSettings(broadcastProtocol)
@@ -93,7 +96,8 @@ struct MemberlistNode: DisseminationStrategy {
         // The room for values is what remains of a packet after an empty batch. A message contains
         // its receiver's name, so measure the batch to the last node, whose name is the longest.
         let emptyBatch = Message.Content(kind: .dissemination, payload: .batch([]))
-        let room = host.packetSize - emptyBatch.wireSize(from: id, to: NodeID(nodeCount - 1))
+        let lastNode = NodeID(nodeCount - 1)
+        let room = host.packetSize - emptyBatch.wireSize(from: id, to: lastNode)
         for peer in peers {
             let values = queue.takeForPacket(room: room, size: host.valueSize)
             if values.isEmpty { break }

@@ -139,6 +139,12 @@ extension SWIMNode {
         sendGossipPackets(to: peers[...], on: &host)
     }
 
+    /// The time for which dead nodes still receive gossip. After that, they can be forgotten.
+    /// The legacy model, which replays old runs, has no separate setting for it.
+    var gossipToDeadTime: TimeSpan {
+        gossipSettings.isLegacy ? gossipSettings.exchangeInterval : settings.gossipToDeadTime
+    }
+
     /// Chooses the receivers of a round of gossip. They may include the recently dead, which can
     /// then refute their death.
     mutating func randomGossipPeers(at now: Instant) -> [NodeID] {

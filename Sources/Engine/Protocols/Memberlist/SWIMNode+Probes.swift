@@ -6,19 +6,17 @@
 ///                         ask helpers to ping the        suspect the target, unless
 ///                         target, and try TCP            it has acknowledged
 ///
-/// An `ack`, direct or through a helper, finishes the probe early. A probe can also change the
-/// node's `healthScore`, which is 0 at best. A higher score gives the next targets more time.
+/// An `ack`, direct or through a helper, finishes a probe that is awaiting it. Any other answer,
+/// such as an accepted TCP connection, only sets `isAcknowledged`, which the next step checks.
+///
+/// A probe can change the node's `healthScore`, which is 0 at best. A higher score gives the next
+/// targets more time.
 ///
 /// A *stalled* node is paused while its timers keep running. It cannot send, so its probe waits at
 /// the step that is due until the node resumes.
 extension SWIMNode {
-    /// The time for which dead nodes still receive gossip. After that, they can be forgotten.
-    /// The legacy model, which replays old runs, has no separate setting for it.
-    var gossipToDeadTime: TimeSpan {
-        gossipSettings.isLegacy ? gossipSettings.exchangeInterval : settings.gossipToDeadTime
-    }
-
-    /// Begins a pass over all members in a new random order, and forgets the long dead.
+    /// Begins a *round*, a pass over all members in a new random order, and forgets those that
+    /// have been dead for too long to still receive gossip.
     mutating func beginProbeRound(at now: Instant) {
         memberList.forget(at: now, after: gossipToDeadTime)
         probeOrder = ProbeOrder(nodeCount: nodeCount, key: random.next())
@@ -74,10 +72,9 @@ extension SWIMNode {
             probe?.step = .indirectProbesDue
             return
         }
-        probe?.step = .awaitingIndirectAck
-
         if current.isAcknowledged { return finishSuccessfulProbe(on: &host) }
 
+        probe?.step = .awaitingIndirectAck
         let helpers = randomMembers(count: settings.indirectProbeCount) { node, entry in
             node != current.target && entry.status == .alive
         }
@@ -87,7 +84,7 @@ extension SWIMNode {
         for helper in helpers { send(request, to: helper, on: &host) }
 
         // Also ping over TCP, unless every packet already uses TCP, as in Grafana's dskit. The
-        // legacy model does so even then.
+        // legacy model, which replays old runs, pings over TCP in either case.
         let triesTCPPing = gossipSettings.isLegacy || !host.opensConnections
         if triesTCPPing { probe?.connectionAttempts.start(at: host.now) }
         attemptDueConnections(on: &host)

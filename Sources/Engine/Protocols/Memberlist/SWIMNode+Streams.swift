@@ -9,10 +9,6 @@
 /// Packet loss can make an attempt to connect fail, but an open connection delivers everything.
 /// `gossipSettings.isLegacy` selects an older model, which is kept for replaying old runs.
 extension SWIMNode {
-    /// The incarnation (version of a claim about a node) that marks, in a push/pull, a dead node
-    /// that the sender has forgotten. Real incarnations start at 1.
-    private static let forgottenIncarnation = 0
-
     /// The time between two exchanges, which is longer in a large cluster.
     var exchangeInterval: TimeSpan {
         gossipSettings.exchangeInterval
@@ -110,24 +106,21 @@ extension SWIMNode {
     /// The member list as a push/pull carries it: this node, and the nodes about which it has
     /// accepted an update. The omitted nodes have been alive from the start.
     ///
-    /// A forgotten node must not be omitted, or the peer would take it for alive. It
-    /// gets a placeholder with `forgottenIncarnation`, which the peer skips.
+    /// A dead node that this node has forgotten gets a placeholder. If it were omitted, the peer
+    /// would take it for alive.
     private var memberStates: [MembershipUpdate] {
-        let others = memberList.updatedEntries.map { node, entry in
+        let others = memberList.updatedEntries.map { node, entry -> MembershipUpdate in
             let isForgotten = !entry.isKnown
-            return MembershipUpdate(
-                status: isForgotten ? .alive : entry.status, node: node,
-                incarnation: isForgotten ? Self.forgottenIncarnation : entry.incarnation,
-                source: node)
+            if isForgotten { return .placeholder(for: node) }
+            return .memberState(of: node, entry.status, incarnation: entry.incarnation)
         }
-        return others
-            + [MembershipUpdate(status: .alive, node: id, incarnation: incarnation, source: id)]
+        return others + [.memberState(of: id, .alive, incarnation: incarnation)]
     }
 
     /// Merges the member list of a peer. A node that the peer has declared dead is only suspected
     /// here, which leaves it time to refute the claim.
     mutating func merge(_ memberStates: [MembershipUpdate], on host: inout some NodeHost) {
-        for update in memberStates where update.incarnation > Self.forgottenIncarnation {
+        for update in memberStates where !update.isPlaceholder {
             let isAlive = update.status == .alive
             let claim = isAlive ? update : makeUpdate(.suspect, of: update.node, update.incarnation)
             apply(claim, on: &host)
@@ -145,9 +138,31 @@ extension SWIMNode {
         if forgotten.isEmpty { return }
         let mentioned = NodeSet(memberStates.map(\.node))
         for node in forgotten where !mentioned.contains(node) {
-            apply(
-                MembershipUpdate(status: .alive, node: node, incarnation: 1, source: node),
-                on: &host)
+            let initialState = MembershipUpdate.memberState(
+                of: node, .alive, incarnation: MembershipUpdate.initialIncarnation)
+            apply(initialState, on: &host)
         }
+    }
+}
+
+/// The items of the member list in a push/pull.
+extension MembershipUpdate {
+    /// The incarnation (version of the claims about a node) with which every node starts.
+    fileprivate static let initialIncarnation = 1
+
+    /// True if the item only names a node, and claims nothing about it.
+    fileprivate var isPlaceholder: Bool { incarnation < Self.initialIncarnation }
+
+    /// Returns an item that only names `node`. The receiver ignores its status.
+    fileprivate static func placeholder(for node: NodeID) -> Self {
+        memberState(of: node, .alive, incarnation: initialIncarnation - 1)
+    }
+
+    /// Returns the item for `node`. Its `source` is a filler: a source matters only in a suspicion,
+    /// and `merge` makes the receiver the source of those.
+    fileprivate static func memberState(of node: NodeID, _ status: MemberStatus, incarnation: Int)
+        -> Self
+    {
+        MembershipUpdate(status: status, node: node, incarnation: incarnation, source: node)
     }
 }

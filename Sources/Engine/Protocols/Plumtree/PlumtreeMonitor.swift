@@ -6,8 +6,8 @@ import Text
 /// that bring duplicates, which leaves a tree for that origin's later values.
 ///
 /// A perfect tree brings one copy of a value to each node but its origin. Any further copy is
-/// redundant. The headline is about the latest value that has reached all live nodes or, if values
-/// overlap in time, about the mean of several.
+/// redundant. The headline is about the latest value that has reached all live nodes. Under load,
+/// when clients send new values while others are spreading, it gives the mean of several.
 struct PlumtreeMonitor: ProtocolMonitor {
     func state(of cluster: MonitoredCluster) -> ProtocolState {
         ProtocolState(headline: headline(about: cluster))
@@ -15,42 +15,55 @@ struct PlumtreeMonitor: ProtocolMonitor {
 
     private func headline(about cluster: MonitoredCluster) -> ProtocolState.Headline {
         let liveCount = cluster.liveCount
-        // One value or several, newest first.
-        let finished = cluster.latestValueOrSampleUnderLoad { $0.holderCount >= liveCount }
-        let redundantCounts = finished.compactMap { spread -> Int? in
-            // The count of an old value may no longer be kept.
-            guard let copyCount = cluster.copyCount(spread.value) else { return nil }
-            let usefulCount = spread.holderCount - 1
-            return max(0, copyCount - usefulCount)
-        }
-        guard let latest = finished.first, !redundantCounts.isEmpty else {
+        // Newest first: several values under load, and otherwise at most one.
+        let sample = cluster.latestValueOrSampleUnderLoad { $0.holderCount >= liveCount }
+        let counts = sample.compactMap { redundantCopyCount(of: $0, in: cluster) }
+        guard let newest = sample.first, !counts.isEmpty else {
             let note = "No value has reached all nodes yet."
             return ProtocolState.Headline("redundant copies", notes: [note])
         }
 
-        let total = redundantCounts.reduce(0, +)
-        let note =
-            total == 0
-            ? "The tree brings each node one copy." : "Each origin's first value prunes its tree."
+        let total = counts.reduce(0, +)
+        if counts.count > 1 { return meanHeadline(total: total, valueCount: counts.count) }
 
-        let isAboutSeveralValues = redundantCounts.count > 1
-        if isAboutSeveralValues {
-            let decimalPlaces = total == 0 ? 0 : 1
-            let mean = (Double(total) / Double(redundantCounts.count)).fixed(decimalPlaces)
-            var headline = ProtocolState.Headline("redundant copies per value", mean, notes: [note])
-            headline.captions = ["\(mean) redundant copies per value"]
-            return headline
-        }
+        // Old values lose their counts first, so a lone count is that of the newest value.
+        return singleValueHeadline(for: newest.value, total: total)
+    }
 
+    /// Returns the number of redundant copies of a value; nil if the value is so old that the
+    /// cluster no longer keeps its count.
+    private func redundantCopyCount(of spread: ValueSpread, in cluster: MonitoredCluster) -> Int? {
+        guard let copyCount = cluster.copyCount(spread.value) else { return nil }
+        let usefulCount = spread.holderCount - 1
+        return max(0, copyCount - usefulCount)
+    }
+
+    /// Returns the headline for several values that have `total` redundant copies between them.
+    private func meanHeadline(total: Int, valueCount: Int) -> ProtocolState.Headline {
+        let decimalPlaces = total == 0 ? 0 : 1
+        let mean = (Double(total) / Double(valueCount)).fixed(decimalPlaces)
         var headline = ProtocolState.Headline(
-            "redundant copies of value \(latest.value)", total.grouped, notes: [note])
+            "redundant copies per value", mean, notes: [note(forTotal: total)])
+        headline.captions = ["\(mean) redundant copies per value"]
+        return headline
+    }
+
+    /// Returns the headline for one value that has `total` redundant copies.
+    private func singleValueHeadline(for value: ValueID, total: Int) -> ProtocolState.Headline {
+        var headline = ProtocolState.Headline(
+            "redundant copies of value \(value)", total.grouped, notes: [note(forTotal: total)])
         let copies = total.grouped("redundant copy", plural: "redundant copies")
-        headline.value = latest.value
+        headline.value = value
         // The dashboard shows the first of these versions that fits.
         headline.captions = [
-            "Value \(latest.value) reached all nodes, with \(copies).",
-            "Value \(latest.value): \(copies).", copies,
+            "Value \(value) reached all nodes, with \(copies).",
+            "Value \(value): \(copies).", copies,
         ]
         return headline
+    }
+
+    private func note(forTotal total: Int) -> String {
+        total == 0
+            ? "The tree brings each node one copy." : "Each origin's first value prunes its tree."
     }
 }

@@ -22,9 +22,12 @@ struct PushSumNode: DisseminationStrategy {
     ) {
         self.nodeCount = nodeCount
         rounds = RoundSchedule(id: id, nodeCount: nodeCount, in: broadcastProtocol, random: &random)
-        input = Double(id.index + 1)
+        input = Self.initialInput(of: id)
         mass = PushSumMass(sum: input, weight: 1)
     }
+
+    /// Returns the input with which a node starts: 1 for n0, 2 for n1, and so on.
+    static func initialInput(of id: NodeID) -> Double { Double(id.index + 1) }
 
     /// True while the node has enough weight to send half. Lost messages can drain the weight.
     var maySendLater: Bool { PushSumShare(halfOf: mass) != nil }

@@ -1,8 +1,11 @@
 /// The estimates and the mass of a push-sum cluster at one instant, as `PushSumMonitor` sees them.
 ///
 /// In push-sum, the nodes estimate the mean of their inputs. Each holds a mass, which is a sum and
-/// a weight, and estimates sum / weight. Messages only move mass around, so the sums should add up
-/// to the total of the inputs, and the weights to the number of nodes. The shortfall is `lostMass`.
+/// a weight, and estimates sum / weight. In each round it sends half of its mass to a peer, unless
+/// its weight has become too small to halve.
+///
+/// Messages only move mass around, so the sums should add up to the total of the inputs, and the
+/// weights to the number of nodes. The shortfall is `lostMass`.
 struct PushSumSnapshot {
     /// The range of the estimates at one instant.
     struct EstimateRange: Hashable, Sendable {
@@ -44,7 +47,8 @@ struct PushSumSnapshot {
     let trueMean: Double
     /// The mean of all inputs, including those of nodes that are down.
     let meanOfAll: Double
-    /// The number of nodes that are down; 0 if the results count them like live nodes.
+    /// The number of nodes that the results leave out because they are down; 0 if the results count
+    /// such nodes too.
     let excludedDownCount: Int
     /// The mass that neither a live node nor a message holds. It is negative if duplicates have
     /// added more than was lost.
@@ -64,12 +68,12 @@ struct PushSumSnapshot {
         let nodeCount = Double(cluster.nodes.count)
         estimates = totals.estimates
 
-        // 1. The true mean, which leaves out the inputs of `downCount` nodes.
+        // 1. The true mean, which leaves out the inputs of the excluded nodes.
         excludedDownCount = cluster.countsDownNodes ? 0 : totals.downCount
         let leavesOutDownNodes = excludedDownCount > 0
-        let areAllDown = excludedDownCount == cluster.nodes.count
+        let leavesOutAllNodes = excludedDownCount == cluster.nodes.count
         meanOfAll = totals.inputs / nodeCount
-        if leavesOutDownNodes && !areAllDown {
+        if leavesOutDownNodes && !leavesOutAllNodes {
             trueMean =
                 (totals.inputs - totals.inputsOfDownNodes) / (nodeCount - Double(excludedDownCount))
         } else {
@@ -98,9 +102,9 @@ struct PushSumSnapshot {
     }
 
     /// Returns true if the estimates in `part`, a connected group of nodes, will hardly change
-    /// again. Only the nodes with enough weight to send can change an estimate, so it is enough
-    /// that those agree, or that all of them are *dormant*: restarted, and idle until a message
-    /// arrives.
+    /// again. Only a *sender*, a node whose mass can still be halved, can change an estimate. So
+    /// it is enough that the senders agree, or that all of them are *dormant*: restarted, and idle
+    /// until a message arrives.
     func isSettled(_ part: [NodeID], of cluster: MonitoredCluster) -> Bool {
         let senders = part.filter { id in
             guard let node = cluster.nodes[id.index].strategy(as: PushSumNode.self) else {
@@ -140,7 +144,7 @@ private struct NodeTotals {
             // yet. It counts with the input and the mass that it will start with.
             let node = cluster.nodes[index].strategy(as: PushSumNode.self)
             let runsPushSum = node != nil
-            let initialInput = Double(index + 1)
+            let initialInput = PushSumNode.initialInput(of: NodeID(index))
             let input = node?.input ?? initialInput
             let mass = node?.mass ?? PushSumMass(sum: initialInput, weight: 1)
 

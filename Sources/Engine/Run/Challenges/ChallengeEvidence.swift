@@ -68,11 +68,13 @@ package struct ChallengeEvidence {
         if !isFinished { gaps = [.unfinished] }
 
         let statistics = snapshot.statistics
-        let hasValueReachedAllNodes = statistics.stable.count > 0
+        let stableLatencies = statistics.stable
+        let hasMeasuredLatencies = stableLatencies.count > 0
         let isFinishedWithChanges = isFinished && snapshot.disturbances.hasChanges
-        if hasValueReachedAllNodes, !isFinishedWithChanges {
-            // If all stable latencies are 0, their median and maximum are reported as nil.
-            metricValue = { $0.value(in: statistics) ?? 0 }
+        if hasMeasuredLatencies, !isFinishedWithChanges {
+            // Every metric counts as measured, and nil as 0: the statistics report
+            // the median and the maximum as nil if all stable latencies are 0.
+            metricValue = { metric in metric.value(in: statistics) ?? 0 }
         } else {
             metricValue = { _ in nil }
         }
@@ -85,8 +87,8 @@ package struct ChallengeEvidence {
 
     /// Returns true if a busy machine may be the only reason for `excess`, a missed limit.
     func busyMachineMayExplain(_ excess: ChallengeLimits.Excess) -> Bool {
-        // The effect of the delays is estimated from their share of the clients' time limit.
-        guard let lateness, let duration = scenario.workload.timeLimit else { return false }
+        // The machine's delays are weighed against the time for which the clients send operations.
+        guard let lateness, let workloadDuration = scenario.workload.timeLimit else { return false }
 
         // If the links alone take longer than the limit, an idle machine would not have helped.
         if excess.metric == .maxStableLatency, let longestPathTime,
@@ -94,6 +96,6 @@ package struct ChallengeEvidence {
         {
             return false
         }
-        return lateness.canExplain(excess, in: duration)
+        return lateness.canExplain(excess, in: workloadDuration)
     }
 }
