@@ -74,12 +74,15 @@ struct DashboardState: Hashable {
 
     private func challenges(for scenario: Scenario) -> [BroadcastChallenge] {
         // Only 3d and 3e have limits for latency and messages. They prescribe the same cluster and
-        // load, so such a scenario is judged in both, unless the user has chosen another challenge.
+        // load, so a scenario that fits one is judged in both.
         let chosen = preferences.challenge
-        if let chosen, chosen.limits == nil { return [chosen] }
-        if ChallengeLimits.areMeant(for: scenario) { return BroadcastChallenge.withLimits }
-        if let chosen { return [chosen] }
-        return []
+        let choseChallengeWithoutLimits = chosen != nil && chosen?.limits == nil
+        if !choseChallengeWithoutLimits, ChallengeLimits.areMeant(for: scenario) {
+            return BroadcastChallenge.withLimits
+        }
+
+        // Otherwise only the user's choice applies, if there is one.
+        return chosen.map { [$0] } ?? []
     }
 
     /// True if the run is judged: the mode judges runs, and either the nodes are real programs or a

@@ -15,7 +15,7 @@ extension DashboardModel {
         }
 
         // Two keys step through a list of topologies. Prefer the key if it has the same effect.
-        let usersGraph = state.run.exploration.topologies.loadedOrEditedGraph
+        let usersGraph = state.run.exploration.topologies.extraTopologyInCycle
         let previousInList = scenario.topology(offset: -1, own: usersGraph)
         if command == .change(.overlay(previousInList)) {
             let key = context.keys.label(for: .cluster(.previousTopology))

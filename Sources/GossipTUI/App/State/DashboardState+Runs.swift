@@ -319,7 +319,7 @@ extension Scenario {
     }
 }
 
-extension ParetoSearch.Combination {
+extension ParetoFront.Point {
     /// Returns `present` with the cluster, the load and the protocol of the combination's own
     /// `scenario`.
     fileprivate func applied(to present: Scenario) -> Scenario {

@@ -21,7 +21,7 @@ extension ClusterCommands {
             return .notice("the topology has no effect: the nodes do not use its links")
         }
 
-        let userGraph = exploration.topologies.loadedOrEditedGraph
+        let userGraph = exploration.topologies.extraTopologyInCycle
         let next = snapshot.scenario.topology(offset: offset, own: userGraph)
         let commands: [LiveCommand] = [.change(.overlay(next))]
         let words = "topology \(next.title)"

@@ -7,8 +7,8 @@ import Formats
 /// change. `ComparisonRunner` then measures it, which gives a `Comparison`.
 ///
 /// A change of settings is measured against a *control run*, a second simulation that repeats the
-/// same values with the old settings. Real programs and very large clusters have no control run.
-/// For them, the values from before the change are compared with the values since.
+/// same broadcasts with the old settings. Real programs and very large clusters have no control
+/// run. For them, the values broadcast before the change are compared with those broadcast since.
 struct LatestChange: Hashable {
     /// The subject of the change. A *cut* blocks links, and so partitions the cluster until it is
     /// *healed*.
@@ -29,8 +29,8 @@ struct LatestChange: Hashable {
     struct Healing: Hashable {
         /// The values from before the healing that some node still lacks.
         let unrepairedValues: ValueStates
-        /// The latest time since the healing at which an older value reached its last node; nil if
-        /// none has yet.
+        /// The latest time at which a value from before the healing has reached its last node; nil
+        /// if none has done so since the healing.
         let latestCompletion: Instant?
         /// The start of the oldest unrepaired value; nil if there is none.
         let waitingSince: Instant?
@@ -43,21 +43,26 @@ struct LatestChange: Hashable {
     /// The identity of the change: its time, and its position among the user's commands.
     let id: ChangeID
     @Indirect private(set) var kind: Kind
-    /// The settings without the change and with it. For a cut or a healing, they are the settings
-    /// before the cut and now.
+    /// The two scenarios to compare: the one without the change, and the one with it. A cut or a
+    /// healing changes no setting itself, but the user may have changed some since the cut. So its
+    /// two scenarios are the one before the cut and the present one.
     let difference: ScenarioDifference
-    /// The commands that changed the settings, which the control run leaves out; nil for a cut or a
-    /// healing.
+    /// The change of settings that the control run leaves out; nil for a cut or a healing.
     var settingChange: SettingChange?
     /// The latest time at which a command switched on anti-entropy, the periodic repair of lost
     /// values; zero if none has. Values from before this time cannot be compared with later ones,
     /// because the effect of anti-entropy would be mistaken for that of the change.
     var antiEntropyStart = Instant.zero
 
-    /// True if the change is a cut or a healing, which are the changes without a `settingChange`.
-    var isCutOrHealing: Bool { settingChange == nil }
+    /// True if links were cut or healed; false if settings were changed.
+    var isCutOrHealing: Bool {
+        switch kind {
+        case .partition, .healing: true
+        case .topology, .batching, .settings: false
+        }
+    }
 
-    /// True if the map has a summary of the change beside it.
+    /// True if a summary of the change in words is shown beside the map of the cluster.
     var hasSummary: Bool { kind != .settings }
 
     /// The state of the repair, if a partition has healed.

@@ -14,37 +14,25 @@ import Engine
 /// For their standard setup there is a ready-made plan (`plan.isForChallenge`). Any other plan
 /// varies the user's own scenario, `plan.baseScenario`.
 struct ParetoSearch: Hashable {
-    /// A combination of settings on the front.
-    struct Combination: Hashable {
-        let scenario: Scenario
-        /// The settings in which the combinations differ: `tree4, 50 ms`.
-        let name: String
-        /// The short name, for labelling a point in the chart.
-        let label: String
-        /// The position in the chart: the mean latency and messages of its runs.
-        let tradeOff: TradeOff
-        /// The verdicts on its runs; empty unless they have the load of the challenges.
-        let results: [ChallengeResult]
-    }
-
     private(set) var plan = ParetoPlan.challenge
     /// The outcomes of the runs finished so far: of every combination with the first seed, then of
     /// every combination with the second seed, and so on.
     private var outcomes: [RunOutcome] = []
     /// True while the search is running.
     private(set) var isSearching = false
-    /// The front, by ascending latency.
-    private(set) var combinations: [Combination] = []
-    /// The chart positions of the dominated combinations.
-    private(set) var dominatedPoints: [TradeOff] = []
-    /// The recommended combination, which the chart marks with a star; nil if there is none. It has
-    /// the fewest messages among those that pass the challenges or, in any other plan, among those
-    /// that are no slower than the user's own settings.
-    private(set) var best: Combination?
+    /// The front according to the `outcomes` so far.
+    private var front = ParetoFront()
     /// The scenario to which the user has moved the cursor on the front; nil before any move.
     @Indirect private var cursorScenario: Scenario?
     /// The scenario from the front that the user has last applied to the cluster; nil if none.
     @Indirect var appliedScenario: Scenario?
+
+    /// The combinations on the front, by ascending latency.
+    var combinations: [ParetoFront.Point] { front.points }
+    /// The chart positions of the dominated combinations.
+    var dominatedPoints: [TradeOff] { front.dominatedPositions }
+    /// The recommended combination on the front; nil if there is none.
+    var best: ParetoFront.Point? { front.best }
 
     private var runCount: Int { plan.scenarios.count * plan.seedCount }
 
@@ -60,7 +48,7 @@ struct ParetoSearch: Hashable {
     }
 
     /// True if all runs are finished, and none of the combinations can be compared.
-    var hasFailed: Bool { outcomes.count == runCount && combinations.isEmpty }
+    var hasFailed: Bool { outcomes.count == runCount && front.points.isEmpty }
 
     /// True if the searched scenario has the cluster and the load of the challenges, so that the
     /// chart shows their limits.
@@ -68,8 +56,8 @@ struct ParetoSearch: Hashable {
 
     /// The combination under the cursor: the one to which the user has moved it, or else `best`, or
     /// else the fastest. Nil if there is no front.
-    var selectedCombination: Combination? {
-        combinations.first { $0.scenario == cursorScenario } ?? best ?? combinations.first
+    var selectedCombination: ParetoFront.Point? {
+        front.points.first { $0.scenario == cursorScenario } ?? best ?? front.points.first
     }
 
     // MARK: The user's actions
@@ -90,10 +78,10 @@ struct ParetoSearch: Hashable {
 
     /// Moves the cursor by `step` places along the front, and stops at its ends.
     mutating func choose(_ step: Int) {
-        guard let selectedCombination, let index = combinations.firstIndex(of: selectedCombination)
+        guard let selectedCombination, let index = front.points.firstIndex(of: selectedCombination)
         else { return }
-        let newIndex = min(max(0, index + step), combinations.count - 1)
-        cursorScenario = combinations[newIndex].scenario
+        let newIndex = min(max(0, index + step), front.points.count - 1)
+        cursorScenario = front.points[newIndex].scenario
     }
 
     // MARK: Computing the front
@@ -106,8 +94,8 @@ struct ParetoSearch: Hashable {
         updateFront(SweepReport(outcomesByCombination()))
     }
 
-    /// Groups the outcomes by combination. With three combinations A, B and C, they are in the
-    /// order A B C A B C …, so those of one combination are three places apart.
+    /// Groups the outcomes by the plan's combinations. With three combinations A, B and C, they
+    /// are in the order A B C A B C …, so those of one combination are three places apart.
     private func outcomesByCombination() -> [SweepReport.Combination] {
         let combinationCount = plan.scenarios.count
         let scenariosWithOutcome = plan.scenarios.prefix(outcomes.count)
@@ -118,61 +106,8 @@ struct ParetoSearch: Hashable {
         }
     }
 
-    /// Replaces `combinations`, `best` and `dominatedPoints` with the results in `report`.
+    /// Replaces the front with the one that follows from the outcomes in `report`.
     mutating func updateFront(_ report: SweepReport) {
-        let latencyMetric = report.latencyMetric
-        let front = report.front.map { report.combinations[$0] }
-        combinations = front.compactMap { combination in
-            guard let place = TradeOff(combination, by: latencyMetric) else { return nil }
-            let scenario = combination.scenario
-            return Combination(
-                scenario: scenario, name: plan.name(of: scenario), label: plan.label(of: scenario),
-                tradeOff: place, results: report.challenges.map(combination.result))
-        }
-
-        if plan.isForChallenge {
-            best = bestForChallenge(among: front)
-        } else {
-            // The user's own settings are the plan's first combination. They may be off the front.
-            best = cheapest(noSlowerThan: report.combinations.first, by: latencyMetric)
-        }
-
-        let frontIndices = Set(report.front)
-        let dominated = report.combinations.indices
-            .filter { !frontIndices.contains($0) }
-            .map { report.combinations[$0] }
-        // A combination with a failed or unmeasured run is not drawn.
-        dominatedPoints = dominated.filter { $0.isComparable(by: report.axes) }
-            .compactMap { TradeOff($0, by: latencyMetric) }
-    }
-
-    /// Returns the combination with the fewest messages that passes 3d and 3e, or else 3e alone.
-    private func bestForChallenge(among front: [SweepReport.Combination]) -> Combination? {
-        let candidates = SweepReport(front)
-        let both = BroadcastChallenge.withLimits
-        let winner =
-            candidates.cheapest(passing: both)
-            ?? candidates.cheapest(passing: both.filter { $0.limits == .challenge3e })
-        return combinations.first { $0.scenario == winner?.scenario }
-    }
-
-    /// Returns the combination on the front with the fewest messages that is no slower than `own`.
-    private func cheapest(noSlowerThan own: SweepReport.Combination?, by latencyMetric: Metric)
-        -> Combination?
-    {
-        guard let own, let ownPlace = TradeOff(own, by: latencyMetric) else { return nil }
-        // `x` is the latency. Along the front it rises while the messages fall, so the last
-        // combination that is fast enough is the cheapest.
-        return combinations.last { $0.tradeOff.x <= ownPlace.x }
-    }
-}
-
-extension TradeOff {
-    /// Creates the chart position of a sweep's combination; nil if a statistic is missing.
-    fileprivate init?(_ combination: SweepReport.Combination, by latencyMetric: Metric) {
-        guard let latency = combination.outcomes.mean(of: latencyMetric).mean,
-            let messages = combination.outcomes.mean(of: .messagesPerOperation).mean
-        else { return nil }
-        self.init(latency: latency, messages: messages)
+        front = ParetoFront(from: report, of: plan)
     }
 }

@@ -18,7 +18,7 @@ extension Scenario {
     /// The cluster to race against if the user names none: its `word` for the command `:race`, and
     /// its `title` for the screen.
     ///
-    /// Grid and heap race each other, and any other topology races the next in `topologyOrder`.
+    /// A topology races the next in `topologyOrder`, except that the heap races the grid.
     var usualRival: (word: String, title: String) {
         guard broadcastProtocol.usesTopology else {
             let name = rivalOfProtocolWithoutTopology
@@ -30,12 +30,15 @@ extension Scenario {
 
     /// The rival of a protocol that ignores the topology, and so would tie with any other topology.
     ///
-    /// It is the article's solution to the Gossip Glomers challenges. That preset brings the
-    /// cluster and the load of the challenges, so any other scenario races just its protocol.
+    /// It is the preset with the article's solution to the Gossip Glomers challenges, exercises
+    /// that prescribe a cluster and a load.
     private var rivalOfProtocolWithoutTopology: String {
         let preset = NamedScenario.blogHeapBatched
         let hasClusterAndLoadOfPreset = ChallengeLimits.areMeant(for: self)
-        return hasClusterAndLoadOfPreset ? preset.name : preset.scenario.protocolName
+        if hasClusterAndLoadOfPreset { return preset.name }
+
+        // The whole preset would bring a different setup into the race, so take only its protocol.
+        return preset.scenario.protocolName
     }
 
     /// The name of this cluster in a race against its usual rival.
@@ -43,18 +46,19 @@ extension Scenario {
         broadcastProtocol.usesTopology ? overlay.title : protocolName
     }
 
-    /// The name of the protocol, such as `flood`. If values spread by gossip alone, it is the kind
-    /// of gossip, such as `push-pull`.
-    var protocolName: String {
-        let kindOfGossip = BareWord.gossipOnlyModeName(of: self)
-        return kindOfGossip ?? broadcastProtocol.rule.name
-    }
+    /// The name of the way in which values spread: a kind of gossip such as `push-pull`, or a rule
+    /// for forwarding them such as `flood`.
+    var protocolName: String { gossipOnlyModeName ?? broadcastProtocol.rule.name }
+
+    /// The kind of gossip, if values spread by gossip alone; otherwise nil.
+    private var gossipOnlyModeName: String? { BareWord.gossipOnlyModeName(of: self) }
 
     /// Returns the topology `offset` places from the current topology, wrapping around, and
     /// skipping any that do not allow this many nodes. If the current topology has no place in the
     /// order, returns the first.
     ///
-    /// `own` is a graph that the user has loaded or edited. It gets a place in the order too:
+    /// `own` is a graph that the user has loaded or edited. It takes the place of its unedited
+    /// form in the order, or comes first if that form has no place:
     ///
     ///     no own graph     grid, heap, ring, …
     ///     an edited heap   grid, own, ring, …

@@ -8,8 +8,10 @@ import Engine
 /// of topology. A row stays after a seek or a restart. It is computed again only if a setting
 /// changes on which it depends.
 ///
-/// A topology is an `Overlay`. Most are built for whatever size the cluster has. A graph from a
-/// file has a *fixed size*, and so has a topology in which the user has added or removed nodes.
+/// A topology is an `Overlay`. Most are built for whatever size the cluster has, but a graph from a
+/// file has its own size, and the user's *edits* may add or remove nodes. The *table size* is the
+/// cluster's size before such edits. A topology gets a row if it has that size before or after its
+/// own edits: at 25, a grid of 25 with an added node does, but a loaded graph of 30 nodes does not.
 struct TopologyTable: Hashable {
     /// One topology, with the computed reach and cost of a flood over it.
     struct Row: Hashable {
@@ -20,8 +22,7 @@ struct TopologyTable: Hashable {
 
     /// The settings on which the profiles depend.
     private struct Conditions: Hashable {
-        /// The size of the cluster before the user added or removed nodes.
-        let baseNodeCount: Int
+        let tableSize: Int
         let seed: UInt64
         /// The mean latency of a link, in milliseconds, if all links are alike. The next two
         /// settings can make the links differ.
@@ -32,7 +33,8 @@ struct TopologyTable: Hashable {
 
         init(_ scenario: Scenario) {
             let network = scenario.network
-            baseNodeCount = scenario.overlay.baseNodeCount ?? scenario.nodeCount
+            // An overlay has no `baseNodeCount` if it is built for a cluster of any size.
+            tableSize = scenario.overlay.baseNodeCount ?? scenario.nodeCount
             seed = scenario.seed
             // If all links are alike, any pair of nodes gives their latency.
             latency = network.latency(from: NodeID(0), to: NodeID(0)).meanMilliseconds
@@ -46,53 +48,54 @@ struct TopologyTable: Hashable {
     private(set) var rows: [Row] = []
     /// The index of the present topology's row.
     private(set) var currentRowIndex: Int?
-    /// The latest graph that the user has loaded or edited, with the default seed; nil if there is
-    /// none. The key for the next topology offers it among the standard topologies.
-    private(set) var loadedOrEditedGraph: Overlay?
+    /// The graph that the user has last loaded or edited; nil if there is none. The key `t` cycles
+    /// through the standard topologies and this one. It is noted here because the table sees every
+    /// topology that the user tries.
+    private(set) var extraTopologyInCycle: Overlay?
     /// All topologies so far, without repetitions, and with the present seed. Those that do not fit
-    /// the present size of the cluster have no row.
+    /// the table size have no row.
     private var tried: [Overlay] = []
     /// The conditions under which `rows` were computed; nil before the first update.
     private var conditions: Conditions?
-    /// The run's topologies at the latest update, kept to notice when nothing has changed.
-    private var lastPath: [Overlay] = []
+    /// The topology history at the latest update, kept to notice when nothing has changed.
+    private var lastTopologyHistory: [Overlay] = []
 
     /// True if there is something to compare.
     var isShown: Bool { rows.count > 1 }
 
     // MARK: Updating the rows
 
-    /// Adds the topologies of the run up to the moment that `history` shows.
+    /// Adds the topologies of the run up to the moment that `runHistory` shows.
     ///
     /// `predecessor` is the scenario of the run that this run has replaced, if any. Its topology is
     /// added first, because the table of a reopened session starts empty, and would lack it.
-    mutating func update(from history: RunHistory, after predecessor: Scenario?) {
-        let scenario = history.run.currentScenario
-        let starts = [predecessor?.overlay, history.run.scenario.overlay].compactMap(\.self)
-        let changes = history.appliedEntries.compactMap(\.liveCommand.overlay)
+    mutating func update(from runHistory: RunHistory, after predecessor: Scenario?) {
+        let scenario = runHistory.run.currentScenario
+        let starts = [predecessor?.overlay, runHistory.run.scenario.overlay].compactMap(\.self)
+        let changes = runHistory.appliedEntries.compactMap(\.liveCommand.overlay)
         update(topologyHistory: starts + changes + [scenario.overlay], in: scenario)
     }
 
-    /// Adds the topologies in `path`, and computes the rows that are missing or out of date. `path`
-    /// lists the topologies that the run has had, in order, and ends with that of `scenario`.
-    mutating func update(topologyHistory path: [Overlay], in scenario: Scenario) {
+    /// Adds the topologies that the run has had, and computes the rows that are missing or out of
+    /// date. `topologyHistory` lists them in order, and ends with that of `scenario`.
+    mutating func update(topologyHistory: [Overlay], in scenario: Scenario) {
         let present = Conditions(scenario)
-        guard present != conditions || path != lastPath else { return }
+        guard present != conditions || topologyHistory != lastTopologyHistory else { return }
 
-        let validRows = present == conditions ? rows : []
+        let reusableRows = present == conditions ? rows : []
         conditions = present
-        lastPath = path
-        updateLoadedOrEditedGraph(along: path)
+        lastTopologyHistory = topologyHistory
+        for overlay in topologyHistory { updateExtraTopology(with: overlay) }
 
-        let size = present.baseNodeCount
-        let variants = Self.variants(of: scenario, with: tried + path, nodeCount: size)
-        tried = variants.map(\.overlay)
+        tried = Self.distinctTopologies(in: tried + topologyHistory, seed: scenario.seed)
+        let variants = tried.compactMap {
+            Self.variant(of: scenario, with: $0, tableSize: present.tableSize)
+        }
 
         // A single topology has nothing to be compared with, so its profile is not computed.
-        let comparable = variants.filter { Self.isComparable($0, atSize: size) }
-        let shown = comparable.count > 1 ? comparable : []
+        let shown = variants.count > 1 ? variants : []
         rows = shown.map { variant in
-            if let row = validRows.first(where: { $0.overlay == variant.overlay }) { return row }
+            if let row = reusableRows.first(where: { $0.overlay == variant.overlay }) { return row }
             return Row(
                 overlay: variant.overlay, nodeCount: variant.nodeCount,
                 profile: FloodProfile(variant))
@@ -100,45 +103,45 @@ struct TopologyTable: Hashable {
         currentRowIndex = rows.firstIndex { $0.overlay == scenario.overlay }
     }
 
-    /// Remembers the latest loaded or edited graph in `path`. If the user has since gone back to
-    /// the same graph without its edits, remembers that instead.
-    private mutating func updateLoadedOrEditedGraph(along path: [Overlay]) {
-        // Overlays with different seeds are unequal, so give all the default seed (`withDefaultSeed`),
-        // which the standard topologies have.
-        for overlay in path.map(\.withDefaultSeed) {
-            let isStandard = Scenario.topologyOrder.contains(overlay)
-            let discardsEdits = overlay == loadedOrEditedGraph?.base.withDefaultSeed
-            if !isStandard || discardsEdits { loadedOrEditedGraph = overlay }
-        }
-    }
-
-    /// Returns a copy of `scenario` for each distinct topology in `overlays`. A copy has
-    /// `nodeCount` nodes, unless its topology has a fixed size.
-    private static func variants(
-        of scenario: Scenario, with overlays: [Overlay], nodeCount: Int
-    ) -> [Scenario] {
-        var variants: [Scenario] = []
+    /// Returns `overlays` without repetitions, after giving each the `seed`. A random topology that
+    /// was tried with two seeds is thus kept once.
+    private static func distinctTopologies(in overlays: [Overlay], seed: UInt64) -> [Overlay] {
+        var distinct: [Overlay] = []
         for overlay in overlays {
-            var variant = scenario
-            // The setter gives a random topology the seed of `scenario`. So one that was tried with
-            // two seeds is kept once.
-            variant.overlay = overlay
-            variant.nodeCount = overlay.requiredNodeCount ?? nodeCount
-            let isNew = !variants.contains { $0.overlay == variant.overlay }
-            if isNew { variants.append(variant) }
+            let seeded = overlay.seeded(seed)
+            if !distinct.contains(seeded) { distinct.append(seeded) }
         }
-        return variants
+        return distinct
     }
 
-    /// Returns true if `variant` belongs in a table of clusters of `size` nodes. A grid of 25 with
-    /// an added node belongs in the table for 25, but a loaded graph of 30 nodes does not.
-    private static func isComparable(_ variant: Scenario, atSize size: Int) -> Bool {
-        let supportedSizes = variant.overlay.nodeCounts
-        guard supportedSizes.contains(variant.nodeCount) else { return false }
+    /// Returns a copy of `scenario` with the topology `overlay`; nil if that topology does not
+    /// belong in the table for clusters of `tableSize` nodes.
+    private static func variant(of scenario: Scenario, with overlay: Overlay, tableSize: Int)
+        -> Scenario?
+    {
+        let nodeCountAfterEdits = overlay.requiredNodeCount ?? tableSize
+        guard overlay.nodeCounts.contains(nodeCountAfterEdits) else { return nil }
 
-        let hasThatSize = variant.nodeCount == size
-        let hadThatSizeBeforeEdits = variant.overlay.baseNodeCount == size
-        return hasThatSize || hadThatSizeBeforeEdits
+        let nodeCountBeforeEdits = overlay.baseNodeCount
+        guard nodeCountBeforeEdits == tableSize || nodeCountAfterEdits == tableSize else {
+            return nil
+        }
+
+        var variant = scenario
+        variant.overlay = overlay
+        variant.nodeCount = nodeCountAfterEdits
+        return variant
+    }
+
+    /// Updates `extraTopologyInCycle` for the user's change to `overlay`.
+    private mutating func updateExtraTopology(with overlay: Overlay) {
+        // The standard topologies have the default seed, and equality includes the seed.
+        let topology = overlay.withDefaultSeed
+        let isLoadedOrEdited = !Scenario.topologyOrder.contains(topology)
+        // An edited grid takes the plain grid's place in the cycle. If the user goes back to the
+        // plain grid, that takes the place again.
+        let discardsEdits = topology == extraTopologyInCycle?.base.withDefaultSeed
+        if isLoadedOrEdited || discardsEdits { extraTopologyInCycle = topology }
     }
 
     // MARK: Comparing two rows

@@ -5,6 +5,7 @@ import Formats
 /// they need not be valid: `CommandCorrection` tries them in order, and shows the first that works.
 ///
 /// `verb` is the first word of the refused line, and `arguments` are the words after it.
+/// `likelyCommandNames` are the commands that `verb` may stand for, the most likely first.
 extension CommandGuesser {
     /// Lines that show how the command is used, without regard to the typed arguments.
     var examples: [String] {
@@ -19,10 +20,10 @@ extension CommandGuesser {
         else { return [] }
 
         // Leave out names of protocol files, because trying such a line would read the file.
-        let values = Self.exampleArguments(for: command, named: name).filter {
+        let sampleArguments = Self.exampleArguments(for: command, named: name).filter {
             !BareWord.isProtocolFile($0)
         }
-        return values.map { "\(name) \($0)" } + [name]
+        return sampleArguments.map { "\(name) \($0)" } + [name]
     }
 
     /// Returns the arguments to try in an example of `command`, in order of preference.
@@ -35,7 +36,7 @@ extension CommandGuesser {
         }
         candidates += command.choices
 
-        // The settings menu offers ascending values. Try its upper half first, and then all values.
+        // For a setting, try the values that the settings menu offers, the larger half first.
         let menuValues = Setting.named(name)?.steps ?? []
         candidates += menuValues.dropFirst(menuValues.count / 2)
         candidates += menuValues

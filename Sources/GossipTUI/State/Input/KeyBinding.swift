@@ -25,7 +25,7 @@ struct KeyBinding: Hashable {
 
     init(
         _ name: String?, _ keys: [Key], and aliases: [Key] = [], _ summary: String,
-        footer: String? = nil, _ group: Group, _ action: Action
+        footer: String? = nil, section group: Group, _ action: Action
     ) {
         self.name = name
         self.keys = keys

@@ -6,23 +6,24 @@ import Lessons
 
 /// The commands after `:` that exist only on the dashboard, such as `view nodes` and `seek 8.2`.
 ///
-/// Each row of `dashboardCommands` has the command's name, the `choices` and the `example` that completion
-/// offers, and a closure that turns the words after the name into an `Action`.
+/// Each row of the table has the command's name, the `choices` and the `example` that completion
+/// offers, and a closure that turns the arguments into an `Action`. The closure can read them as
+/// plain `words`, or as `nodeReferences`, which are also split at commas, as in `n1,n4`.
 extension TypedCommand {
     /// The table of commands. A `simple` command takes at most one word: `alone` is its action
     /// without the word, and its closure gets the word as `$0`.
     static let dashboardCommands: [TypedCommand] = [
-        simple("save", alone: .output(.saveTopology(nil)), example: "mine.dot, mine.json") {
+        simple("save", alone: .saveTopologyToNewFile, example: "mine.dot, mine.json") {
             .output(.saveTopology($0))
         },
         simple("play", alone: .time(.pause(false))),
         simple("again", alone: .run(.again)),
         simple("reset", alone: .run(.reset)),
         simple("shortest", alone: .run(.shrink)),
-        simple("step", alone: .time(.step(nil)), choices: StepUnit.all.map(\.name)) {
+        simple("step", alone: .stepByLastUnit, choices: StepUnit.all.map(\.name)) {
             .time(.step(try StepUnit(text: $0)))
         },
-        simple("back", alone: .time(.stepBack(nil)), choices: StepUnit.all.map(\.name)) {
+        simple("back", alone: .stepBackByLastUnit, choices: StepUnit.all.map(\.name)) {
             .time(.stepBack(try StepUnit(text: $0)))
         },
         simple("seek", example: "8.2, 1:08, or live") {
@@ -34,9 +35,9 @@ extension TypedCommand {
         ) {
             $0 == "slowest" ? .selection(.slowestValue) : .selection(.follow(try ValueID(text: $0)))
         },
-        TypedCommand(name: "messages", choices: MessageAction.scopeWords, example: "all, or n1 n4")
-        {
-            arguments in
+        TypedCommand(
+            name: "messages", choices: MessageAction.scopeWords, example: "all, or n1 n4"
+        ) { arguments in
             .message(try MessageAction(filter: arguments.nodeReferences, nodes: arguments.nodes))
         },
         simple("message", choices: ["next", "previous"], example: "17, next, previous") {
@@ -56,9 +57,9 @@ extension TypedCommand {
             return .view(.show(shortcut.pane))
         },
         simple("uplink", alone: .view(.toggleUplink)),
-        simple("zoom", alone: .view(.zoom(nil))),
+        simple("zoom", alone: .toggleZoom),
         simple(
-            "histogram", alone: .display(.histogram(nil)),
+            "histogram", alone: .nextHistogramMeasure,
             choices: LatencyMeasure.allCases.map(\.rawValue)
         ) {
             .display(.histogram(try choice($0, of: "measure")))
@@ -72,6 +73,7 @@ extension TypedCommand {
         simple("glyphs", choices: GlyphSet.allCases.map(\.rawValue), example: "blocks") {
             .display(.glyphs(try choice($0, of: "set of symbols")))
         },
+        // A `BareWord` names a rival in one word, such as the topology `heap`.
         TypedCommand(name: "race", choices: BareWord.names) { arguments in
             try race(of: arguments.scenario, against: arguments.words)
         },
@@ -136,7 +138,7 @@ extension TypedCommand {
 
     /// Parses the arguments of `lesson [NAME [CHAPTER]]`.
     private static func lessonAction(_ words: [String]) throws -> Action {
-        guard let name = words.first else { return .lesson(.openChapter(nil)) }
+        guard let name = words.first else { return .resumeOrLeaveLesson }
         guard words.count <= 2 else {
             throw ValidationError("'lesson' does not need '\(words[2])': leave it out")
         }
@@ -153,7 +155,7 @@ extension TypedCommand {
         guard words.count <= 1 else {
             throw ValidationError("'export' does not need '\(words.last ?? "")': leave it out")
         }
-        guard let path = words.first else { return .output(.export(nil)) }
+        guard let path = words.first else { return .exportAllKindsOfFiles }
 
         // The extension says what to write: a topology, a diagram of messages, or anything else.
         let isGraphviz = path.hasSuffix(".dot") || path.hasSuffix(".gv")
@@ -179,6 +181,17 @@ extension TypedCommand {
                 + text.suggestion(among: names, or: ": use one of \(names.joined(separator: ", "))")
         )
     }
+}
+
+/// Names for the actions whose argument is nil, because the user has typed none.
+extension Action {
+    fileprivate static let saveTopologyToNewFile = Action.output(.saveTopology(nil))
+    fileprivate static let stepByLastUnit = Action.time(.step(nil))
+    fileprivate static let stepBackByLastUnit = Action.time(.stepBack(nil))
+    fileprivate static let toggleZoom = Action.view(.zoom(nil))
+    fileprivate static let nextHistogramMeasure = Action.display(.histogram(nil))
+    fileprivate static let resumeOrLeaveLesson = Action.lesson(.openChapter(nil))
+    fileprivate static let exportAllKindsOfFiles = Action.output(.export(nil))
 }
 
 extension ValueID {

@@ -34,17 +34,20 @@ extension TypedCommand {
     ///
     /// - Parameters:
     ///   - nodes: The lookup of real nodes, which have their own names; nil for simulated nodes.
-    ///   - base: The scenario to which typed settings are applied, if not `scenario` itself. For
-    ///     example, `gossip-interval 200ms` may be applied to a copy with anti-entropy switched on.
+    ///   - settingsBase: The scenario to which a line of settings is applied; nil for `scenario`.
+    ///     For example, `gossip-interval 200ms` may be applied to a copy of `scenario` with gossip
+    ///     switched on. The action then both switches gossip on and sets its interval.
     /// - Throws: A `ValidationError` that says what is expected, or `NoChange`.
     static func action(
         in line: String, over scenario: Scenario, nodes: NodeResolver? = nil,
-        settingsBase base: Scenario? = nil
+        settingsBase: Scenario? = nil
     ) throws -> Action? {
         let words = Command.words(of: line)
         guard let name = words.first else { return nil }
 
-        guard let command = named(name) else { throw timeError(in: line) ?? unknownCommand(name) }
+        guard let command = named(name) else {
+            throw errorAboutTypedTime(in: line) ?? unknownCommand(name)
+        }
 
         let nodes = nodes ?? NodeResolver(scenario)
         let arguments = Arguments(
@@ -57,16 +60,17 @@ extension TypedCommand {
             case .edit(let edited):
                 return try changeAction(from: scenario, to: edited, typed: words)
             case .settings(let settings):
-                let changed = try (base ?? scenario).changed(by: settings)
+                let changed = try (settingsBase ?? scenario).changed(by: settings)
                 return try changeAction(from: scenario, to: changed, typed: words)
             }
         } catch {
-            throw timeError(in: line) ?? error
+            // If the line has a time, as in `kill n3 at 5s`, point that out instead.
+            throw errorAboutTypedTime(in: line) ?? error
         }
     }
 
-    /// Returns the action that applies `commands`. A line that broadcasts or alters a message has
-    /// an action of its own.
+    /// Returns the action that applies the `commands` of one line. A line that broadcasts or alters
+    /// a message yields exactly one command, which has an action of its own.
     private static func commandAction(applying commands: [LiveCommand]) -> Action {
         switch commands.first {
         case .broadcast(let node)?: .cluster(.broadcast(at: node))
@@ -96,7 +100,7 @@ extension TypedCommand {
     ///
     /// Ask only about a line that has failed to parse, because 'at' and '@' may be parts of names
     /// in a correct line.
-    private static func timeError(in line: String) -> ValidationError? {
+    private static func errorAboutTypedTime(in line: String) -> ValidationError? {
         guard let time = (try? TimedText(line))?.time else { return nil }
         return ValidationError("a typed command takes effect at once: remove '\(time.text)'")
     }

@@ -43,7 +43,7 @@ extension TypedCommand {
         let scenarios = [present, try present.changed(by: words).seeded(present.seed)]
         try checkRivals(in: scenarios, called: [words.joined(separator: " ")])
 
-        // A cluster without a given name is named by the settings in which it differs.
+        // With nil for its name, each cluster is named by the settings in which it differs.
         return .run(.race(scenarios, names: Race.names(of: scenarios, given: [nil, nil])))
     }
 
@@ -146,16 +146,19 @@ extension TypedCommand {
         let hasProtocolRival = words.contains(where: BareWord.protocolNames.contains)
         if hasProtocolRival { return present.protocolName }
 
+        // The name of a protocol file tells the clusters apart, unless they all run that file.
         let allShareFile = scenarios.allSatisfy { $0.protocolFile == present.protocolFile }
         let distinctiveFileName = allShareFile ? nil : present.protocolFile?.name
 
         let hasPresetRival = words.contains { NamedScenario.named($0) != nil }
-        if hasPresetRival {
-            // The topology is no name here: "grid" would say nothing against a preset on a grid.
-            let usesTopology = present.broadcastProtocol.usesTopology
-            return usesTopology ? distinctiveFileName : present.protocolName
+        guard hasPresetRival else {
+            return distinctiveFileName ?? gossipOrTopologyName(of: present)
         }
-        return distinctiveFileName ?? gossipOrTopologyName(of: present)
+
+        guard present.broadcastProtocol.usesTopology else { return present.protocolName }
+        // The preset may have the same topology, so a name such as "grid" may not tell the two
+        // apart. Without a distinctive file, return nil, and let the settings name the cluster.
+        return distinctiveFileName
     }
 
     /// Returns the kind of gossip, such as "push", if gossip alone spreads the values of

@@ -5,20 +5,20 @@ import Formats
 ///
 /// Completion, the help and the parser all use the table `all`, which joins three lists:
 ///
-///     list         example       kind                 purpose
-///     `verbs`      kill n3       .command             acts on the cluster
-///     `dashboardCommands`   view nodes    .command             controls the dashboard itself
-///     `settings`   latency 200   .option or .flag     changes the scenario
+///     list                  example       purpose
+///     `verbs`               kill n3       acts on the cluster
+///     `dashboardCommands`   view nodes    controls the dashboard itself
+///     `settings`            latency 200   changes the scenario
 ///
-/// `action(in:over:nodes:base:)` turns a whole line into an `Action`.
+/// `TypedCommand.action`, in TypedCommand+Parsing.swift, turns a whole line into an `Action`.
 struct TypedCommand: Sendable {
     /// The grammar of the words that follow the name.
     enum Kind {
-        /// One value follows, and then perhaps other settings: `latency 200 seed 5`.
+        /// A setting with one value, which other settings may follow: `latency 200 seed 5`.
         case option
-        /// No value follows, but other settings may: `durable seed 5`.
+        /// A setting without a value, which other settings may follow: `durable seed 5`.
         case flag
-        /// The whole rest of the line is arguments: `kill n3`, `view nodes`.
+        /// Not a setting. The rest of the line is its arguments: `kill n3`, `view nodes`.
         case command
     }
 
@@ -45,9 +45,9 @@ struct TypedCommand: Sendable {
     let choices: [String]
     /// An example of the words that may follow; nil if there is none.
     var example: String?
-    /// Returns the action of a line that begins with `name`, or nil to hand that line on to
-    /// `CommandEffect`, the general parser of verbs and settings. `kill n3` and `latency 200` are
-    /// handed on. `delay 200ms` is not: it refers to the message that is selected on the screen.
+    /// The parser of a line that begins with `name`. It returns the action of a line that only the
+    /// dashboard understands, such as `view nodes`. For a line such as `kill n3` or `latency 200`
+    /// it returns nil, which leaves the line to `CommandEffect`, the parser of verbs and settings.
     let parse: @Sendable (Arguments) throws -> Action?
 
     static let all = verbs + dashboardCommands + settings

@@ -7,8 +7,13 @@ import Lessons
 /// A lesson's own keys are not in the main screen's key table, so they are listed here by hand.
 /// They must agree with `action(for:in:)`. `LessonScreen` shows as many entries as fit.
 ///
-/// A chapter's `stage` says whether its run is playing, or has stopped for the text (`reading`),
-/// the question (`asking`) or the answer (`answered`).
+/// A chapter plays a run and stops it on the way, so its keys depend on its `stage`:
+///
+///     watching          the run plays, up to the question if there is one
+///     reading           the run has stopped, and the chapter's text is still shown
+///     asking            the question is shown, and waits for the user's choice
+///     playingToAnswer   the run plays on
+///     answered          the run has ended, and no question is left
 extension LessonMode {
     /// An entry of the footer.
     struct Entry {
@@ -72,14 +77,15 @@ extension LessonMode {
         }
 
         // `m` swaps the answer for further reading, or the question for the text before it.
-        if stage == .answered && !chapter.furtherReadingOrHint.isEmpty {
+        let hasFurtherReading = !chapter.furtherReadingOrHint.isEmpty
+        if stage == .answered && hasFurtherReading {
             entries.append(Entry("m", chapterState.showsMore ? "less" : "more"))
         }
         if stage == .asking {
             entries.append(Entry("m", chapterState.showsMore ? "question" : "text"))
         }
 
-        // `y` switches the curves to their other measure.
+        // `y` switches the curves between the nodes that have the value and those that lack it.
         if chapter.view.hasCurves {
             entries.append(Entry("y", chapterState.curveMeasure.other.word))
         }
@@ -96,6 +102,7 @@ extension LessonMode {
     /// Returns the word for the right arrow, which names what comes next.
     private func forwardWord(at stage: ChapterState.Stage) -> String {
         let hasQuestion = chapterState.chapter.question != nil
+        // A chapter's `exercise` is the puzzle that follows it.
         let isFollowedByPuzzle = chapterState.step.exercise != nil
         return switch stage {
         case .watching, .asking, .playingToAnswer: "continue"
@@ -162,7 +169,8 @@ extension LessonMode {
     /// best score is optimal replaces the hint once the user has reached that score.
     private var proofOrHintWord: String? {
         if chapterState.hasBestScore && chapterState.proof != nil { return "proof" }
-        return chapterState.chapter.furtherReadingOrHint.isEmpty ? nil : "hint"
+        let hasHint = !chapterState.chapter.furtherReadingOrHint.isEmpty
+        return hasHint ? "hint" : nil
     }
 
     // MARK: Keys of the main screen

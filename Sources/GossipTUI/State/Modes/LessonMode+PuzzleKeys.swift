@@ -3,9 +3,9 @@ import Lessons
 
 /// The keys of a puzzle, a chapter in which the user changes the cluster to reach a goal.
 ///
-/// Some moves need a *pair* of nodes, which the user picks one after the other. If the puzzle
-/// allows changes of links, the pair's link is added or removed. Otherwise, if it allows drops, a
-/// message between the two nodes is dropped.
+/// Some moves need a *pair* of nodes, which the user picks one after the other, or joins by a drag
+/// of the mouse. If the puzzle allows changes of links, the pair's link is added or removed. If it
+/// allows drops but no such changes (`dragDropsMessage`), a message between the two is dropped.
 extension LessonMode {
     /// Returns the action of `key` in a puzzle; nil if it has the same meaning as in any chapter.
     func puzzleAction(for key: Key, at puzzle: Puzzle, in state: DashboardState) -> Action? {
@@ -13,13 +13,15 @@ extension LessonMode {
         if key == .left || key == .right, !chapterState.selectsWithArrows { return nil }
 
         // The key keeps its meaning from the main screen, if puzzles allow that.
-        let usual = KeyMap.action(for: key, in: state.keys.mainScreen)
-        if let usual, let action = meaning(of: usual, at: puzzle, in: state) { return action }
+        let mainScreenAction = KeyMap.action(for: key, in: state.keys.mainScreen)
+        if let mainScreenAction, let action = meaning(of: mainScreenAction, at: puzzle, in: state) {
+            return action
+        }
 
         // Otherwise it may be one of the puzzle's own keys.
-        let hasSelection = isChoosingPair(in: state) || state.run.selectedMessage != nil
-        let hasProofOrHint =
-            puzzle.proof != nil || !chapterState.chapter.furtherReadingOrHint.isEmpty
+        let hasSelection = isPickingPair(in: state) || state.run.selectedMessage != nil
+        let hasHint = !chapterState.chapter.furtherReadingOrHint.isEmpty
+        let hasProofOrHint = puzzle.proof != nil || hasHint
         switch key {
         case .escape where hasSelection: return .close
         case " ": return .puzzle(.replay)
@@ -31,14 +33,15 @@ extension LessonMode {
         }
     }
 
-    /// Returns true if the user has chosen the first node of a pair, and not yet the second.
-    private func isChoosingPair(in state: DashboardState) -> Bool {
+    /// Returns true if the user has picked the first node of a pair, and not yet the second.
+    private func isPickingPair(in state: DashboardState) -> Bool {
         state.run.selection.linkStart != nil
     }
 
     /// Returns the meaning of an action of the main screen in a puzzle; nil if it has none.
     private func meaning(of action: Action, at puzzle: Puzzle, in state: DashboardState) -> Action?
     {
+        // The key that picks an end of a link on the main screen picks a node of any pair here.
         let pickNode = Action.cluster(.pickLinkEnd)
         if action == pickNode {
             let usesPairs = puzzle.changes.contains(.links) || puzzle.changes.contains(.drops)
@@ -47,15 +50,15 @@ extension LessonMode {
 
         // The menu's key, usually Enter, also confirms the second node of a pair.
         if action == .menu(.open) {
-            if isChoosingPair(in: state) { return pickNode }
+            if isPickingPair(in: state) { return pickNode }
             return state.menu.parameters.isEmpty ? nil : action
         }
 
         // With no message selected, the key that drops one lets the user pick its two nodes.
         let dropSelectedMessage = Action.message(.alter(.drop, nil))
         if action == dropSelectedMessage {
-            let pairDropsMessage = puzzle.dragDropsMessage
-            return pairDropsMessage && state.run.selectedMessage == nil ? pickNode : action
+            let needsPair = puzzle.dragDropsMessage && state.run.selectedMessage == nil
+            return needsPair ? pickNode : action
         }
         return worksAsOnMainScreen(action) ? action : nil
     }

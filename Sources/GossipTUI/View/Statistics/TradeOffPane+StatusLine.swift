@@ -26,7 +26,7 @@ extension TradeOffPane {
 
     /// Returns the name, the figures and the verdicts of `combination`, after the progress of the
     /// search if that is still running.
-    private func line(about combination: ParetoSearch.Combination, within columns: Int)
+    private func line(about combination: ParetoFront.Point, within columns: Int)
         -> StyledText
     {
         func fits(_ parts: [StyledText]) -> Bool { StyledText.joining(parts).columns <= columns }

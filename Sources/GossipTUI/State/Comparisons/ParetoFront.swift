@@ -1,0 +1,96 @@
+import Charts
+import Engine
+
+/// The Pareto front of latency and messages, as far as a `ParetoSearch` has found it.
+///
+/// The search runs the combinations of settings that a `ParetoPlan` lists. One combination
+/// *dominates* another if it is better in latency or messages, and no worse in the other. The front
+/// consists of the combinations that are not dominated.
+///
+/// The *challenges* are the Gossip Glomers exercises 3d and 3e, which limit latency and messages.
+/// A plan either is for their standard setup, or varies the user's own settings.
+struct ParetoFront: Hashable {
+    /// A combination of settings on the front.
+    struct Point: Hashable {
+        let scenario: Scenario
+        /// The settings in which the combinations differ: `tree4, 50 ms`.
+        let name: String
+        /// The short name, for labelling the point in the chart.
+        let label: String
+        /// The position in the chart: the mean latency and messages of its runs.
+        let tradeOff: TradeOff
+        /// The verdicts on its runs; empty unless they have the load of the challenges.
+        let results: [ChallengeResult]
+    }
+
+    /// The points of the front, by ascending latency.
+    private(set) var points: [Point] = []
+    /// The recommended point, which the chart marks with a star; nil if there is none. It has the
+    /// fewest messages among those that pass the challenges or, if the plan varies the user's own
+    /// settings, among those that are no slower than these.
+    private(set) var best: Point?
+    /// The chart positions of the dominated combinations.
+    private(set) var dominatedPositions: [TradeOff] = []
+
+    /// Creates an empty front.
+    init() {}
+
+    /// Creates the front from `report`, which has the outcomes of the combinations of `plan`.
+    init(from report: SweepReport, of plan: ParetoPlan) {
+        let latencyMetric = report.latencyMetric
+        let frontIndices = Set(report.front)
+        let undominated = report.front.map { report.combinations[$0] }
+        let dominated = report.combinations.indices
+            .filter { !frontIndices.contains($0) }
+            .map { report.combinations[$0] }
+
+        points = undominated.compactMap { combination in
+            guard let position = TradeOff(combination, by: latencyMetric) else { return nil }
+            let scenario = combination.scenario
+            return Point(
+                scenario: scenario, name: plan.name(of: scenario), label: plan.label(of: scenario),
+                tradeOff: position, results: report.challenges.map(combination.result))
+        }
+
+        if plan.isForChallenge {
+            best = bestForChallenges(among: undominated)
+        } else {
+            // The user's own settings are the plan's first combination. They may be off the front.
+            best = cheapest(noSlowerThan: report.combinations.first, by: latencyMetric)
+        }
+
+        // A combination with a failed or unmeasured run is not drawn.
+        dominatedPositions = dominated.filter { $0.isComparable(by: report.axes) }
+            .compactMap { TradeOff($0, by: latencyMetric) }
+    }
+
+    /// Returns the point with the fewest messages that passes 3d and 3e, or else 3e alone.
+    private func bestForChallenges(among undominated: [SweepReport.Combination]) -> Point? {
+        let challenges3dAnd3e = BroadcastChallenge.withLimits
+        let only3e = challenges3dAnd3e.filter { $0.limits == .challenge3e }
+        let candidates = SweepReport(undominated)
+        let winner =
+            candidates.cheapest(passing: challenges3dAnd3e) ?? candidates.cheapest(passing: only3e)
+        return points.first { $0.scenario == winner?.scenario }
+    }
+
+    /// Returns the point with the fewest messages that is no slower than `own`.
+    private func cheapest(noSlowerThan own: SweepReport.Combination?, by latencyMetric: Metric)
+        -> Point?
+    {
+        guard let own, let ownPosition = TradeOff(own, by: latencyMetric) else { return nil }
+        // `x` is the latency. Along the front it rises while the messages fall, so the last point
+        // that is fast enough is the cheapest.
+        return points.last { $0.tradeOff.x <= ownPosition.x }
+    }
+}
+
+extension TradeOff {
+    /// Creates the chart position of a sweep's combination; nil if a statistic is missing.
+    fileprivate init?(_ combination: SweepReport.Combination, by latencyMetric: Metric) {
+        guard let latency = combination.outcomes.mean(of: latencyMetric).mean,
+            let messages = combination.outcomes.mean(of: .messagesPerOperation).mean
+        else { return nil }
+        self.init(latency: latency, messages: messages)
+    }
+}
