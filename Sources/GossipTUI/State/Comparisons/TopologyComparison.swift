@@ -42,6 +42,10 @@ struct TopologyComparison: Hashable {
     /// The node from which a value shows the difference best; nil if there is none.
     var origin: NodeID? { slowestFlood?.origin }
 
+    /// True if the graphs have the same nodes, both are connected, and a value can start at a node
+    /// whose flood was computed.
+    var areGraphsComparable: Bool { slowestFlood != nil }
+
     /// True if no origin is worse for the loser than `origin`.
     var isFromWorstOrigin: Bool { slowestFlood?.timeOrHopCount == loser.worstTimeOrHopCount }
 
@@ -56,13 +60,13 @@ struct TopologyComparison: Hashable {
     var isTie: Bool { winner.worstTimeOrHopCount == loser.worstTimeOrHopCount }
 
     /// Returns the floods in which the loser is faster than the winner is from the same origin.
-    /// `own` is the loser's flood, and `other` is the winner's.
-    func floodsWhereLoserIsFaster() -> [(own: Flood, other: Flood)] {
+    func floodsWhereLoserIsFaster() -> [(loser: Flood, winner: Flood)] {
         let floodsByOrigin = winner.profile.floods.map { ($0.origin, $0) }
         let winnerFloods = Dictionary(floodsByOrigin, uniquingKeysWith: { first, _ in first })
-        return loser.profile.floods.compactMap { own in
-            guard let other = winnerFloods[own.origin] else { return nil }
-            return own.timeOrHopCount < other.timeOrHopCount ? (own, other) : nil
+        return loser.profile.floods.compactMap { loserFlood in
+            guard let winnerFlood = winnerFloods[loserFlood.origin] else { return nil }
+            let isLoserFaster = loserFlood.timeOrHopCount < winnerFlood.timeOrHopCount
+            return isLoserFaster ? (loserFlood, winnerFlood) : nil
         }
     }
 }

@@ -6,7 +6,7 @@ import Text
 /// down, and lost messages. Each sentence is a list of wordings, longest first.
 ///
 /// To compare the topologies, the dashboard simulates the same values on both, with the same nodes
-/// down. `comparison.controlRunResult` is the record of that experiment.
+/// down. `measurement.controlRunResult` is the record of that experiment.
 extension TopologyExplanation {
     /// True if a node was down while the values spread, or if the network loses messages.
     var hasFault: Bool { faultClause != nil }
@@ -19,7 +19,7 @@ extension TopologyExplanation {
 
     /// `n3 is down`; nil unless a node was down while the values spread.
     private var downNodesClause: String? {
-        guard comparison.controlRunResult?.hasDownNodes == true else { return nil }
+        guard measurement.controlRunResult?.hasDownNodes == true else { return nil }
 
         // The record says that some node was down, but not which. So name the nodes that are down
         // now. There are none if all have restarted since.
@@ -57,9 +57,9 @@ extension TopologyExplanation {
 
     /// The reason why some nodes lack values; empty if it is not known.
     var causeOfMisses: [String] {
-        // A disconnected graph, which has no diameter, is reason enough, and the verdict says so.
+        // A disconnected graph has no diameter. It is reason enough, and the prediction names it.
         let areBothConnected = graphs.both.allSatisfy { $0.profile.diameter != nil }
-        guard areBothConnected else { return graphVerdict.mainSentence }
+        guard areBothConnected else { return predictionInWords.mainSentence }
 
         // A protocol that repairs losses, for example by gossip, should make up for a fault. So the
         // fault is blamed only if the protocol has no such repair.

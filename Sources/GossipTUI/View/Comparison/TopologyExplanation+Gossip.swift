@@ -15,7 +15,7 @@ extension TopologyExplanation {
     /// The record of what gossip did to the measured values on each side; nil unless the same
     /// values were simulated on both topologies.
     private var gossipEffects: Pair<ControlledResult.SideResult>? {
-        comparison.controlRunResult?.sides
+        measurement.controlRunResult?.sides
     }
 
     private var sidesWithShortcut: [ComparisonSide] {

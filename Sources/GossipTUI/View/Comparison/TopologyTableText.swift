@@ -135,3 +135,8 @@ struct TopologyTableText {
             figures: [profile.linkCount.grouped, hops ?? "–", time ?? "–", messages ?? "–"])
     }
 }
+
+extension ClosedRange<Int> {
+    /// The range as `49-50`, or its only number.
+    var grouped: String { lowerBound.grouped + (count > 1 ? "-\(upperBound.grouped)" : "") }
+}

@@ -3,9 +3,9 @@ import Engine
 import Formats
 import Text
 
-/// The verdict on two topologies, from their graphs alone: `heap beats grid: no node is more than 5
-/// hops from another, against 8.` `TopologiesPane` shows it, and `TopologyExplanation` borrows from
-/// it. Each text is a list of wordings, longest first, and is empty if it does not apply.
+/// The verdict on the present topology and the previous one, from their graphs alone: `heap beats
+/// grid: no node is more than 5 hops from another, against 8.` `TopologiesPane` shows it. Each text
+/// is a list of wordings, longest first, and is empty if it does not apply.
 ///
 /// In a *flood*, every node forwards a value to its neighbours, starting at the value's *origin*.
 /// The winner is the topology in which a flood from the worst origin is faster. A graph's `profile`
@@ -23,6 +23,9 @@ struct TopologyVerdict: Equatable {
 
     private var winner: TopologyTable.Row { ranking.winner }
     private var loser: TopologyTable.Row { ranking.loser }
+    /// The topology to which the user has changed. It may be the winner or the loser.
+    private var present: TopologyTable.Row { ranking.graphs.changed }
+    private var isPresentFaster: Bool { ranking.winningSide == .changed && !ranking.isTie }
     private var winnerName: String { winner.overlay.title }
     private var loserName: String { loser.overlay.title }
 
@@ -33,7 +36,7 @@ struct TopologyVerdict: Equatable {
     /// True if the protocol is the flood that the figures are computed for.
     var protocolFloods: Bool { scenario.broadcastProtocol.rule.floods }
 
-    /// The start of a `mainSentence` that is not a tie. Under another protocol than a flood, the
+    /// The start of a `mainSentence` that is not a tie. If the protocol is not a flood, the
     /// topology with the shorter paths need not be faster, so the text does not say "beats".
     private var opening: String {
         protocolFloods ? "\(winnerName) beats \(loserName)" : "\(winnerName) has shorter paths"
@@ -104,6 +107,7 @@ struct TopologyVerdict: Equatable {
         func messageCount(of topology: TopologyTable.Row) -> Int {
             topology.profile.messageCount ?? 0
         }
+        // Even a tie has a `winner`, chosen first by the mean flood, so it may send more messages.
         let isLoserCheaper = messageCount(of: loser) < messageCount(of: winner)
         let cheaper = isLoserCheaper ? loser : winner
         let lowCount = messageCount(of: cheaper)
@@ -127,9 +131,7 @@ struct TopologyVerdict: Equatable {
     /// The sentence that names the two nodes that are farthest apart, as a hint where the next link
     /// belongs. It applies if the user has edited links without beating the previous topology.
     var hintAfterFruitlessLinkEdit: [String] {
-        let present = ranking.graphs.changed
-        let isNoFaster = ranking.winningSide == .baseline || ranking.isTie
-        guard isNoFaster, present.isEditedByUser, hasEqualLinks,
+        guard present.isEditedByUser, !isPresentFaster, hasEqualLinks,
             let longest = present.profile.hops?.longest
         else { return [] }
 
@@ -144,9 +146,7 @@ struct TopologyVerdict: Equatable {
     /// The sentence about the origins from which the loser is faster than the winner. Its example
     /// is the origin with the loser's shortest flood.
     private var loserAdvantage: [String] {
-        let exceptions = ranking.floodsWhereLoserIsFaster().map {
-            (loser: $0.own, winner: $0.other)
-        }
+        let exceptions = ranking.floodsWhereLoserIsFaster()
         let shortest = exceptions.min { $0.loser.timeOrHopCount < $1.loser.timeOrHopCount }
         guard let (loserFlood, winnerFlood) = shortest else { return [] }
 
@@ -162,7 +162,7 @@ struct TopologyVerdict: Equatable {
 
         guard areAllFromMiddle(exceptions.map(\.loser)) else {
             let share =
-                "\(loserName) wins from \(exceptions.count.grouped) of \(loserOriginCount)"
+                "\(loserName) wins from \(exceptions.count.grouped) of \(loserOriginsText)"
             return ["\(share), \(example): \(margin).", "\(share)."]
         }
         let middle = "\(loserName) wins only from its middle"
@@ -187,7 +187,7 @@ struct TopologyVerdict: Equatable {
     }
 
     /// `25 origins`, or `8 sampled origins`.
-    private var loserOriginCount: String {
+    private var loserOriginsText: String {
         loser.profile.floods.count.grouped(loser.profile.isExact ? "origin" : "sampled origin")
     }
 }
@@ -195,9 +195,4 @@ struct TopologyVerdict: Equatable {
 extension TopologyTable.Row {
     /// True if the user has edited the topology's graph.
     fileprivate var isEditedByUser: Bool { !overlay.edits.isEmpty }
-}
-
-extension ClosedRange<Int> {
-    /// The range as `49-50`, or its only number.
-    var grouped: String { lowerBound.grouped + (count > 1 ? "-\(upperBound.grouped)" : "") }
 }

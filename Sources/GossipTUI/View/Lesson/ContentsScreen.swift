@@ -22,8 +22,8 @@ struct ContentsScreen {
 
     /// The rows that the lists leave to the summary of the selected course.
     private static let summaryRows = 4
-    /// Shorter lists count as this high if the screen allows, so the summary below them stays in
-    /// place while the user moves among short courses.
+    /// The fewest rows reserved for the lists, if the screen allows. The summary below them then
+    /// stays in place while the user moves among short courses.
     private static let minListRows = 11
     private static let maxColumns = 96
     private static let maxCourseColumns = 32
@@ -52,7 +52,7 @@ struct ContentsScreen {
 
     /// Returns the index of the first visible entry in a list of `count` entries. A list that does
     /// not fit scrolls to keep the `selected` entry near its middle.
-    private func firstShown(_ selected: Int?, of count: Int) -> Int {
+    private func firstVisibleIndex(selected: Int?, of count: Int) -> Int {
         let rows = lists.courses.rows  // Both lists are equally high.
         return max(0, min((selected ?? 0) - rows / 2, count - rows))
     }
@@ -69,13 +69,13 @@ struct ContentsScreen {
         let courses = catalog.lessons.enumerated().map { index, lesson in
             line(of: lesson, isSelected: index == selection.lesson, columns: lists.courses.columns)
         }
-        let firstCourse = firstShown(selection.lesson, of: courses.count)
+        let firstCourse = firstVisibleIndex(selected: selection.lesson, of: courses.count)
         canvas.write(Array(courses[firstCourse...]), in: lists.courses)
 
         let steps = selectedCourse.steps.enumerated().map { index, step in
             line(of: step, isSelected: index == selection.step)
         }
-        let firstStep = firstShown(selection.step, of: steps.count)
+        let firstStep = firstVisibleIndex(selected: selection.step, of: steps.count)
         canvas.write(Array(steps[firstStep...]), in: lists.steps)
 
         // The summary follows the longer list after an empty row.
@@ -98,27 +98,26 @@ struct ContentsScreen {
         return title.padded(to: titleColumns) + .label(progress)
     }
 
-    /// Returns the user's mark for a step, its number, and its title.
+    /// Returns the line of a step: the user's mark, the number, and the title.
     private func line(of step: LessonStep, isSelected: Bool) -> StyledText {
-        // The puzzle after a chapter is an *exercise*. It is stored as a chapter of the course
-        // `puzzles`, so its `source` is there. The source of any other step is its own course.
+        // The `source` is the course and the chapter that have the step's text and progress. A
+        // puzzle after a chapter is borrowed from the course `puzzles`, and has no number here.
         let (lesson, index) = step.source
         let chapter = lesson.chapters[index]
-        let record = catalog.progress[chapter, of: lesson]
-
-        // A puzzle is done once it is solved. Any other chapter is done once it has been watched,
-        // but passed only with the correct answer.
-        let isPuzzle = chapter.puzzle != nil
-        let isPassed = isPuzzle ? record.isDone : record.isCorrect
-        let mark: StyledText =
-            if isPassed {
-                StyledText("✓", .pass)
-            } else {
-                .label(record.isDone ? "·" : " ")
-            }
-        let number = step.isExercise ? "    puzzle:" : "\(index + 1)".rightAligned(to: 3)
-        return mark + .label("\(number) ")
+        let isBorrowedPuzzle = step.isExercise
+        let number = isBorrowedPuzzle ? "    puzzle:" : "\(index + 1)".rightAligned(to: 3)
+        return mark(for: chapter, of: lesson) + .label("\(number) ")
             + StyledText(chapter.title, isSelected ? .selected : .plain)
+    }
+
+    /// Returns `✓` for a solved puzzle or a correct answer, `·` for any other chapter that the user
+    /// has watched, and otherwise a blank.
+    private func mark(for chapter: Chapter, of lesson: Lesson) -> StyledText {
+        // A puzzle is done once it is solved, and any other chapter once it has been watched.
+        let record = catalog.progress[chapter, of: lesson]
+        let isPassed = chapter.puzzle != nil ? record.isDone : record.isCorrect
+        if isPassed { return StyledText("✓", .pass) }
+        return .label(record.isDone ? "·" : " ")
     }
 
     /// Returns the course or the step at `point`; nil if there is none.
@@ -126,12 +125,12 @@ struct ContentsScreen {
         let lessons = catalog.lessons
         let row = point.row - area.row
         if lists.courses.contains(point) {
-            let index = firstShown(selection.lesson, of: lessons.count) + row
+            let index = firstVisibleIndex(selected: selection.lesson, of: lessons.count) + row
             return index < lessons.count ? ContentsSelection(lesson: index) : nil
         }
 
         let count = lessons[selection.lesson].steps.count
-        let index = firstShown(selection.step, of: count) + row
+        let index = firstVisibleIndex(selected: selection.step, of: count) + row
         guard lists.steps.contains(point), index < count else { return nil }
         return ContentsSelection(lesson: selection.lesson, step: index)
     }

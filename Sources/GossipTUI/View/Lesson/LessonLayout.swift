@@ -131,9 +131,9 @@ extension LessonLayout {
     private static let minSideColumns = 36
 
     /// Divides `area` between the map and a pane beside it, if there is one and there is room.
-    static func divide(_ area: Rect, hasSidePane hasSide: Bool) -> (map: Rect, side: Rect?) {
+    static func divide(_ area: Rect, hasSidePane: Bool) -> (map: Rect, sidePane: Rect?) {
         let hasRoom = area.columns >= minDividedArea.columns && area.rows >= minDividedArea.rows
-        guard hasSide, hasRoom else { return (area, nil) }
+        guard hasSidePane, hasRoom else { return (area, nil) }
         let sideColumns = max(minSideColumns, area.columns * sidePercent / 100)
         let map = area.leftColumns(area.columns - sideColumns)
         return (map, area.droppingColumns(map.columns))

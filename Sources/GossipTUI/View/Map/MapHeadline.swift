@@ -6,6 +6,7 @@ import Text
 /// 600 ms`. This type chooses the result and its words; `MetricsPane` draws it.
 ///
 /// Most of its times are *nominal*: they leave out the jitter, so that 603 ms shows as 600 ms.
+/// Values are *hidden* if a program under test passes them on in an unrecognizable form.
 struct MapHeadline {
     let cluster: ClusterState
     let selection: Selection
@@ -19,13 +20,13 @@ struct MapHeadline {
     /// Returns the first of these headlines that exists:
     ///
     /// 1. The protocol's own.
-    /// 2. That of the `rumor`, a failure detector's news that a node is suspected or dead.
+    /// 2. That of the `suspicion`, a failure detector's rumor that a node is suspected or dead.
     /// 3. The time that a single value took to reach its last node.
     /// 4. In a challenge of the Maelstrom test bench, the latency that the challenge limits.
     /// 5. The maximum over all values.
-    func content(suspicion rumor: RumorView?) -> ProtocolState.Headline {
+    func content(suspicion: RumorView?) -> ProtocolState.Headline {
         if let own = snapshot.protocolState.headline { return own }
-        if let rumor { return rumor.headline }
+        if let suspicion { return suspicion.headline }
 
         var headline = valueHeadline ?? challengeHeadline ?? slowestHeadline
         if snapshot.scenario.detectsFailures {
@@ -35,15 +36,15 @@ struct MapHeadline {
         return headline
     }
 
-    /// Returns true if the headline, in the absence of a rumor, is the time that `value` took.
+    /// Returns true if the headline, in the absence of a suspicion, is the time that `value` took.
     func showsLatency(of value: ValueID) -> Bool {
         snapshot.protocolState.headline == nil && valueHeadline?.value == value
     }
 
     // MARK: The time of one value
 
-    /// The time that the map's value took to reach every live node or, while it is still spreading,
-    /// the time of the latest complete value before it. Nil if there is no such time to show.
+    /// The time that the last complete value took to reach every live node. That value is the one
+    /// on the map, or an earlier one while the map's is spreading. Nil if there is no time to show.
     private var valueHeadline: ProtocolState.Headline? {
         // Under load, values finish so often that this time would change too fast to be read. It
         // stays still if the user has chosen one value to follow.
@@ -52,33 +53,37 @@ struct MapHeadline {
         guard isReadable, !snapshot.hasHiddenValues,
             let allArrivals = cluster.details.arrivalsOfLastCompleteValue
         else { return nil }
-        let timeline = snapshot.firstArrivalPerNode(among: allArrivals)
-        guard timeline.arrivals.count >= snapshot.liveCount else { return nil }
 
-        let time = snapshot.nominalDuration(of: timeline).numberAndUnit
-        let rounds = snapshot.roundCount(of: timeline).map { ", \($0.grouped("round"))" } ?? ""
-        let heading = "time to the last node, value \(timeline.value)"
+        // The value's completeness was judged by its holders, but its time needs their arrivals.
+        let firstArrivals = snapshot.firstArrivalPerNode(among: allArrivals)
+        let areEnoughArrivalsRecorded = firstArrivals.arrivals.count >= snapshot.liveCount
+        guard areEnoughArrivalsRecorded else { return nil }
+
+        let time = snapshot.nominalDuration(of: firstArrivals).numberAndUnit
+        let rounds = snapshot.roundCount(of: firstArrivals).map { ", \($0.grouped("round"))" } ?? ""
+        let heading = "time to the last node, value \(firstArrivals.value)"
         var headline = ProtocolState.Headline(
-            heading.columns <= columns ? heading : "time to last node, value \(timeline.value)",
+            heading.columns <= columns
+                ? heading : "time to last node, value \(firstArrivals.value)",
             time.number, time.unit + rounds,
-            notes: [route(of: timeline)])
-        let omitsRecoveries = timeline.arrivals.count < allArrivals.arrivals.count
+            notes: [route(of: firstArrivals)])
+        let omitsRecoveries = firstArrivals.arrivals.count < allArrivals.arrivals.count
         if omitsRecoveries {
             headline.notes.append("Recoveries after a crash do not count.")
         }
-        headline.value = timeline.value
+        headline.value = firstArrivals.value
         return headline
     }
 
     /// Returns the way to the last node, which explains its time: the hops, and any wait for
     /// gossip or another repair.
-    private func route(of timeline: ValueArrivals) -> String {
-        let hops = timeline.lastHopCount.grouped("hop")
-        let route = "\(hops) from \(snapshot.label(of: timeline.origin))"
-        guard let last = timeline.arrivals.last else { return route }
+    private func route(of firstArrivals: ValueArrivals) -> String {
+        let hops = firstArrivals.lastHopCount.grouped("hop")
+        let route = "\(hops) from \(snapshot.label(of: firstArrivals.origin))"
+        guard let last = firstArrivals.arrivals.last else { return route }
 
         // Only the kinds of the steps matter here, so the time for validation can be left at zero.
-        let steps = timeline.path(to: last.node, validationTime: .zero)
+        let steps = firstArrivals.path(to: last.node, validationTime: .zero)
         let hasRepairStep = steps.contains { $0.arrival.kind != .dissemination }
         guard hasRepairStep else { return route }
 
@@ -114,7 +119,6 @@ struct MapHeadline {
     private var slowestHeadline: ProtocolState.Headline {
         let heading = "time to the last node"
         let statistics = snapshot.statistics
-        // A program under test may *hide* values: pass them on in an unrecognizable form.
         guard !snapshot.hasHiddenValues else {
             return ProtocolState.Headline(
                 heading, notes: ["Unknown: only reads show when a hidden value arrives."])
@@ -162,15 +166,15 @@ struct MapHeadline {
 extension ClusterSnapshot {
     /// Returns the first arrival at each node, which is all that the histogram counts. A node gets
     /// a value again only after a crash.
-    func firstArrivalPerNode(among timeline: ValueArrivals) -> ValueArrivals {
-        guard disturbances.hasFaults else { return timeline }
+    func firstArrivalPerNode(among allArrivals: ValueArrivals) -> ValueArrivals {
+        guard disturbances.hasFaults else { return allArrivals }
         var reached = NodeSet()
         var first: [ValueArrivals.Arrival] = []
-        first.reserveCapacity(timeline.arrivals.count)
-        for arrival in timeline.arrivals where !reached.contains(arrival.node) {
+        first.reserveCapacity(allArrivals.arrivals.count)
+        for arrival in allArrivals.arrivals where !reached.contains(arrival.node) {
             reached.insert(arrival.node)
             first.append(arrival)
         }
-        return ValueArrivals(of: timeline.value, first)
+        return ValueArrivals(of: allArrivals.value, first)
     }
 }

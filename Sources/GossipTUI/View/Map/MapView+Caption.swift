@@ -11,8 +11,8 @@ extension MapView {
     ///
     /// 1. The protocol's own caption.
     /// 2. Nothing, in a lesson (`isNarrated`) whose cluster has no values.
-    /// 3. A sentence about a *repair*, a message that brings a node values that it has missed, if
-    ///    the map shows one, and no question of a lesson is open (`withholdsAnswer`).
+    /// 3. A sentence about a *repair* on the map: a message that brings a node values that it has
+    ///    missed. This rule is skipped while a lesson's question is open (`withholdsAnswer`).
     /// 4. The progress of the value in focus.
     static func caption(of pane: ClusterPane, _ state: DashboardState, in layout: ScreenLayout)
         -> StyledText
@@ -21,11 +21,12 @@ extension MapView {
         let marginColumns = 2
         let mapColumns = layout.frame(of: .cluster)?.insideBorder.columns ?? 0
         let columns = mapColumns - marginColumns
-        // Without the pane of statistics, the caption must give the run's main result.
-        let givesResult = !layout.hasFrame(for: .statistics)
+        // The pane of statistics shows the *headline*, the run's main figure. Without that pane,
+        // the protocol's caption gives the figure instead.
+        let lacksStatistics = !layout.hasFrame(for: .statistics)
 
         if layout.hasFrame(for: .cluster),
-            let own = pane.protocolCaption(within: columns, prefersHeadline: givesResult)
+            let own = pane.protocolCaption(within: columns, prefersHeadline: lacksStatistics)
         {
             return own
         }
@@ -67,7 +68,7 @@ extension MapView {
         }
 
         // A histogram of *stable* latencies is estimated from the clients' reads, and the exact
-        // latency would seem to contradict it. Only a value that the user has chosen gets it then.
+        // latency would seem to contradict it. So it is left out, unless the user chose the value.
         let isChosenByUser = state.run.selection.followedValue != nil
         if !isChosenByUser, state.latencyMeasure == .stable { return false }
 
@@ -90,15 +91,16 @@ extension MapView {
         return path.value == value && leadsToLastNode
     }
 
-    /// Returns the latency of the value in focus, without jitter where possible: 600 ms for 603.
+    /// Returns the latency of the value in focus, less its jitter where possible: 603 ms becomes
+    /// 600 ms.
     ///
-    /// Returns nil if the last arrival was at a node that had lost the value in a crash. The
-    /// histogram counts only first arrivals, so this time could exceed its maximum.
+    /// Returns nil if the last arrival was a *recovery*, at a node that had lost the value in a
+    /// crash. The histogram leaves recoveries out, so this time could exceed its maximum.
     private static func focusLatency(in pane: ClusterPane) -> TimeSpan? {
-        guard let timeline = pane.arrivals else { return nil }
-        let firstArrivals = pane.snapshot.firstArrivalPerNode(among: timeline).arrivals
-        let endsWithFirstArrival = timeline.arrivals.last == firstArrivals.last
-        return endsWithFirstArrival ? pane.snapshot.nominalDuration(of: timeline) : nil
+        guard let all = pane.arrivals else { return nil }
+        let withoutRecoveries = pane.snapshot.firstArrivalPerNode(among: all)
+        let endsWithRecovery = all.arrivals.last != withoutRecoveries.arrivals.last
+        return endsWithRecovery ? nil : pane.snapshot.nominalDuration(of: all)
     }
 
     /// Returns true if the caption should add "before the last change", so that a time from the old

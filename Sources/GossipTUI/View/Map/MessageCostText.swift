@@ -78,19 +78,20 @@ struct MessageCostText {
         ]
     }
 
+    /// The mean number of messages per value; nil until the first value has finished spreading.
+    private var messagesPerValue: Double? { snapshot.valueOnceSpread(.messagesPerValue) }
+
     /// The duplicates per node, with the messages per value.
     private var duplicateCost: Wording {
-        let messages = snapshot.valueOnceSpread(.messagesPerValue).map {
-            "\($0.whole) messages per value"
-        }
-        return (snapshot.duplicatesText, [messages].compactMap(\.self))
+        guard let messagesPerValue else { return (snapshot.duplicatesText, []) }
+        return (snapshot.duplicatesText, ["\(messagesPerValue.whole) messages per value"])
     }
 
     /// The messages per value, with the size of a batch or with the outcomes of the messages.
     private var valueCost: Wording {
         // These figures are nil until the first value has finished spreading.
         guard let cost = snapshot.statistics.valueCost,
-            let mean = snapshot.valueOnceSpread(.messagesPerValue),
+            let mean = messagesPerValue,
             let outcomes = snapshot.outcomesPerValue()
         else { return (.label("messages per value: –"), []) }
         let messageCount = Int(mean.rounded())
@@ -119,8 +120,8 @@ struct MessageCostText {
         return (line, details)
     }
 
-    /// Returns wordings for the messages among `total` that are not useful, longest first: every
-    /// outcome by name, then only the first by name, and then all as `32 other`.
+    /// Returns wordings for the messages among `total` that are not useful, longest first. They
+    /// name every outcome, then the first (`30 redundant, 2 other`), and then none (`32 other`).
     private func otherOutcomes(of counts: OutcomeCounts, among total: Int) -> [String] {
         func words(_ outcome: MessageOutcome) -> String {
             "\(counts[outcome].grouped) \(outcome.rawValue)"
@@ -131,7 +132,8 @@ struct MessageCostText {
 
         let shortest = "\(rest.grouped) other"
         let others = counts.occurring.filter { $0 != .useful }
-        // The outcomes are named only if their counts add up to the total in the line above.
+        // The counts are an estimate, and can fall short of `total`. Naming them all would then
+        // contradict the line above.
         guard let first = others.first, counts.total == total else { return [shortest] }
 
         let brief = "\(words(first)), \((rest - counts[first]).grouped) other"

@@ -22,9 +22,17 @@ struct MetricsPane: Pane {
     /// True to give the cost as the duplicates that a node receives, and not in messages.
     var showsCostAsDuplicates = false
 
-    /// The rows for the whole example above: the digits, and four more for the heading, one note
-    /// and two lines of cost.
-    static let rows = LargeNumber.rows + 4
+    private static let headingRows = 1
+    /// The rows of the cost: its main line, and a line of detail.
+    private static let fullCostRows = 2
+
+    /// The fewest rows that show every part, as in the example above.
+    static let rows = height(noteRows: 1, costRows: fullCostRows)
+
+    /// Returns the rows for the heading, the large digits, and these rows of notes and cost.
+    private static func height(noteRows: Int, costRows: Int) -> Int {
+        headingRows + LargeNumber.rows + noteRows + costRows
+    }
 
     var title: String { "statistics" }
 
@@ -59,16 +67,15 @@ struct MetricsPane: Pane {
 
     /// Returns the place for the cost's lines, below the `usedRows` at the top of `area`.
     ///
-    /// The cost ends in a fixed row, which leaves room for large digits and two lines of notes. It
-    /// moves down if the notes need more rows, and up if the pane ends before that row.
+    /// If the pane is high enough, the cost ends in a fixed row, which leaves room for two rows of
+    /// notes. It moves down if the notes need more.
     private func costArea(lineCount: Int, below usedRows: Int, in area: Rect) -> Rect {
         let freeRows = max(0, area.rows - usedRows)
         let costRows = min(lineCount, freeRows)
 
-        let secondNoteRows = 1
-        let usualEndRow = Self.rows + secondNoteRows
-        let endRowBelowNotes = max(usualEndRow, usedRows + costRows)
-        let endRow = min(endRowBelowNotes, area.rows)
+        let fixedEndRow = Self.height(noteRows: 2, costRows: Self.fullCostRows)
+        let wantedEndRow = max(fixedEndRow, usedRows + costRows)
+        let endRow = min(wantedEndRow, area.rows)
         return area.topRows(endRow).bottomRows(costRows)
     }
 
@@ -78,9 +85,8 @@ struct MetricsPane: Pane {
         let large = LargeNumber(number: number, unit: headline.unit, glyphs: glyphs)
         // The large digits have no sign and no exponent.
         let hasPlainDigits = !number.contains { $0 == "-" || $0 == "e" }
-        let headingAndCostRows = 2
-        let fits =
-            large.columns <= area.columns && area.rows >= LargeNumber.rows + headingAndCostRows
+        let minRows = Self.height(noteRows: 0, costRows: 1)
+        let fits = large.columns <= area.columns && area.rows >= minRows
         return hasPlainDigits && fits ? large.lines(style: .metric) : [.metric(result)]
     }
 }

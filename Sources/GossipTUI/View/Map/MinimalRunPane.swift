@@ -27,19 +27,22 @@ struct MinimalRunPane: Pane {
     /// The narrowest column in which the text of an event is wrapped.
     private static let minTextColumns = 12
 
-    /// The text that says how reliably the run fails, such as `fails in 3 of 5 runs`.
-    private var reliability: String { run.reproducibilityText }
+    /// The events, in order. Each is wrapped into one or more lines of the pane.
+    private var events: [TimelineEntry] { run.timelineEntries }
+    /// The number of events that have happened. The last of them is the current event.
+    private var pastEventCount: Int { run.reachedEntryCount(at: now) }
 
-    var title: String { "minimal run ── \(reliability)" }
+    /// The title, such as `minimal run ── fails in 3 of 5 runs`.
+    var title: String { "minimal run ── \(run.reproducibilityText)" }
 
     func summary(within columns: Int) -> StyledText {
-        let latest = run.timelineEntries.prefix(run.reachedEntryCount(at: now)).last
-        return .label((latest?.text ?? reliability).abridged(to: columns))
+        let current = events.prefix(pastEventCount).last
+        return .label((current?.text ?? run.reproducibilityText).abridged(to: columns))
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard area.rows > 0, area.columns > 0 else { return }
-        let (events, pastLineCount) = eventLines(within: area.columns)
+        let (eventLines, pastLineCount) = linesOfEvents(within: area.columns)
         let conclusion = conclusionLines(within: area.columns)
 
         /// Returns the first line to show in `rows`, so that a third of them is left for upcoming
@@ -48,15 +51,15 @@ struct MinimalRunPane: Pane {
 
         if conclusion.count <= area.rows / 2 {
             // A short conclusion stays in view, and only the events scroll.
-            let rows = min(area.rows - conclusion.count, events.count)
-            let skipped = min(scrollOffset(rows: rows), events.count - rows)
-            canvas.write(events.dropFirst(skipped).prefix(rows) + conclusion, in: area)
+            let rows = min(area.rows - conclusion.count, eventLines.count)
+            let skipped = min(scrollOffset(rows: rows), eventLines.count - rows)
+            canvas.write(eventLines.dropFirst(skipped).prefix(rows) + conclusion, in: area)
         } else {
             // A long conclusion scrolls with the events. When the run is over, the pane scrolls
             // past the events and the blank line, towards the result.
-            let lines = events + conclusion
+            let lines = eventLines + conclusion
             let blankLineCount = 1
-            let resultIndex = events.count + blankLineCount
+            let resultIndex = eventLines.count + blankLineCount
             let wanted = isOver ? resultIndex : scrollOffset(rows: area.rows)
             let skipped = min(wanted, max(0, lines.count - area.rows))
             canvas.write(Array(lines.dropFirst(skipped)), in: area)
@@ -64,21 +67,19 @@ struct MinimalRunPane: Pane {
     }
 
     /// Returns the lines of all events, and the number of lines up to the end of the current event.
-    private func eventLines(within columns: Int) -> (lines: [StyledText], pastLineCount: Int) {
-        // An entry of `run.timelineEntries` is an event, and may be wrapped into several lines of the pane.
-        let pastEventCount = run.reachedEntryCount(at: now)
+    private func linesOfEvents(within columns: Int) -> (lines: [StyledText], pastLineCount: Int) {
+        let pastEventCount = pastEventCount
 
-        // An entry without an instant summarizes other events, and has a label in place of its
-        // time. Such labels do not widen the column of times.
-        let timeColumns =
-            run.timelineEntries.filter { $0.instant != nil }.map(\.time.columns).max() ?? 0
+        // An event without an instant is a *summary* of other events. Its `time` is a label, which
+        // does not widen the column of times.
+        let timeColumns = events.filter { $0.instant != nil }.map(\.time.columns).max() ?? 0
         let blankTime = String(repeating: " ", count: timeColumns)
         let markerAndGapColumns = 4
         let textColumns = max(Self.minTextColumns, columns - timeColumns - markerAndGapColumns)
 
         var lines: [StyledText] = []
         var pastLineCount = 0
-        for (index, event) in run.timelineEntries.enumerated() {
+        for (index, event) in events.enumerated() {
             let hasHappened = index < pastEventCount
             let isCurrent = index == pastEventCount - 1 && !isOver
             let usualStyle: Style = hasHappened ? .label : .faint

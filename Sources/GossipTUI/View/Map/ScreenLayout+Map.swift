@@ -1,5 +1,11 @@
 import Drawing
 
+extension PaneKind {
+    /// The pane that explains the result of a run that is *judged*: it passes or fails a test, such
+    /// as a challenge. For a program under test, it may include advice on how to repair it.
+    fileprivate static var verdict: PaneKind { .challenge }
+}
+
 /// The layout of the map view. As the screen shrinks, it goes from two columns to one, and then to
 /// a summary line for each pane:
 ///
@@ -10,23 +16,21 @@ import Drawing
 /// ╰──────────╯╰────────────╯     latency  …      cluster  …
 /// ```
 ///
-/// `content` has the facts about the run that decide which panes there are, and `body` is the area
-/// for them. `stack` places framed panes in a column; `addSummaryLines` gives panes a line each.
-///
-/// Some runs are *judged*: they pass or fail a test. The *verdict* is the pane that explains the
-/// result. For a program under test, it may include advice on how to repair the program.
+/// The pane `cluster` is the map. `content` has the facts about the run that decide which panes
+/// there are, and `body` is the area for them. `stack` places framed panes in a column, and omits
+/// those of height 0; `addSummaryLines` gives panes a line each.
 ///
 /// The height of a pane excludes its frame. A column of panes needs `frameSize` more rows for its
 /// top and bottom, and one for each edge between two panes.
 extension ScreenLayout {
     /// The rows, or the columns, of a frame's two opposite edges.
     private static let frameSize = 2
-    /// The smallest useful picture of the cluster.
-    private static let smallestCluster = (columns: 28, rows: 6)
+    /// The smallest useful map.
+    private static let smallestMap = (columns: 28, rows: 6)
     /// The height at which a pane with a chart, such as the latency histogram, is legible.
     static let minLegibleChartRows = 7
     /// The rows that the map keeps in a single column before another pane gets a frame.
-    private static let preferredClusterRows = 14
+    private static let preferredMapRows = 14
     /// The smallest body that has panes beside the map.
     private static let minTwoColumnBody = (columns: 76, rows: 16)
     /// The rows of the body that must remain if the verdict gets a frame below the map.
@@ -37,15 +41,16 @@ extension ScreenLayout {
             columns >= Self.minTwoColumnBody.columns && body.rows >= Self.minTwoColumnBody.rows
         // A single column needs the smallest map with its frame, and one summary line.
         let fitsOneColumn =
-            columns >= Self.smallestCluster.columns + Self.frameSize
-            && body.rows >= Self.smallestCluster.rows + Self.frameSize + 1
+            columns >= Self.smallestMap.columns + Self.frameSize
+            && body.rows >= Self.smallestMap.rows + Self.frameSize + 1
 
         if content.bodyKind == .minimalRun {
             layOutMinimalRun()
         } else if fitsTwoColumns {
             layOutTwoColumns()
         } else if content.mainPane == .uplink {
-            // The user has asked for the pane of a node's uplink, which a single column lacks.
+            // The main pane is the one that the user has asked for: here, a node's queue of
+            // outgoing messages. A single column has no place for it, so it replaces the map.
             fillWithMainPane()
         } else if fitsOneColumn {
             layOutOneColumn()
@@ -65,20 +70,20 @@ extension ScreenLayout {
 
     // MARK: A minimal run
 
-    /// Places the cluster and the log beside the events of a minimal run, which is the smallest run
-    /// found that still shows a failure. A narrow screen has a small cluster above the events, or
-    /// no cluster.
+    /// Places the map and the log beside the events of a minimal run, which is the smallest run
+    /// found that still shows a failure. A narrow screen has a small map above the events, or no
+    /// map.
     private mutating func layOutMinimalRun() {
         let minColumnsSideBySide = 72
         let minHeightWithLog = 24
         let height = body.rows - Self.frameSize
-        let smallest = Self.smallestCluster
+        let smallest = Self.smallestMap
 
         guard columns >= minColumnsSideBySide else {
-            // The events must get at least as many rows as the cluster.
-            let rowsBelowCluster = height - smallest.rows - 1
-            if rowsBelowCluster >= smallest.rows {
-                stack([(.cluster, smallest.rows), (.minimalRun, rowsBelowCluster)], in: body)
+            // The events must get at least as many rows as the map.
+            let rowsBelowMap = height - smallest.rows - 1
+            if rowsBelowMap >= smallest.rows {
+                stack([(.cluster, smallest.rows), (.minimalRun, rowsBelowMap)], in: body)
             } else {
                 stack([(.minimalRun, height)], in: body)
             }
@@ -88,8 +93,8 @@ extension ScreenLayout {
         let leftColumns = max(smallest.columns + Self.frameSize, columns * 2 / 5)
         let hasLog = height >= minHeightWithLog
         let logRows = hasLog ? height / 2 : 0
-        let clusterRows = hasLog ? height - logRows - 1 : height
-        stack([(.cluster, clusterRows), (.log, logRows)], in: body.leftColumns(leftColumns))
+        let mapRows = hasLog ? height - logRows - 1 : height
+        stack([(.cluster, mapRows), (.log, logRows)], in: body.leftColumns(leftColumns))
         stack([(.minimalRun, height)], in: body.droppingColumns(leftColumns))
     }
 
@@ -129,14 +134,14 @@ extension ScreenLayout {
 
     // MARK: One column
 
-    /// Places the cluster over as many panes as fit, and gives the others a line each.
+    /// Places the map over as many panes as fit, and gives the others a line each.
     private mutating func layOutOneColumn() {
         // Begin with a summary line for each pane.
         var asLines: [PaneKind] = [.values, .latency, .traffic, explainingPane]
         let rowsInsideFrame = body.rows - Self.frameSize
 
         // If those do not fit below the smallest map, keep at most two lines, and frame no pane.
-        let roomForLines = rowsInsideFrame - Self.smallestCluster.rows
+        let roomForLines = rowsInsideFrame - Self.smallestMap.rows
         guard roomForLines >= asLines.count else {
             let kept: [PaneKind] = Array([.latency, .traffic].prefix(roomForLines))
             stack([(.cluster, rowsInsideFrame - kept.count)], in: body)
@@ -146,23 +151,23 @@ extension ScreenLayout {
 
         // Turn lines into framed panes while the map can spare the rows. The edge above such a
         // pane costs the map nothing, because it takes the row that the pane's line gives up.
-        var clusterRows = rowsInsideFrame - asLines.count
+        var mapRows = rowsInsideFrame - asLines.count
         var framed: [PaneHeight] = []
         for candidate in panesBelowMap {
-            guard clusterRows - candidate.rows >= Self.preferredClusterRows else { continue }
-            clusterRows -= candidate.rows
+            guard mapRows - candidate.rows >= Self.preferredMapRows else { continue }
+            mapRows -= candidate.rows
             framed.append(candidate)
             asLines.removeAll { $0 == candidate.pane }
         }
 
-        stack([(.cluster, clusterRows)] + framed, in: body)
+        stack([(.cluster, mapRows)] + framed, in: body)
         addSummaryLines(asLines, row: body.endRow - asLines.count)
     }
 
     /// The panes that may get a frame in a single column, with their heights, most important first.
     private var panesBelowMap: [PaneHeight] {
-        // With a path, the explaining pane comes first, and the traffic stays a line. That place is
-        // sized for the path, and keeps its size if advice or a change's summary takes it over.
+        // With a path, the explaining pane comes first, and the traffic stays a line. It keeps the
+        // path's height even while it shows a verdict or a change's summary instead.
         if content.hasPathPane {
             return [
                 (pane: explainingPane, rows: PathPane.rows.usual), (pane: .latency, rows: 6),
@@ -174,9 +179,4 @@ extension ScreenLayout {
             (pane: explainingPane, rows: 5), (pane: .traffic, rows: 4),
         ]
     }
-}
-
-extension PaneKind {
-    /// The pane that explains the result of a judged run.
-    fileprivate static var verdict: PaneKind { .challenge }
 }

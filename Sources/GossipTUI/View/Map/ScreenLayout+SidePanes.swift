@@ -20,31 +20,32 @@ import Drawing
 extension ScreenLayout {
     /// Returns the panes beside the map, from top to bottom.
     func panesBesideMap(height: Int) -> [PaneHeight] {
-        content.hasUplinkBesideMap ? panesWithUplink(height: height) : sidePanes(height: height)
+        content.hasUplinkBesideMap
+            ? panesWithUplink(height: height) : panesWithoutUplink(height: height)
     }
 
-    /// Returns the pane of a node's uplink (its queue of outgoing messages), and the `sidePanes`
+    /// Returns the pane of a node's uplink (its queue of outgoing messages), and the other panes
     /// for which it leaves room. On a low screen, only the `.path` pane may share its column.
     private func panesWithUplink(height: Int) -> [PaneHeight] {
-        let minHeightWithSidePanes = 30
+        let minHeightWithAllPanes = 30
         let isRequestedByUser = content.mainPane == .uplink
 
-        guard height >= minHeightWithSidePanes else {
+        guard height >= minHeightWithAllPanes else {
             let showsPath = content.hasPathPane && !isRequestedByUser
-            let pathRows = showsPath ? min(PathPane.rows.usual, height * 4 / 9) : 0
+            let justUnderHalf = height * 4 / 9
+            let pathRows = showsPath ? min(PathPane.rows.usual, justUnderHalf) : 0
             let edgeRows = pathRows > 0 ? 1 : 0
             return [(.path, pathRows), (.uplink, height - pathRows - edgeRows)]
         }
 
         // The uplink stands above the values, or else at the top.
         let rows = isRequestedByUser ? UplinkPane.rows.most : UplinkPane.rows.usual
-        var panes = sidePanes(height: height - rows - 1)
+        var panes = panesWithoutUplink(height: height - rows - 1)
         panes.insert((.uplink, rows), at: panes.firstIndex { $0.pane == .values } ?? 0)
         return panes
     }
 
-    /// Returns the panes other than the uplink.
-    private func sidePanes(height: Int) -> [PaneHeight] {
+    private func panesWithoutUplink(height: Int) -> [PaneHeight] {
         if let wantedRows = content.replyPaneRows {
             return panesWithReplies(wantedReplyRows: wantedRows, height: height)
         }
@@ -67,20 +68,23 @@ extension ScreenLayout {
 
     // MARK: Columns of fixed shares
 
-    /// Returns the panes of a workload that broadcasts no values. In such a workload, the pane
-    /// `.latency` shows the replies to clients, and `.values` shows the keys if there are any. The
-    /// log takes the rest.
+    /// Returns the panes of a workload that broadcasts no values. They show the replies to clients,
+    /// the keys if there are any, and the log.
     private func panesWithReplies(wantedReplyRows: Int, height: Int) -> [PaneHeight] {
+        // In such a workload, these two panes have other contents than their names say.
+        let replies = PaneKind.latency
+        let keys = PaneKind.values
+
         let minReplyRows = 2
         let replyRows = min(max(minReplyRows, wantedReplyRows), height / 3)
         let rest = height - replyRows - 1
-        guard content.hasKeyedData else { return [(.latency, replyRows), (.log, rest)] }
+        guard content.hasKeyedData else { return [(replies, replyRows), (.log, rest)] }
 
         let keyRows = 13
         let minLogRows = 8
         let logRows = rest - keyRows - 1
-        guard logRows >= minLogRows else { return [(.values, rest), (.latency, replyRows)] }
-        return [(.values, keyRows), (.latency, replyRows), (.log, logRows)]
+        guard logRows >= minLogRows else { return [(keys, rest), (replies, replyRows)] }
+        return [(keys, keyRows), (replies, replyRows), (.log, logRows)]
     }
 
     /// Returns the statistics, the values and the latency. The latency takes the rows that the
@@ -158,7 +162,7 @@ extension ScreenLayout {
 
         shareRest(of: &budget, valueRows: &valueRows, latencyRows: &latencyRows)
         return [
-            (.statistics, statisticsRows), (.path, 0), (.values, valueRows),
+            (.statistics, statisticsRows), (.values, valueRows),
             (.latency, latencyRows),
         ]
     }
