@@ -1,4 +1,3 @@
-import Dispatch
 import Drawing
 import Files
 import Formats
@@ -33,14 +32,13 @@ struct Dashboard: ~Copyable {
 
     private let clock = ContinuousClock()
     private let terminal: Terminal
-    private let model: ModelThread
-    /// The state on the screen: the model's latest state. While the model is busy, keys make the
-    /// changes that need no cluster.
-    private var state: DashboardState
+    let model: ModelThread
+    /// The state on the screen: the model's latest state, plus any keys previewed since.
+    private(set) var state: DashboardState
     /// True if the terminal shows `state`.
     private var isScreenCurrent = false
     /// The input not yet sent to the model.
-    private var input = DashboardInput()
+    private(set) var input = DashboardInput()
     /// The time at which the screen opened, from which frames are timed.
     private let openingTime: ContinuousClock.Instant
     /// The screens of the last minute, which a key may export as a replay.
@@ -51,9 +49,11 @@ struct Dashboard: ~Copyable {
     private var crashReport: CrashReport
     /// The time to wait for the next turn of the model.
     private var waitLimit: Duration
+    /// The notice that previewed keys have set during the present slow turn; nil if there is none.
+    private var keyResponse: String?
     /// The scenario and the commands up to the latest turn, for `stuckMessage`. It is nil unless
     /// the run uses a protocol file, the user's own Python code.
-    private var protocolFileSession: Session?
+    private(set) var protocolFileSession: Session?
     /// The writer of every screen to a file; nil unless the user has asked for a recording.
     var recorder: Recorder?
 
@@ -97,7 +97,7 @@ struct Dashboard: ~Copyable {
     /// Waits for terminal events until the next turn is due; without a limit if `deadline` is nil.
     /// Returns the signal number if a signal ends the program.
     private mutating func waitForEvents(until deadline: ContinuousClock.Instant?) -> Int32? {
-        // Do not wait if there is a notice to show.
+        // A queued notice reaches the screen through the model, so its turn is due at once.
         if input.noticeText != nil { return takeEvents(waitingAtMost: .zero) }
         return takeEvents(waitingAtMost: deadline.map { max(.zero, $0 - clock.now) })
     }
@@ -145,58 +145,63 @@ struct Dashboard: ~Copyable {
     private mutating func serveKeys(since turnStart: ContinuousClock.Instant, sentKeys: [Key])
         -> Turn
     {
-        var keys = sentKeys
-        // The `sentKeys` must not interrupt: the model is simulating the chapter that they chose.
-        var mayInterrupt = false
+        keyResponse = nil
+        // These keys must not interrupt: the model may be simulating the chapter that they chose.
+        if preview(sentKeys, mayInterrupt: false) == .quit { return .ended(signal: nil) }
+
         var nextProgressTime = turnStart + Self.progressInterval
-        // The notice with which the latest key was answered. The progress must not hide it.
-        var response: String?
-
         while true {
-            let noticeBeforeKeys = state.notice.text
-            // With `skipsSlowLayouts`, a large graph whose layout is not ready is drawn as simple
-            // tiles. Waiting for the layout would block this loop.
-            let hasQuit = ClusterLayout.$skipsSlowLayouts.withValue(true) {
-                preview(keys, mayInterrupt: mayInterrupt)
-            }
-            if hasQuit { return .ended(signal: nil) }
-            if state.notice.text != noticeBeforeKeys { response = state.notice.text }
-
             if clock.now > nextProgressTime {
-                noteProgress(after: clock.now - turnStart, keeping: response)
+                noteProgress(after: clock.now - turnStart)
                 nextProgressTime += Self.progressInterval
             }
-            if !isScreenCurrent { ClusterLayout.$skipsSlowLayouts.withValue(true) { show() } }
+            if !isScreenCurrent { Self.skippingSlowLayouts { show() } }
 
-            // New keys stay in `input` for the model's next turn, and are previewed meanwhile.
             let oldKeyCount = input.keys.count
             if let signal = takeEvents(waitingAtMost: Self.pollInterval) {
                 return .ended(signal: signal)
             }
             if let report = model.report(waitingAtMost: .zero) { return .reported(report) }
 
-            keys = Array(input.keys.dropFirst(oldKeyCount))
-            mayInterrupt = true
+            // The new keys also stay in `input`, for the model's next turn.
+            let newKeys = Array(input.keys.dropFirst(oldKeyCount))
+            if preview(newKeys, mayInterrupt: true) == .quit { return .ended(signal: nil) }
         }
+    }
+
+    private enum PreviewResult {
+        case keepRunning
+        case quit
     }
 
     /// Applies `keys` to the state, without their effects on the clusters. If `mayInterrupt` is
-    /// true, a key that leaves a lesson's chapter also interrupts the model. Returns true if a key
-    /// quits the program.
-    private mutating func preview(_ keys: [Key], mayInterrupt: Bool) -> Bool {
+    /// true, a key that leaves a lesson's chapter also interrupts the model.
+    private mutating func preview(_ keys: [Key], mayInterrupt: Bool) -> PreviewResult {
+        let oldNotice = state.notice.text
         for key in keys {
-            if mayInterrupt, state.leavesChapter(by: key) { model.interrupt() }
-            let hasQuit = state.preview(key)
-            if hasQuit { return true }
+            let hasQuit = Self.skippingSlowLayouts {
+                if mayInterrupt, state.leavesChapter(by: key) { model.interrupt() }
+                return state.preview(key)
+            }
+            if hasQuit { return .quit }
         }
-        return false
+
+        let haveKeysChangedNotice = state.notice.text != oldNotice
+        if haveKeysChangedNotice { keyResponse = state.notice.text }
+        return .keepRunning
     }
 
-    /// Shows how long the model has been busy, beside the `response` to the latest key. Without a
-    /// response, a debug build adds its advice on how to get a faster build.
-    private mutating func noteProgress(after time: Duration, keeping response: String?) {
+    /// Runs `body` without waiting for the layout of a large graph, which would block this loop.
+    /// A graph whose layout is not ready is drawn as simple tiles.
+    private static func skippingSlowLayouts<Value>(_ body: () -> Value) -> Value {
+        ClusterLayout.$skipsSlowLayouts.withValue(true, operation: body)
+    }
+
+    /// Replaces the notice by one that says how long the model has been busy, followed by the
+    /// `keyResponse`. If there is none, a debug build adds its advice on how to get a faster build.
+    private mutating func noteProgress(after time: Duration) {
         let progress = "still computing, \((time / .seconds(1)).fixed(1)) s"
-        let parts = [progress, response ?? UnoptimizedBuild.advice]
+        let parts = [progress, keyResponse ?? UnoptimizedBuild.advice]
         let text = parts.compactMap(\.self).joined(separator: "; ")
         state.notice.show(Notice(text), at: clock.now)
         isScreenCurrent = false
@@ -245,51 +250,5 @@ struct Dashboard: ~Copyable {
         guard recorder?.failure == nil else { return }
         recorder?.record(canvas, in: state.shownTheme, at: time)
         if let failure = recorder?.failure { input.noticeText = "recording stopped: \(failure)" }
-    }
-
-    // MARK: Ending
-
-    /// Runs the shutdown `steps`, and returns their lines for the exit message. Prints an
-    /// explanation if the steps take more than a second.
-    static func announcingDelay(of steps: () -> [String]) -> [String] {
-        let end = DispatchSemaphore(value: 0)
-        defer { end.signal() }
-        DispatchQueue(label: "delay").submit {
-            guard end.wait(timeout: .now() + .seconds(1)) == .timedOut else { return }
-            StandardError.writeLine(
-                "gossip-tui: finishing the last step to keep the session; Ctrl-C quits now")
-        }
-        return steps()
-    }
-
-    /// If the run has a protocol file, interrupts the model, and returns true if it stays busy for
-    /// another two seconds. The user's code in that file may be in an endless loop.
-    func isStuckInProtocolFile() -> Bool {
-        state.run.cluster.snapshots.contains(where: \.runsProtocolFile)
-            && !model.ends(within: .seconds(2))
-    }
-
-    /// The exit message if the model is stuck, with the command for the run before its last turn.
-    var stuckMessage: [String] {
-        let reason = "gossip-tui: the protocol file is still running"
-        guard let arguments = protocolFileSession?.arguments else {
-            return ["\(reason), so the session is not kept"]
-        }
-        return ["\(reason); this repeats the session so far:", ClusterRun.command(arguments)]
-    }
-
-    /// Waits for the model, and returns the lines that `body` produces for printing on exit, or a
-    /// line with its error.
-    func finishModel(_ body: (inout DashboardModel) throws -> [String]) -> [String] {
-        do {
-            return try model.finish(body)
-        } catch {
-            return ["gossip-tui: the session cannot be kept: \(error)"]
-        }
-    }
-
-    /// Returns the exit message of a simulated run, after applying any remaining keys.
-    func exitMessage() -> [String] {
-        finishModel { [keys = input.keys] in try $0.exitMessage(after: keys) }
     }
 }

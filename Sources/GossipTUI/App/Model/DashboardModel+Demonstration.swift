@@ -5,11 +5,11 @@ import Formats
 /// Broadcasting a value that shows the effect of a command: its *demonstration*.
 ///
 /// A new topology or a cut is only visible when a value spreads through it. So after a command, the
-/// dashboard broadcasts an *extra value* at a telling origin. It then releases the value that the
-/// map shows, and at the next update the map turns to the demonstration.
+/// dashboard broadcasts an *extra value* at a telling origin. It then *releases* the value that the
+/// map shows: the map stops following it, and at the next update turns to the demonstration.
 ///
-/// A run that gets a verdict, such as that of a challenge, accepts no extra values. One of its
-/// clients' values serves as the demonstration.
+/// A run that gets a *verdict*, a pass or a fail as in a challenge, accepts no extra values. One of
+/// its clients' values serves as the demonstration.
 extension DashboardModel {
     /// Starts a value that shows the effect of `commands`, which have just been applied. `previous`
     /// is the cluster's snapshot before the commands. Returns a clause for the notice if the
@@ -27,14 +27,15 @@ extension DashboardModel {
         let present = freshSnapshot
         let difference = ScenarioDifference(from: previous.scenario, to: present.scenario)
 
-        // Another topology: start at the origin that the comparison of the two topologies picks.
-        if difference.replacesTopology, let topologies = recordTopologyComparison(at: present),
-            let origin = topologies.origin
-        {
-            demonstrateTopology(from: origin, in: present)
-            // If the topology renames the nodes, the notice reports that instead of the origin.
-            let renamesNodes = present.names != previous.names
-            return renamesNodes ? nil : clause(about: origin, chosenBy: topologies, in: present)
+        // Another topology: start at the origin that shows best how the two topologies differ.
+        if difference.replacesTopology {
+            state.run.exploration.noteTopologies(of: clusters)
+            if let topologies = topologyComparison(at: present), let origin = topologies.origin {
+                demonstrateTopology(from: origin, in: present)
+                // If the topology renames the nodes, the notice reports that instead of the origin.
+                if present.names != previous.names { return nil }
+                return originExplanation(for: origin, chosenBy: topologies, in: present)
+            }
         }
 
         if present.blockedLinks != previous.blockedLinks {
@@ -47,10 +48,7 @@ extension DashboardModel {
             return nil
         }
 
-        // Any other new setting gets a value too. `isEmpty` ignores added anti-entropy (the
-        // periodic repair of losses), which `addsAntiEntropyToSameRule` reports.
-        let changesSettings = !difference.isEmpty || difference.addsAntiEntropyToSameRule
-        if changesSettings { demonstrateSetting(after: previous, in: present) }
+        if difference.changesAnySetting { demonstrateSetting(after: previous, in: present) }
         return nil
     }
 
@@ -77,10 +75,10 @@ extension DashboardModel {
         startValue(at: present.nodeMostAffected(byEditOf: previous) ?? usualOrigin, in: present)
     }
 
-    /// Returns the words that explain an extra value at `origin`. Nil unless the run accepts one,
-    /// and `origin` is the node from which the flood of the slower topology takes longest.
-    private func clause(
-        about origin: NodeID, chosenBy topologies: TopologyComparison, in snapshot: ClusterSnapshot
+    /// Returns words such as "a value starts at n0, grid's worst origin", where the grid is the
+    /// slower of the two `topologies`. Nil if another origin is worse, or no extra value starts.
+    private func originExplanation(
+        for origin: NodeID, chosenBy topologies: TopologyComparison, in snapshot: ClusterSnapshot
     ) -> String? {
         guard topologies.isFromWorstOrigin, acceptsExtraValues(in: snapshot) else { return nil }
         return "a value starts at \(snapshot.names[origin]), \(topologies.worstOriginPhrase)"
@@ -95,10 +93,8 @@ extension DashboardModel {
     }
 
     /// Returns the comparison of the old and the new topology, if the cluster's latest change
-    /// was a new topology; otherwise nil. `snapshot` shows that cluster. The topologies are also
-    /// added to the table of those that the user has tried.
-    mutating func recordTopologyComparison(at snapshot: ClusterSnapshot) -> TopologyComparison? {
-        state.run.exploration.noteTopologies(of: clusters)
+    /// was a new topology; otherwise nil. `snapshot` shows that cluster.
+    func topologyComparison(at snapshot: ClusterSnapshot) -> TopologyComparison? {
         let detector = ChangeDetector(of: clusters.first, at: snapshot, for: state.run)
         return detector?.latestChange?.topologies
     }
@@ -142,6 +138,12 @@ extension DashboardModel {
         // Scroll the pane of values back to the newest values.
         state.run.views.values.end = nil
     }
+}
+
+extension ScenarioDifference {
+    /// True if the topology, the network or the protocol has changed. `isEmpty` alone does not
+    /// tell, because it overlooks added anti-entropy, the periodic repair of losses.
+    fileprivate var changesAnySetting: Bool { !isEmpty || addsAntiEntropyToSameRule }
 }
 
 extension Clusters {

@@ -5,7 +5,7 @@ import Formats
 import Lessons
 import Search
 
-/// Performing actions and their effects, and the stack of previous runs.
+/// Performing actions and their effects.
 ///
 ///     Key -> Action -> DashboardState.perform -> Effect -> execute
 ///
@@ -16,9 +16,6 @@ import Search
 /// An effect that replaces the run usually pushes the old run on `runStack` first. The user's undo
 /// key pops it.
 extension DashboardModel {
-    /// The number of previous runs that are kept. Large runs use a lot of memory.
-    private static let maxRunStackDepth = 5
-
     /// Performs the action that `key` is currently bound to.
     mutating func press(_ key: Key) {
         guard let action = state.action(for: key) else { return }
@@ -36,7 +33,9 @@ extension DashboardModel {
     /// Applies `action` to the screen, and then performs its effect.
     mutating func perform(_ action: Action) {
         let previous = state.run
-        let wasParetoChoice = state.isRunningParetoChoice
+        // The Pareto search offers settings that trade cost against latency. While the user tries
+        // one after another, undo should still lead to the user's original cluster.
+        let triesAnotherParetoChoice = action == .pareto(.run) && state.isRunningParetoChoice
         endPauseForReading(at: action)
 
         // 1. Change the screen's state.
@@ -51,10 +50,10 @@ extension DashboardModel {
         let prepared = prepare(requested, notice: result.fullNotice)
         let isTakenByPuzzle = handleInPuzzle(prepared.effect, from: previous)
         if !isTakenByPuzzle {
-            let keepsPreviousRun = isUndoable(
-                action, with: prepared.effect, from: previous, wasParetoChoice: wasParetoChoice)
-            if keepsPreviousRun { pushRun(previous) }
-            announce(execute(prepared, from: previous))
+            if !triesAnotherParetoChoice, canUndo(action, with: prepared.effect, to: previous) {
+                pushRun(previous)
+            }
+            announce(execute(prepared, notice: result.fullNotice, from: previous))
         }
 
         // 3. Update the state at once, because the next key may depend on this change.
@@ -66,49 +65,28 @@ extension DashboardModel {
     }
 
     /// An effect that is ready to be executed.
-    private struct PreparedEffect {
+    struct PreparedEffect {
         let effect: Effect
-        /// The action's notice, which also says if a new run starts.
-        let notice: Notice
-        /// A copy of the clusters, run on until the values in flight have arrived; nil unless
-        /// `chooseRun` has made one. `execute` continues from it.
+        /// The result of a trial: before a new topology, `chooseRun` may simulate a copy of the
+        /// clusters to see if the values in flight arrive. `execute` reuses that work.
         var drainedCopy: DrainedClusters?
     }
 
     /// Replaces an effect of the kind `.commands` by `.restart` if the commands need a new run, as
-    /// a new topology does once the run is over. Any other `effect` stays as it is.
+    /// a new topology does once the run is over. It then shows the action's `notice`, extended by
+    /// words about the new run. Any other `effect` stays as it is.
     private mutating func prepare(_ effect: Effect, notice: Notice) -> PreparedEffect {
-        guard case .commands(let commands) = effect else {
-            return PreparedEffect(effect: effect, notice: notice)
-        }
+        guard case .commands(let commands) = effect else { return PreparedEffect(effect: effect) }
 
         switch chooseRun(for: commands) {
         case .presentRun(let drainedCopy):
-            return PreparedEffect(effect: effect, notice: notice, drainedCopy: drainedCopy)
+            return PreparedEffect(effect: effect, drainedCopy: drainedCopy)
         case .newRun:
-            var notice = notice
-            let scenario = prepareNewRun(for: commands, notice: &notice)
-            // `execute` returns no notice for `.restart`, so this one stays on the screen.
-            announce(notice)
-            return PreparedEffect(effect: .restart(scenario), notice: notice)
+            var extendedNotice = notice
+            let scenario = prepareNewRun(for: commands, notice: &extendedNotice)
+            announce(extendedNotice)
+            return PreparedEffect(effect: .restart(scenario))
         }
-    }
-
-    /// Returns true if the user can return to the `previous` run after `action` and its `effect`.
-    ///
-    /// `wasParetoChoice` is true if that run had its settings from the Pareto search, which looks
-    /// for the best trade-offs between cost and latency. `.pareto(.run)` runs one of its results.
-    private func isUndoable(
-        _ action: Action, with effect: Effect, from previous: RunState, wasParetoChoice: Bool
-    ) -> Bool {
-        // While the user tries one result of the search after another, only the user's original
-        // cluster is kept on the stack.
-        let isWorthKeeping =
-            action == .pareto(.run) ? !wasParetoChoice : effect.canBeUndone(in: previous.cluster)
-
-        // The mode has a say too. A lesson does not keep a chapter's run when the next chapter
-        // opens, so that undo returns to the run from before the lesson.
-        return isWorthKeeping && previous.mode.behavior.isKept(after: effect)
     }
 
     /// Ends the pause that playback makes by itself so that a result can be read, unless `action`
@@ -124,9 +102,11 @@ extension DashboardModel {
 
     // MARK: Executing an effect
 
-    /// Performs an effect; `previous` is the run before its action. Returns the notice that
-    /// replaces the action's own notice, if there is more to say.
-    private mutating func execute(_ prepared: PreparedEffect, from previous: RunState) -> Notice? {
+    /// Performs an effect; `previous` is the run before its action. Returns a replacement for the
+    /// action's own `notice`, if there is more to say.
+    mutating func execute(_ prepared: PreparedEffect, notice: Notice, from previous: RunState)
+        -> Notice?
+    {
         switch prepared.effect {
         case .quit: hasQuit = true
 
@@ -141,7 +121,7 @@ extension DashboardModel {
             return continueRunning(for: waypoint)
 
         case .commands(let commands):
-            return apply(commands, notice: prepared.notice, drainedCopy: prepared.drainedCopy)
+            return apply(commands, notice: notice, drainedCopy: prepared.drainedCopy)
         case .message(let messageEffect):
             return executeMessageEffect(messageEffect, from: previous).map { Notice($0) }
         case .discardEarlierRun: clusters.first.discardEarlierRun()
@@ -189,42 +169,5 @@ extension DashboardModel {
         return Notice(
             "events before \(beginning.briefClockText) are only in the log, "
                 + "which --replay shows after the run")
-    }
-
-    // MARK: The run stack
-
-    /// Keeps the clusters and their `run`, so that the user can return to them.
-    mutating func pushRun(_ run: RunState) {
-        runStack = runStack.suffix(Self.maxRunStackDepth - 1) + [(clusters, run)]
-    }
-
-    /// Returns to the previous run. If there is none, the user's own run stays, and any other mode,
-    /// such as a lesson, gives way to the playground.
-    @discardableResult
-    private mutating func popRun() -> Notice? {
-        if let entry = runStack.popLast() {
-            clusters = entry.clusters
-            state.run = entry.run
-            state.input.popup = .closed
-            return Notice("back to your cluster")
-        }
-
-        if state.run.mode.traits.isUserRun {
-            var notice = Notice("there is no previous run")
-            let canReset = state.context.refusal(of: .run(.reset)) == nil
-            if canReset { notice.advice = adviceOnUndoing }
-            return notice
-        }
-
-        // Bypass the model's own `perform`, which would push the run that the user is leaving.
-        let previous = state.run
-        let result = state.perform(.run(.startPlayground), at: wallClock.now)
-        guard let effect = result.effect else { return nil }
-        return execute(PreparedEffect(effect: effect, notice: result.fullNotice), from: previous)
-    }
-
-    /// Returns to the user's own run from a lesson or the minimal run.
-    mutating func returnToUserRun() {
-        while !state.run.mode.traits.isUserRun, !runStack.isEmpty { popRun() }
     }
 }

@@ -7,15 +7,17 @@ import Text
 
 /// The message that is printed on exit, and its screenshot.
 ///
-/// The program calls `stop()` first. If the user has quit, it then calls `exitMessage(after:)`.
-/// Both describe the user's own run, so they first leave any lesson or minimal failing run.
+/// It comes from two methods. The second is called only if the user has quit:
 ///
-/// For *real nodes*, which are programs under test, the message has their verdict. For a
-/// simulation, it has the command that repeats the run.
+/// 1. `stop()` gives the verdict on *real nodes*, which are programs under test. It also gives the
+///    *minimal failing run*, if the `shrinker` has reduced a failure to such a small example.
+/// 2. `exitMessage(after:)` gives the command that repeats a simulated run.
+///
+/// Both describe the user's own run, so they first leave any lesson or other prepared run.
 extension DashboardModel {
     /// Stops real nodes, waits for their results and saves a screenshot in their folder. Returns
-    /// lines with the verdict, the advice and the folder, and with the command for the minimal
-    /// failing run if a search has found one. A simulated run has only that command.
+    /// lines with their verdict, advice and folder, if there are such nodes, and then the command
+    /// for the minimal failing run, if one was found.
     mutating func stop() throws(SystemFailure) -> [String] {
         shrinker?.stop()
         returnToUserRun()
@@ -28,9 +30,7 @@ extension DashboardModel {
             minimalRunLines = ["# The minimal failing run:", run.command]
         }
 
-        // The rest is only for real nodes that this session has started.
-        let hasStartedRealNodes = clusters.first.canRebuildNodes
-        guard hasStartedRealNodes, let folder = clusters.first.resultsFolder else {
+        guard clusters.first.hasStartedRealNodes, let folder = clusters.first.resultsFolder else {
             return minimalRunLines
         }
 
@@ -70,10 +70,9 @@ extension DashboardModel {
     /// is no such run, or no command for it is worth printing.
     private mutating func runMessage() throws(SystemFailure) -> [String] {
         let run = clusters.first
-        // Real nodes have a folder for their results, or are running and have yet to get one.
-        let isSimulated = run.resultsFolder == nil && !run.hasRunningNodes
+        if run.hasRealNodesOrResults { return [] }
         // There is no run of the user to return to if the program has opened with a lesson.
-        guard state.run.mode.traits.isUserRun, isSimulated else { return [] }
+        guard state.run.mode.traits.isUserRun else { return [] }
 
         // The user can change a run in two ways: by commands to the running cluster, such as a
         // partition, or by starting a new run with other settings, such as another seed.
@@ -85,8 +84,8 @@ extension DashboardModel {
         clusters.advanceToRoundedTime(of: state)
         updateState()
 
-        // If the command is too long for a line, it needs a session file. Other settings alone are
-        // not worth that file.
+        // If the command is too long for a line, it needs a session file. A run in which the user
+        // has changed only the settings is not worth that file.
         guard let command = try commandForRun(mayWriteSessionFile: hasUserCommands) else {
             return []
         }
@@ -101,7 +100,7 @@ extension DashboardModel {
 
     /// Returns the command that repeats the first cluster's run. A run that options cannot
     /// describe in a line is written to a session file, to which the command refers. Returns nil if
-    /// that is not allowed.
+    /// that file is needed, but `mayWriteSessionFile` is false.
     private mutating func commandForRun(mayWriteSessionFile: Bool) throws(SystemFailure)
         -> SharedCommand?
     {

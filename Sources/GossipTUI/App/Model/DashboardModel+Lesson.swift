@@ -23,8 +23,8 @@ extension DashboardModel {
         speed: Speed? = nil, isDeferred: Bool = false
     ) {
         state.preferences.lessonSpeed = speed
-        // If the program has started with the view of the broadcast tree, each chapter opens with
-        // it.
+        // If the program has started in the spread view, which draws how a value has spread, each
+        // chapter opens in that view.
         state.preferences.opensChaptersInSpreadView = state.run.views.showsSpread
         if playsItself {
             // A lesson that plays itself, as in a talk, neither uses nor saves the user's progress.
@@ -44,7 +44,7 @@ extension DashboardModel {
         }
     }
 
-    /// Opens the chapter on the screen, if it has yet to be run.
+    /// Runs the chapter whose text is on the screen, if its run was deferred.
     mutating func openDeferredChapter() {
         guard hasDeferredChapter, let shown = state.run.mode.chapter else { return }
         hasDeferredChapter = false
@@ -79,7 +79,7 @@ extension DashboardModel {
         announce(.long("\(ruleChange ?? "the rule has changed"); your progress is kept"))
     }
 
-    /// Shows the last frame of the chapter on the screen, unless it is a puzzle or cannot be run.
+    /// Skips to the last frame of the present chapter, unless it is a puzzle or cannot be run.
     mutating func skipToAnswer() {
         guard case .lesson(var lesson) = state.run.mode, lesson.chapterState.result != nil,
             lesson.chapterState.puzzle == nil
@@ -117,10 +117,10 @@ extension DashboardModel {
 
         let findings = try runInterruptibly(for: shown.lesson) { budget -> ChapterFindings in
             let result = try reusable?.result ?? ChapterResult(chapter, within: budget)
-            let known = reusable?.knownGrades ?? []
+            let knownGrades = reusable?.knownGrades ?? []
             // This is nil unless the chapter is a puzzle.
             let attempts = PuzzleAttempts(
-                at: chapter, result, from: attempt, record, known: known, within: budget)
+                at: chapter, result, from: attempt, record, known: knownGrades, within: budget)
             let mistake = chapter.mistakes(in: result).first?.text(in: lessonName)
             return ChapterFindings(result: result, mistake: mistake, attempts: attempts)
         }
@@ -162,8 +162,9 @@ extension DashboardModel {
     mutating func presentChapter(_ shown: ChapterState) {
         state.preferences.catalog.noteOpening(of: shown.step)
         state.input.popup = .closed
-        // Forget any save of the lesson's file that failed to load, and end an automatic pause.
+        // Forget any version of the lesson's file that failed to load.
         rejectedLessonVersion = nil
+        // Cancel the pause that playback may be making so that the user can read a result.
         pacing.readingPauseEnd = nil
 
         // The chapter's text may describe what the screen shows of the selected node, so the

@@ -6,7 +6,8 @@ import Engine
 /// Most changes are applied to the present run. A single simulated cluster starts again in two
 /// cases:
 ///
-/// * The run ends in a verdict, and gets a new topology or batch interval.
+/// * The run gets a new topology or batch interval, and is to end in a *verdict*: a pass or a fail
+///   against the limits of a challenge. Each setting should be judged in a run of its own.
 /// * The run cannot take a new topology midway, as `chooseRunForTopology` decides.
 ///
 /// `perform` first asks `chooseRun`. For a new run, it then calls `prepareNewRun`, which resets the
@@ -22,28 +23,36 @@ extension DashboardModel {
 
     /// Decides whether `commands` are applied to the present run, or start a new run.
     func chooseRun(for commands: [LiveCommand]) -> RunChoice {
-        let modeAllowsNewRun = state.run.mode.traits.mayBroadcastOrStartNewRun
-        guard modeAllowsNewRun, state.run.cluster.isSingleSimulation else { return .presentRun() }
+        // Some modes, such as a race or a lesson, do not let a change start a new run.
+        guard state.run.mode.traits.mayBroadcastOrStartNewRun, state.run.cluster.isSingleSimulation
+        else { return .presentRun() }
 
         let wanted = clusters.first.scenario.applying(commands)
         let difference = ScenarioDifference(from: clusters.first.scenario, to: wanted)
 
-        if difference.changesTopology { return needsOwnVerdict ? .newRun : chooseRunForTopology() }
+        if difference.changesTopology {
+            return restartsForVerdict ? .newRun : chooseRunForTopology()
+        }
 
         // After a rewind, a new batch interval continues the present run from the moment shown.
         guard difference.changesBatches, !state.run.cluster.isRewound else { return .presentRun() }
-        return needsOwnVerdict ? .newRun : .presentRun()
+        return restartsForVerdict ? .newRun : .presentRun()
     }
 
-    /// True if the run ends in a verdict, so that each setting should get a run of its own. False
-    /// if a fault that the user has started may still be active, because a new run would end it.
-    private var needsOwnVerdict: Bool {
-        // An active fault does not say who has started it.
+    /// True if a new setting should get a new run for the sake of the verdict.
+    private var restartsForVerdict: Bool {
+        // A run may be judged as it goes, but have no time limit at which its verdict is final.
+        let hasTimeLimit = clusters.first.scenario.workload.timeLimit != nil
+        let endsInVerdict = state.getsVerdict && hasTimeLimit
+        // A new run would end a fault that the user has started.
+        return endsInVerdict && !mayHaveUserFault
+    }
+
+    /// True if a fault is active, and the user has started a fault in this run. They may be
+    /// different faults, because an active fault does not say who has started it.
+    private var mayHaveUserFault: Bool {
         let isAnyFaultActive = !state.run.cluster.snapshot.faults.isEmpty
-        let mayHaveUserFault =
-            isAnyFaultActive && clusters.first.history.entries.contains(where: \.startsFault)
-        let hasEnd = clusters.first.scenario.workload.timeLimit != nil
-        return state.getsVerdict && hasEnd && !mayHaveUserFault
+        return isAnyFaultActive && clusters.first.history.entries.contains(where: \.startsFault)
     }
 
     /// Decides whether the present run can show a new topology, by the first rule that applies.
@@ -86,14 +95,14 @@ extension DashboardModel {
         if difference.changesTopology, !scenario.broadcastProtocol.usesTopology {
             notice.add("a new run, but the nodes do not use its links")
         } else {
-            notice.add(needsOwnVerdict ? "a new run, for its own verdict" : "a new run")
+            notice.add(restartsForVerdict ? "a new run, for its own verdict" : "a new run")
         }
         notice.add(antiEntropy?.clause)
         notice.add("\(state.keys.label(for: .run(.returnToPrevious))) goes back")
 
         // If the previous run was paused before its end, the new run is paused too.
         let staysPaused = state.run.clock.playback == .paused && !clusters.isOver
-        // A variation keeps the user's choices about the cluster.
+        // The user is still exploring the same cluster, so keep, say, the topologies tried so far.
         state.run = state.run.forNewRun(scenario, keepsExploration: true)
         if staysPaused { state.run.clock.playback = .paused }
         return scenario
@@ -113,49 +122,6 @@ extension DashboardModel {
             repeatShownValue(of: previous, under: scenario.workload)
         }
     }
-
-    /// Starts a value at the node that the comparison of the old and the new topology picks, unless
-    /// the dashboard broadcasts no values of its own in this run.
-    private mutating func startValueForComparison() {
-        let present = freshSnapshot
-        guard shouldDemonstrateCommands(in: present),
-            let origin = recordTopologyComparison(at: present)?.origin
-        else { return }
-
-        // If the run begins with a broadcast anyway, move that one instead of adding a second.
-        let hasMovedFirstValue = clusters.first.moveFirstValue(to: origin)
-        if !hasMovedFirstValue { demonstrateTopology(from: origin, in: present) }
-    }
-
-    /// Broadcasts again from the origin of the value that the `previous` run had on the map, so
-    /// that the user sees the same broadcast in the edited cluster. Does nothing unless the edited
-    /// topology has a fixed size.
-    private mutating func repeatShownValue(of previous: RunState, under workload: Workload) {
-        // `apply` below reads `state`, which must therefore describe the new run.
-        updateState()
-
-        // A run with a verdict, or a run of real nodes, must not get extra requests.
-        let isSimulated = state.run.cluster.realNodes == nil
-        guard state.run.clock.speed.isWatchable, !state.getsVerdict, isSimulated else { return }
-
-        let earlier = previous.cluster.snapshot
-        let edited = clusters.first.scenario
-        guard edited.extendsFixedTopology(of: earlier.scenario) else { return }
-
-        let origin = earlier.spread(of: previous.selection.value)?.origin ?? previous.selection.node
-        let node = edited.counterpart(of: origin, in: earlier.scenario)
-
-        // The new run may begin with a value of its own, at time zero. Wait a little, so that the
-        // two values do not start at the same instant. If the clients send one value at a time,
-        // also let that value finish, so that the two do not overlap.
-        let headStart = TimeSpan.milliseconds(50)
-        clusters.advance(to: clusters.now + headStart)
-        let sendsOneValueAtATime = workload.pauseAfterSpread != nil
-        if sendsOneValueAtATime { _ = clusters.drain() }
-
-        // The notice about the new run stays, so the notice of the broadcast is dropped.
-        _ = apply([.broadcast(at: node)], notice: Notice(""))
-    }
 }
 
 extension RunHistory.Entry {
@@ -164,32 +130,5 @@ extension RunHistory.Entry {
         case .partition, .strike: true
         case .broadcast, .change, .heal, .healLinks, .restart, .resume, .message: false
         }
-    }
-}
-
-extension Scenario {
-    /// Returns true if this topology is that of `earlier` with further edits, and has a fixed size.
-    ///
-    /// The *base* is the topology before any edits. Its size, `baseNodeCount`, is fixed in a given
-    /// graph, and in any topology once a node has been added or removed. A grid with only edited
-    /// links has no fixed size: it is built again for any number of nodes.
-    fileprivate func extendsFixedTopology(of earlier: Scenario) -> Bool {
-        let old = earlier.overlay
-        let new = overlay
-        guard let baseSize = new.baseNodeCount else { return false }
-
-        let oldBaseSize = old.baseNodeCount ?? earlier.nodeCount
-        let hasFurtherEdits = new.edits.count > old.edits.count && new.edits.starts(with: old.edits)
-        return hasFurtherEdits && new.base == old.base && baseSize == oldBaseSize
-    }
-
-    /// Returns the number that `node` of the `earlier` scenario has in this edited scenario.
-    /// Removing a node shifts the later nodes: without n2, n3 becomes n2. If `node` itself was
-    /// removed, returns the next node, or else the last node.
-    fileprivate func counterpart(of node: NodeID, in earlier: Scenario) -> NodeID {
-        // Edits refer to a node by an *edit number*, which removals do not shift.
-        let editNumber = earlier.overlay.editNumber(of: node)
-        let lastNode = NodeID(nodeCount - 1)
-        return min(overlay.node(withEditNumber: editNumber), lastNode)
     }
 }

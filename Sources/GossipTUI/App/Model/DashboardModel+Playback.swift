@@ -5,12 +5,13 @@ import Lessons
 /// Advancing the clusters on the screen as the wall clock advances.
 ///
 /// Unless playback stands still, the model calls `advancePlayback(by:since:)` for each frame. Here
-/// a `Duration` is wall time, and `Instant` and `TimeSpan` are the clusters' time. A `Waypoint`
-/// ends a step or a seek: it is a time, or the next event of a kind.
+/// a `Duration` is wall time, and `Instant` and `TimeSpan` are the clusters' time. The user's
+/// choices, such as the speed, are in `state.run.clock`. `pacing` plans two exceptions to that
+/// speed: a *pause for reading* a result, and a *fast-forward* through the wait for a repair.
 ///
-/// Playback simulates a simulated cluster. For *real nodes*, which are programs under test, it
-/// moves through the recording of their events. *Paced* real nodes run, pause and step with the
-/// screen: while it shows their latest moment, they advance the run themselves.
+/// A simulated cluster is simulated as it plays. For *real nodes*, which are programs under test,
+/// playback moves through the recording of their events. The exception is the latest moment of
+/// *paced* nodes, which run and pause with the screen: there the nodes advance the run themselves.
 extension DashboardModel {
     /// The most wall time that one frame plays. After a slower frame, the clusters fall behind.
     private static let maxFrameTime = Duration.milliseconds(150)
@@ -19,13 +20,11 @@ extension DashboardModel {
     /// The simulated time between two checks for a repair, during a fast-forward.
     private static let fastForwardStep = TimeSpan.milliseconds(20)
 
-    // MARK: Playing
-
     /// Advances the clusters for a frame, by the first rule that applies:
     ///
-    /// 1. A step or a seek is under way: continue it.
-    /// 2. Playback has *auto-paused*, so that the user can read a result: wait.
-    /// 3. The mode skips ahead: run to its waypoint.
+    /// 1. The user has asked to run to a waypoint, such as the next delivery: continue towards it.
+    /// 2. A pause for reading is under way: wait.
+    /// 3. The mode, the kind of screen that is open, wants to skip ahead: run to its waypoint.
     /// 4. A cut has healed, and nothing moves until anti-entropy repairs the losses: fast-forward.
     /// 5. The screen follows paced nodes, which advance the run themselves: measure their speed.
     /// 6. Otherwise, play at the chosen speed.
@@ -63,14 +62,12 @@ extension DashboardModel {
         state.run.clock.actualSpeed = showsSpeed ? speedMeter.actualSpeed : nil
     }
 
-    /// Runs the clusters for a frame at the chosen speed, at most to the end of a replayed session
-    /// or to the next *stop*, a moment that playback must not skip. A stop with a `readingTime`
-    /// begins an auto-pause.
+    /// Runs the clusters for a frame at the chosen speed, at most to the `nextStop` or to the end
+    /// of a replayed session.
     private mutating func play(for elapsed: Duration) {
         let start = clusters.now
         let span = clusterTime(of: min(elapsed, Self.maxFrameTime))
-        // The mode, such as a lesson, may have stops too. They count if `pacing` has none.
-        let stop = pacing.readingStop ?? state.run.mode.behavior.nextStop(in: state)
+        let stop = nextStop
         var limit = start + span
         if let stop { limit = min(limit, stop.instant) }
         if let end = state.run.clock.sessionEnd { limit = min(limit, end) }
@@ -81,15 +78,21 @@ extension DashboardModel {
         pauseAtSessionEnd()
 
         if let stop, let readingTime = stop.readingTime, clusters.now >= stop.instant {
-            beginAutoPause(forReading: readingTime)
+            beginPause(forReading: readingTime)
             return
         }
 
-        // Measure how well the simulation keeps up with the chosen speed. There is nothing to
-        // measure while real nodes are running, because playback cannot overtake their recording.
-        guard !clusters.first.hasRunningNodes else { return }
+        // Running nodes get here only if they are not paced, or the screen shows their past. Then
+        // playback is limited by their recording, and there is no simulation speed to measure.
+        if clusters.first.hasRunningNodes { return }
         speedMeter.note(wanted: clusterTime(of: elapsed), got: clusters.now - start, in: elapsed)
         state.run.clock.actualSpeed = speedMeter.actualSpeed
+    }
+
+    /// The moment that a frame must not skip; nil if there is none. It is the next pause for
+    /// reading if one is planned, and otherwise a moment that the mode names, as a lesson does.
+    private var nextStop: PlaybackStop? {
+        pacing.readingStop ?? state.run.mode.behavior.nextStop(in: state)
     }
 
     /// Pauses playback once, when it has reached the end of a replayed session.
@@ -102,13 +105,14 @@ extension DashboardModel {
         announce(.long("the session ends here; \(key) resumes"))
     }
 
-    /// Starts an auto-pause of `readingTime`, unless the picture turns out to be unfinished.
-    private mutating func beginAutoPause(forReading readingTime: Duration) {
-        // After a partition has healed, the pause should show that all nodes agree. They do not if
-        // a new value is already spreading. `state` is a frame old, so use a fresh snapshot.
+    /// Starts a pause for reading, unless a cut has healed and a new value is already spreading.
+    /// The pause after a healing is meant to show that all nodes agree.
+    private mutating func beginPause(forReading readingTime: Duration) {
         let isAfterHealing = state.run.cluster.comparison?.change.healing != nil
-        let isUnfinished = isAfterHealing && freshSnapshot.hasSpreadingValue
-        if !isUnfinished { pacing.readingPauseEnd = wallClock.now + readingTime }
+        // The snapshot in `state` is a frame old.
+        if isAfterHealing, freshSnapshot.hasSpreadingValue { return }
+
+        pacing.readingPauseEnd = wallClock.now + readingTime
     }
 
     /// Returns the time to which a frame fast-forwards. Nil near the end of a replayed session,
@@ -150,44 +154,5 @@ extension DashboardModel {
     private func clusterTime(of elapsed: Duration, at speed: Speed? = nil) -> TimeSpan {
         let wallTime = TimeSpan.microseconds(Int64(elapsed / .microseconds(1)))
         return (speed ?? state.run.clock.speed).simulatedSpan(of: wallTime)
-    }
-
-    // MARK: Steps and seeks
-
-    /// Runs towards `waypoint` for a part of a frame, and continues in the next frame if necessary.
-    /// Returns a notice if the step has ended without the event that it waited for.
-    mutating func continueRunning(for waypoint: Waypoint) -> Notice? {
-        switch continueStep(to: waypoint) {
-        case .underWay:
-            // This makes the next frame call this method again.
-            state.run.clock.playback = .runningTo(waypoint)
-            return nil
-
-        case .succeeded:
-            state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
-            return nil
-
-        case .missedMilestone:
-            state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
-            // A step looks for its event, the `milestone`, for 30 s (`StepUnit.maxSearchSpan`).
-            guard let event = waypoint.milestone?.eventName else { return nil }
-            return Notice("no \(event) \(clusters.isOver ? "before the end" : "in the next 30 s")")
-        }
-    }
-
-    /// Does one frame's work on the step to `waypoint`.
-    private mutating func continueStep(to waypoint: Waypoint) -> StepStatus {
-        // Nothing is recorded beyond this moment, so the paced nodes have to run.
-        if clusters.first.isFollowingPacedNodes { return clusters.first.runRealNodes(to: waypoint) }
-
-        return advanceClusters(to: waypoint, within: stepBudget)
-    }
-
-    /// Simulates, or plays the recording, towards `waypoint` for about `budget` of wall time.
-    private mutating func advanceClusters(to waypoint: Waypoint, within budget: Duration)
-        -> StepStatus
-    {
-        let deadline = wallClock.now + budget
-        return clusters.advance(to: waypoint) { [wallClock] in wallClock.now < deadline }
     }
 }

@@ -92,6 +92,12 @@ extension ClusterRun {
     /// The folder of a run of real nodes; nil for a simulated cluster.
     var resultsFolder: String? { nodes?.store }
 
+    /// True if this session has started real nodes, and does not just replay their log.
+    var hasStartedRealNodes: Bool { canRebuildNodes }
+
+    /// True if real nodes are running, or have a folder of results.
+    var hasRealNodesOrResults: Bool { resultsFolder != nil || hasRunningNodes }
+
     /// Returns the facts about real nodes for the screen; nil for a simulated cluster.
     func realNodeFacts(for state: DashboardState) -> RealNodes? {
         guard let nodes else { return nil }

@@ -28,5 +28,5 @@ struct IntroMode: ModeBehavior, Hashable {
     func close(in state: inout DashboardState) -> ActionResult { state.startDefaultCluster() }
 
     /// The user cannot return to the intro with undo.
-    func isKept(after effect: Effect) -> Bool { false }
+    func keepsRun(after effect: Effect) -> Bool { false }
 }

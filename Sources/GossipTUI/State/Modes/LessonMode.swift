@@ -232,7 +232,7 @@ struct LessonMode: ModeBehavior, Hashable {
 
     /// Returns true if this chapter is saved for undo when `effect` replaces it. It is not saved
     /// when another chapter opens, so that undo returns to the run from before the lesson.
-    func isKept(after effect: Effect) -> Bool {
+    func keepsRun(after effect: Effect) -> Bool {
         if case .openLesson = effect { false } else { true }
     }
 

@@ -5,8 +5,9 @@ import Search
 /// The playback of a `MinimalRun`. That is the result of *shrinking*, the search for the smallest
 /// run that still fails as the user's run did.
 ///
-/// The run comes with `timelineEntries` of text that describe its events. Playback pauses briefly at each
-/// line, so that it can be read. The user's own run is kept, and `.popRun` returns to it.
+/// The run comes with `timelineEntries` of text that describe its events. Playback pauses
+/// briefly at each line, so that it can be read. The user's own run is kept, and `.popRun` returns
+/// to it.
 struct MinimalRunMode: ModeBehavior, Hashable {
     /// The longest playback time for the clients' operations, not counting pauses for reading.
     private static let maxPlaybackTime = TimeSpan.seconds(12)
@@ -40,7 +41,7 @@ struct MinimalRunMode: ModeBehavior, Hashable {
 
     /// Returns true if undo should come back to this playback after `effect`. It should not if the
     /// minimal run only starts again, so that undo still leads straight to the user's own run.
-    func isKept(after effect: Effect) -> Bool {
+    func keepsRun(after effect: Effect) -> Bool {
         if case .showMinimalRun = effect { false } else { true }
     }
 

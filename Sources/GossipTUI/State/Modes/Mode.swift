@@ -70,7 +70,7 @@ protocol ModeBehavior {
     func restart(as scenario: Scenario, typed line: String, in state: inout DashboardState) throws
         -> ActionResult
     /// Returns true if the present run is kept for undo when `effect` replaces it.
-    func isKept(after effect: Effect) -> Bool
+    func keepsRun(after effect: Effect) -> Bool
     /// Updates the mode just before commands change the cluster. It may switch to another mode.
     func noteCommand(in state: inout DashboardState)
 
@@ -116,7 +116,7 @@ extension ModeBehavior {
         state.restart(as: scenario, typed: line)
     }
 
-    func isKept(after effect: Effect) -> Bool { true }
+    func keepsRun(after effect: Effect) -> Bool { true }
     func noteCommand(in state: inout DashboardState) {}
 
     func footer(in state: DashboardState) -> FooterKeys { .usual(in: state) }
