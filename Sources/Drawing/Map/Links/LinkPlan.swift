@@ -15,6 +15,9 @@ import Text
 ///    node: straight, slanted, curved, or an orthogonal detour. A line that passed behind a node
 ///    would seem to join that node.
 /// 3. Give labels to the arcs that are left without a line, with a `LabelPlacement`.
+///
+/// Links that the user has added to the topology go through steps 2 and 3 after all others, so that
+/// they move no other line.
 struct LinkPlan: Sendable {
     let input: Input
     /// The links that have a line.
@@ -36,13 +39,12 @@ struct LinkPlan: Sendable {
     private(set) var canvas: Canvas
     /// Entry i lists the arcs from node i that have a route, with their indices in `links`.
     private var routedArcs: [[(destination: NodeID, link: Int)]]
-    /// The arcs that are shown as labels: all that step 1 chose for a label, and any other arc once
-    /// it has one.
+    /// The state of each arc that has a label, or that step 1 chose for one.
     private var labelStates: [Arc: LabelState] = [:]
 
     private enum LabelState {
-        /// Step 1 chose a label, but it has no place in the picture.
-        case unplaced
+        /// Step 1 chose a label. The arc stays in this state if step 3 does not place it.
+        case chosen
         /// The label is at this index in `labels`.
         case placed(Int)
     }
@@ -73,27 +75,25 @@ struct LinkPlan: Sendable {
             return
         }
 
-        // Choose the pairs that get a line, and set aside those that the user has added.
+        // Step 1: choose the pairs that get a line.
         let classified = classifyArcs()
         isDirected = classified.isDirected
         for pair in classified.labelled {
-            labelStates[Arc(pair.source, pair.destination)] = .unplaced
+            labelStates[Arc(pair.source, pair.destination)] = .chosen
         }
         let added = classified.lines.filter(isAdded)
         let original = thinOut(classified.lines.filter { !isAdded($0) })
 
-        // Route the topology's own links, and then place the labels.
+        // Steps 2 and 3 for the topology's original links.
         let labelRows = Set(classified.labelled.map { input.boxes[$0.source].row })
         let unrouted = routeLines(original, leavingRoomForLabelsIn: labelRows)
         addLabels(for: classified.labelled + pairsToLabel(among: unrouted))
 
-        // Added links come last, so that they move no other line.
+        // Steps 2 and 3 for the links that the user has added.
         let unroutedAdded = routeAdded(added)
         addLabels(for: pairsToLabel(among: unroutedAdded))
 
-        // The explanations take whatever room is left.
-        if isTree { explanations = LabelPlacement(input, router: router).explanations(of: labels) }
-        for explanation in explanations { router.reserve(explanation.area) }
+        if isTree { addExplanations() }
         drawLines()
         hasAllArrowheads = isDirected || hasRoomForArrowheads
     }
@@ -134,8 +134,8 @@ struct LinkPlan: Sendable {
     /// True if the nodes are wide enough to show their names, to which labels refer.
     var hasNames: Bool { (input.boxes.first?.columns ?? 0) > 1 }
 
-    /// True if the graph is small and no tree, and all its lines are long and simple enough for an
-    /// arrowhead at each end.
+    /// True if the graph is small and not a tree, and all its lines are long and simple enough for
+    /// an arrowhead at each end.
     private var hasRoomForArrowheads: Bool {
         let nodeCount = input.neighbors.count
         guard !isTree, nodeCount <= Self.largestWithAllArrowheads else { return false }
@@ -187,7 +187,6 @@ struct LinkPlan: Sendable {
 
         let source = NodeID(pair.source)
         let destination = NodeID(pair.destination)
-        let unusedBundle = input.boxes.count + links.count
         router.add(route, bundle: bundle ?? unusedBundle)
         routedArcs[pair.source].append((destination, links.count))
         if pair.isMutual { routedArcs[pair.destination].append((source, links.count)) }
@@ -197,6 +196,10 @@ struct LinkPlan: Sendable {
                 isAdded: isAdded(pair)))
         return true
     }
+
+    /// A bundle number that no other line has: it is above the index of every node, and grows with
+    /// each link.
+    private var unusedBundle: Int { input.boxes.count + links.count }
 
     // MARK: Labels
 
@@ -232,5 +235,11 @@ struct LinkPlan: Sendable {
             router.reserve(label.area)
             labels.append(label)
         }
+    }
+
+    /// Explains the labels in whatever room the lines and labels have left.
+    private mutating func addExplanations() {
+        explanations = LabelPlacement(input, router: router).explanations(of: labels)
+        for explanation in explanations { router.reserve(explanation.area) }
     }
 }

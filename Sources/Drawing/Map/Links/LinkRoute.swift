@@ -76,8 +76,9 @@ struct LinkRoute: Sendable {
 
     /// Creates a line between the middles of two nodes; nil if no cell lies between them.
     ///
-    /// The line is a parabola whose apex is `bulge` columns to the side of the straight line. It
-    /// is drawn in braille dots if `hasDots`, and otherwise in characters such as `/`.
+    /// The line is a parabola whose apex is `bulge` columns to the right of the straight line, as
+    /// seen when travelling to the destination. It is drawn in braille dots if `hasDots`, and
+    /// otherwise in characters such as `/`.
     init?(from source: Rect, to destination: Rect, bulge: Double, hasDots: Bool) {
         var steps = Self.parabola(from: source, to: destination, bulge: bulge)
         guard let first = steps.first, let last = steps.last else { return nil }
@@ -98,25 +99,32 @@ struct LinkRoute: Sendable {
         let down = Double(4 * (destination.middle.row - source.middle.row))
         let length = max(1, (across * across + down * down).squareRoot())
 
-        // At a share s of the way, the curve is `bend * s * (1 - s) * length` dots from the
-        // straight line. At s = ½, that must be `bulge` columns, or `2 * bulge` dots.
-        let bend = 8 * bulge / length
-        // There is a sample for each dot of the straight line, and more for the longer curve.
-        let lastSample = max(1, Int(max(abs(across), abs(down)) + 6 * abs(bulge)))
+        // There is a sample for each dot of the straight line. A bulge makes the line longer.
+        let extraSamples = extraSamplesPerColumnOfBulge * abs(bulge)
+        let lastSample = max(1, Int(max(abs(across), abs(down)) + extraSamples))
+
+        // The `normal` is at a right angle to the straight line, and just as long. An offset from
+        // the straight line is given as a multiple of it.
+        let normal = (across: -down, down: across)
+        let bulgeInDots = 2 * bulge
+        // Halfway, `share * (1 - share)` is ¼, and the offset must be `bulgeInDots / length`.
+        let bend = 4 * bulgeInDots / length
 
         var steps: [Step] = []
         for sample in 0...lastSample {
-            // Go `share` of the way along the straight line, then `offset` at a right angle to it.
+            // Go `share` of the way along the straight line, then `offset` along the normal.
             let share = Double(sample) / Double(lastSample)
             let offset = bend * share * (1 - share)
-            let dotX = Int((startX + across * share - down * offset).rounded(.down))
-            let dotY = Int((startY + down * share + across * offset).rounded(.down))
-            // The low bits number the dot within its cell, and the other bits number the cell.
+            let dotX = Int((startX + across * share + normal.across * offset).rounded(.down))
+            let dotY = Int((startY + down * share + normal.down * offset).rounded(.down))
+            // A cell has 2 × 4 dots. The shifts divide by 2 and 4, rounding down.
             let cell = Point(column: dotX >> 1, row: dotY >> 2)
             if source.contains(cell) || destination.contains(cell) { continue }
 
+            let dotInCell = (column: dotX & 1, row: dotY & 3)
+            let bit = brailleBits[dotInCell.row * 2 + dotInCell.column]
+
             // A dot in the same cell as the previous dot joins its step.
-            let bit = brailleBits[(dotY & 3) * 2 + (dotX & 1)]
             if let last = steps.last, last.cell == cell {
                 if case .dots(let dots) = last.stroke {
                     steps[steps.count - 1].stroke = .dots(dots | bit)
@@ -126,12 +134,15 @@ struct LinkRoute: Sendable {
 
             // The heading follows the tangent; `slope` is the derivative of `offset`.
             let slope = bend * (1 - 2 * share)
-            let heading = Direction(across: across - down * slope, down: down + across * slope)
+            let heading = Direction(
+                across: across + normal.across * slope, down: down + normal.down * slope)
             steps.append(
                 Step(cell: cell, stroke: .dots(bit), forward: heading, backward: heading.opposite))
         }
         return steps
     }
+
+    private static let extraSamplesPerColumnOfBulge = 6.0
 
     /// The bits of a cell's dots, row by row.
     private static let brailleBits: [UInt8] = [0x01, 0x08, 0x02, 0x10, 0x04, 0x20, 0x40, 0x80]
@@ -171,17 +182,5 @@ struct LinkRoute: Sendable {
             thin[index].stroke = .slant(glyph)
         }
         return thin
-    }
-}
-
-extension Range<Int> {
-    /// Returns the numbers by their distance from `start`; of two equally distant, the higher
-    /// first. For `0..<5` and a start of 2, that is 2, 3, 1, 4, 0.
-    func ordered(from start: Int) -> some Sequence<Int> {
-        (0...2 * count).lazy.map { turn in
-            // The turns 0, 1, 2, 3, 4 have the offsets 0, +1, -1, +2, -2.
-            turn.isMultiple(of: 2) ? start - turn / 2 : start + turn / 2 + 1
-        }
-        .filter { contains($0) }
     }
 }

@@ -6,6 +6,7 @@
 ///
 /// A state of the search is a cell together with the heading in which the line enters it. It has
 /// the number `4 * (row * columns + column) + heading`. One more state stands for the destination.
+///
 /// A port is a cell on the edge of a box at which the line begins or ends.
 extension LinkRouter {
     private static let bendCost = 5
@@ -17,7 +18,7 @@ extension LinkRouter {
     private static let crossingAtNodeCost = 4 * crossingCost
     /// The number of array entries whose setup is charged to `searchBudget` as one visited state.
     private static let entriesPerVisit = 64
-    /// The parent of a state at which a line starts, or which has not been reached.
+    /// The parent (the previous state) of a state at which a line starts, or that is not reached.
     private static let noParent = -1
 
     /// Returns the cheapest line of horizontal and vertical pieces; nil if there is none, or if the
@@ -52,11 +53,11 @@ extension LinkRouter {
             queue.insert((total + remaining) << 32 | state)
         }
 
-        // The line may start at any free cell around the source.
+        // The line may start with any step that leads out of the source's box.
         for row in start.rowRange {
             for column in start.columnRange {
                 let port = Point(column: column, row: row)
-                for heading in Direction.all {
+                for heading in Direction.all where !start.contains(port.moved(heading)) {
                     let cost = start.portCost(at: port, heading)
                     reach(port.moved(heading), heading, cost: cost, from: Self.noParent)
                 }
@@ -164,47 +165,13 @@ extension Rect {
         let across = abs(cell.column - middle.column)
         let down = abs(cell.row - middle.row)
 
-        // Corners cost extra, except in a box of one or two rows, whose left and right sides
-        // consist of nothing else. If a size is even, only the corners furthest from the middle do.
-        let isCorner = rows > 2 && down == rows / 2 && across == columns / 2
-        let cornerCost = 8
-
         // A horizontal line attaches at the left or right side, where each row counts twice.
         let distanceFromMiddle = heading.isHorizontal ? 2 * down : across
-        return isCorner ? distanceFromMiddle + cornerCost : distanceFromMiddle
-    }
-}
 
-/// A binary heap of integers. The children of the item at index i are at 2i+1 and 2i+2.
-private struct MinHeap {
-    private var items: [Int] = []
-
-    mutating func insert(_ item: Int) {
-        // Sift the new item up from the end.
-        var index = items.count
-        items.append(item)
-        while index > 0 && items[(index - 1) / 2] > item {
-            items[index] = items[(index - 1) / 2]
-            index = (index - 1) / 2
-        }
-        items[index] = item
-    }
-
-    mutating func popMin() -> Int? {
-        guard let last = items.popLast() else { return nil }
-        guard let least = items.first else { return last }
-
-        // Sift the last item down from the root.
-        var index = 0
-        var child = 1
-        while child < items.count {
-            if child + 1 < items.count && items[child + 1] < items[child] { child += 1 }
-            if items[child] >= last { break }
-            items[index] = items[child]
-            index = child
-            child = 2 * index + 1
-        }
-        items[index] = last
-        return least
+        // The corners that are farthest from the middle cell cost extra. A box of one or two rows
+        // is exempt, because its left and right sides offer no better cell than a corner.
+        let isFarthestCorner = across == columns / 2 && down == rows / 2
+        let cornerCost = isFarthestCorner && rows > 2 ? 8 : 0
+        return distanceFromMiddle + cornerCost
     }
 }

@@ -40,10 +40,10 @@ package struct ClusterGlyphs {
     package var loss: Unicode.Scalar { pick("%", "%", "$") }
     package var duplication: Unicode.Scalar { pick("\"", "\"", "D") }
     package var clog: Unicode.Scalar { pick("≈", "≈", "~") }
-    /// A message that the network has just lost.
+    /// The mark on a link where the network has just lost a message.
     package var lost: Unicode.Scalar { pick("✗", "×", "x") }
-    /// The head of a redundant message on the map. Without braille, `redundant` would look the
-    /// same as `tail`.
+    /// The head of a redundant message on the map. Unlike `redundant`, it differs from `tail` in
+    /// every glyph set.
     package var redundantHead: Unicode.Scalar { pick("◦", "°", "o") }
     /// The tail of a message, and the thicker part of a long tail.
     package var tail: Unicode.Scalar { pick("·", "·", ".") }
@@ -110,7 +110,7 @@ extension InFlightMessage {
     /// Returns the message's symbol: useful, batch, control, redundant or repair.
     package func sign(in glyphs: ClusterGlyphs) -> Cell {
         switch role {
-        case .useful where message.content.valueCount > 1: Cell(glyph: glyphs.batch, style: .useful)
+        case .useful where content.valueCount > 1: Cell(glyph: glyphs.batch, style: .useful)
         case .useful: Cell(glyph: glyphs.useful, style: .useful)
         case .redundant where content.isControl: Cell(glyph: glyphs.control, style: .label)
         case .redundant: Cell(glyph: glyphs.redundant, style: .redundant)
@@ -125,7 +125,8 @@ extension Message.Content {
 }
 
 extension InFlightMessage.Fate {
-    /// The reason why a message does not arrive, as a symbol and a word; nil if it arrives.
+    /// Returns the symbol of the obstacle that stops a message (a paused receiver, a receiver that
+    /// is down, or a cut link), and a word for the outcome; nil if the message arrives.
     package func dropReason(in glyphs: ClusterGlyphs) -> (sign: Cell, word: String)? {
         switch self {
         case .arrives: nil

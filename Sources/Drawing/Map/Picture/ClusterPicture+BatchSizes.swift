@@ -1,15 +1,16 @@
 import Engine
 import Text
 
-/// Finds room for the size of a batch, which is a message with several values, and draws it there.
+/// Finds room for the size of a batch, and draws it there. A batch is a message with several values
+/// or, in a protocol that sends its values in batches, with one or more.
 ///
 /// ```
 /// ──[5]──▸   one-way      ◂[2]──[5]▸   two-way      ◂2──5▸   short
 /// ```
 ///
 /// A size moves with its batch along the line of the link, whose cells are called *steps*. A batch
-/// `standsOut` if it is in colour, and not grey. In a picture with many messages (`hasManyMessages`), grey
-/// batches stay at the receiving end of their line, so that the eye can follow those in colour.
+/// `standsOut` if it is in colour, and not grey. In a picture with many messages, grey batches stay
+/// at the receiving end of their line, so that the eye can follow those in colour.
 extension ClusterPicture {
     /// The forms of a batch, widest first: `[5]`, `5` and `■`.
     private enum Form {
@@ -24,18 +25,17 @@ extension ClusterPicture {
     }
 
     /// Draws a batch whose link has no line, and which therefore flies straight across the picture.
-    /// Returns false if it draws nothing.
+    /// Returns false if it draws nothing, as for a batch of one value.
     mutating func drawWithoutLine(_ batch: ShownBatch) -> Bool {
         let message = messages[batch.index]
         guard batch.size > 1 else { return false }
 
-        // Many sizes would fill a busy picture, which therefore shows only the important ones.
+        // The sizes of many messages would fill the picture, so only the important ones are shown.
         let isImportant = batch.standsOut && message.role == .useful
         if hasManyMessages && !isImportant { return false }
 
-        if plan.showsMessagesOnlyAtEnds(from: message.source, to: message.destination) {
-            return false
-        }
+        let mayFly = !plan.showsMessagesOnlyAtEnds(from: message.source, to: message.destination)
+        guard mayFly else { return false }
 
         guard let place = place(of: message, keepsExactPlace: true) else { return false }
         let shape = makeShape(of: batch, .bracketed, at: place.head, heading: place.heading)
@@ -111,7 +111,7 @@ extension ClusterPicture {
         let steps = link.route.steps
         let isHorizontal =
             steps[0].cell.row == steps[steps.count - 1].cell.row && steps[0].forward.isHorizontal
-        // In a busy picture, a two-way link is expected to carry a batch in each direction.
+        // With many messages, a two-way link is expected to carry a batch in each direction.
         let isSharedByTwoBatches = link.isMutual && hasManyMessages
 
         // On a horizontal link, the size lies along the line. For example, the 9 cells of
@@ -147,15 +147,18 @@ extension ClusterPicture {
         var offset = text.count / 2
 
         if let heading {
-            // The size trails its head. On a vertical line, it is to the right of the head, unless
-            // it would leave the picture there.
+            // The size trails its head. On a vertical line, it is on the right if there is room.
+            let hasRoomOnRight = cell.column + text.count < canvas.columns
             let isSizeOnLeft =
-                heading.isHorizontal
-                ? heading == .right : cell.column + text.count >= canvas.columns
+                switch heading {
+                case .right: true
+                case .left: false
+                case .up, .down: !hasRoomOnRight
+                }
+            let head =
+                batch.standsOut ? glyphs.largeArrow(heading) : glyphs.arrows[heading.rawValue]
             offset = isSizeOnLeft ? text.count : 0
-            text.insert(
-                batch.standsOut ? glyphs.largeArrow(heading) : glyphs.arrows[heading.rawValue],
-                at: offset)
+            text.insert(head, at: offset)
         }
         return Shape(text: text, start: Point(column: cell.column - offset, row: cell.row))
     }

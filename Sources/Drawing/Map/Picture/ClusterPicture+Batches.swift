@@ -1,7 +1,8 @@
 import Engine
 import Text
 
-/// The batches in flight: messages with several values, which are drawn as their size.
+/// The batches in flight, which are drawn as their size. A batch is a message that forwards several
+/// values or, in a protocol that sends its values in batches, one or more.
 ///
 /// ```
 /// ──[5]──▸   one-way      ◂[2]──[5]▸   two-way      ◂2──5▸   short
@@ -15,6 +16,8 @@ import Text
 /// all. This file chooses the batches, and shows those whose link is a label.
 /// `ClusterPicture+BatchSizes.swift` finds room for the others.
 extension ClusterPicture {
+    /// The colour of a batch with the value in focus.
+    private static var focusBatchStyle: Style { .batch }
     /// The grey of ordinary text.
     static var greyBatchStyle: Style { .label }
 
@@ -26,7 +29,7 @@ extension ClusterPicture {
         let style: Style
 
         /// True if the batch is in colour: it has the value in focus, or the user has selected it.
-        var standsOut: Bool { style == .batch || style == .selected }
+        var standsOut: Bool { style == focusBatchStyle || style == .selected }
     }
 
     /// Draws the batches among the messages at `indices`, which are ordered by importance. Entry i
@@ -36,7 +39,6 @@ extension ClusterPicture {
         var shownArcs = Set<LinkPlan.Arc>()
         var rest: [Int] = []
         let hasFocus = pane.focus != nil
-        // If the protocol sends batches, even a single value is drawn as a batch.
         let smallestBatchSize = sendsBatches ? 1 : 2
 
         for index in indices {
@@ -44,10 +46,13 @@ extension ClusterPicture {
             let size = message.content.valueCount
             // Only the ordinary forwarding of values counts, and not anti-entropy.
             let isBatch = message.content.kind == .dissemination && size >= smallestBatchSize
-            guard isBatch, message.fate != .cut else {
+            let willBeCut = message.fate == .cut
+            guard isBatch, !willBeCut else {
                 rest.append(index)
                 continue
             }
+
+            // Further batches on an arc are not drawn at all, not even as arrowheads.
             let arc = LinkPlan.Arc(from: message.source, to: message.destination)
             let isFirstOnArc = shownArcs.insert(arc).inserted
             guard isFirstOnArc else { continue }
@@ -59,15 +64,12 @@ extension ClusterPicture {
         return rest
     }
 
-    /// Returns the style of a batch. `.batch` is the colour for the value in focus.
+    /// Returns the style of a batch.
     private static func batchStyle(for rank: ImportanceRank, hasFocus: Bool) -> Style {
+        // If there is a value in focus, the ranks `.featured` and `.carryingFocus` have it.
         switch rank {
         case .selected: .selected
-        // It has the value in focus, and brings its receiver something new. Without a focus,
-        // useful messages have this rank too, unless the picture is busy.
-        case .featured: hasFocus ? .batch : greyBatchStyle
-        // It has the value in focus, but nothing that its receiver lacks.
-        case .carryingFocus: .batch
+        case .featured, .carryingFocus: hasFocus ? focusBatchStyle : greyBatchStyle
         case .repair, .useful, .redundant: greyBatchStyle
         case .lost: .faint
         }
@@ -90,7 +92,7 @@ extension ClusterPicture {
     /// would read as the number of a node.
     private mutating func draw(_ batch: ShownBatch, on label: LinkLabel) {
         guard !hasMessage(at: label.markCell) else { return }
-        // A label at rest is grey too, so a grey batch needs a colour to show.
+        // A label without a message is grey too, so a grey batch needs a colour to show.
         let isGrey = batch.style == Self.greyBatchStyle
         write(label, style: isGrey ? .useful : batch.style)
         // Claim the label, so that later messages leave it alone.

@@ -12,7 +12,8 @@ extension ClusterPicture {
         sendsBatches && message.content.isEmptyBatch && message.number != pane.selectedMessageNumber
     }
 
-    /// Draws a dot for the leading empty batch on each arc that carries nothing else.
+    /// Draws one dot on each arc that carries only empty batches. It stands for the batch that
+    /// arrives first, because `messages` are in the order of their arrival.
     mutating func drawEmptyBatches() {
         let arcs = messages.map { LinkPlan.Arc(from: $0.source, to: $0.destination) }
         var takenArcs = Set<LinkPlan.Arc>()
@@ -29,18 +30,39 @@ extension ClusterPicture {
         }
     }
 
-    /// Returns the free cell of a batch's line that is nearest to the batch's true place; nil if
-    /// there is none, or if its link is a label. Without a line, only the true place will do.
+    /// Returns the cell for the dot of an empty batch; nil if there is no room, or if its link is a
+    /// label.
     private func cell(forEmptyBatch message: InFlightMessage) -> Point? {
         guard plan.label(from: message.source, to: message.destination) == nil else { return nil }
-        guard let link = plan.link(from: message.source, to: message.destination) else {
-            guard let cell = place(of: message, keepsExactPlace: false)?.head else { return nil }
-            return isVacantAndUncluttered(cell) ? cell : nil
+        if let link = plan.link(from: message.source, to: message.destination) {
+            return cell(for: message, onLineOf: plan.links[link])
         }
+        return cellWithoutLine(for: message)
+    }
 
-        let steps = plan.links[link].route(from: message.source).steps
+    /// Returns the cell of the line that is nearest to the batch, among those with room for a dot.
+    private func cell(for message: InFlightMessage, onLineOf link: LinkPlan.Link) -> Point? {
+        let steps = link.route(from: message.source).steps
         let wanted = Self.position(at: message.progress(at: snapshot.now), count: steps.count)
         return steps.indices.ordered(from: wanted).lazy.map { steps[$0].cell }
             .first(where: isVacantAndUncluttered)
+    }
+
+    /// Returns the cell that the batch has reached in its flight, if it has room for a dot.
+    private func cellWithoutLine(for message: InFlightMessage) -> Point? {
+        guard let cell = place(of: message, keepsExactPlace: false)?.head else { return nil }
+        return isVacantAndUncluttered(cell) ? cell : nil
+    }
+}
+
+extension Range<Int> {
+    /// Returns the numbers by their distance from `start`; of two equally distant, the higher
+    /// first. For `0..<5` and a start of 2, that is 2, 3, 1, 4, 0.
+    func ordered(from start: Int) -> some Sequence<Int> {
+        (0...2 * count).lazy.map { turn in
+            // The turns 0, 1, 2, 3, 4 have the offsets 0, +1, -1, +2, -2.
+            turn.isMultiple(of: 2) ? start - turn / 2 : start + turn / 2 + 1
+        }
+        .filter { contains($0) }
     }
 }

@@ -9,8 +9,8 @@ import Text
 ///  →6  →8
 /// ```
 ///
-/// This file draws the labels at rest, and the faults of their links. A fault is shown in the
-/// label's `markCell`, which is its arrow or, in a label without one, its first cell.
+/// This file draws the labels as they look when no message is passing, and the faults of their
+/// links. The sign of a fault replaces the label's arrow.
 ///
 /// The followed value is the value whose path through the cluster is drawn, in the style `.tree`.
 extension ClusterPicture {
@@ -23,8 +23,8 @@ extension ClusterPicture {
             let isSelected =
                 label.source == pane.selectedNode
                 || label.destinations.contains { $0 == pane.selectedNode }
-            let restingStyle: Style = isSelected ? .title : .faint
-            write(label, style: isTravelled ? .tree : restingStyle)
+            let ordinaryStyle: Style = isSelected ? .title : .faint
+            write(label, style: isTravelled ? .tree : ordinaryStyle)
         }
 
         // These tell the user how to read the labels, such as `→n6: sends to n6`.
@@ -53,33 +53,44 @@ extension ClusterPicture {
         canvas.write(label.text, column: label.area.column, row: label.area.row, style: style)
     }
 
-    /// Replaces the arrows of impaired and cut links by the signs of their faults.
+    // MARK: Faults
+
+    /// Shows on the labels which links are impaired or cut, or will drop their next message.
     mutating func drawFaultsOnLabels() {
         for label in plan.labels {
-            let isCut =
-                !snapshot.blockedLinks.isEmpty
-                && label.destinations.contains {
-                    snapshot.blockedLinks.contains(from: label.source, to: $0)
-                }
-            guard label.hasArrow else {
-                // A label such as a bare `6` has no arrow to replace, so only a cut shows, by
-                // the label's colour.
-                if isCut { write(label, style: .cut) }
-                continue
-            }
-            for fault in snapshot.faults {
-                guard let sign = sign(of: fault), let links = fault.links else { continue }
-                let isImpaired = label.destinations.contains {
-                    links.contains(from: label.source, to: $0)
-                }
-                if isImpaired { canvas[label.markCell] = Cell(glyph: sign, style: .warning) }
-            }
-            if isCut {
-                canvas[label.markCell] = Cell(glyph: glyphs.cut, style: .cut)
+            if label.hasArrow {
+                replaceArrowWithFaultSign(in: label)
+            } else if isCut(label) {
+                // A bare `6` has no arrow to replace, so a cut shows by its colour.
+                write(label, style: .cut)
             }
         }
+        drawPendingDropsOnLabels()
+    }
 
-        // A link whose next message the user has ordered to be dropped looks cut too.
+    /// Draws the sign of a fault, if one affects a link of the label. A cut wins over other faults.
+    private mutating func replaceArrowWithFaultSign(in label: LinkLabel) {
+        for fault in snapshot.faults {
+            guard let sign = sign(of: fault), let links = fault.links else { continue }
+            let isImpaired = label.destinations.contains {
+                links.contains(from: label.source, to: $0)
+            }
+            if isImpaired { canvas[label.markCell] = Cell(glyph: sign, style: .warning) }
+        }
+        if isCut(label) { canvas[label.markCell] = Cell(glyph: glyphs.cut, style: .cut) }
+    }
+
+    /// True if one of the links that the label stands for is blocked.
+    private func isCut(_ label: LinkLabel) -> Bool {
+        guard !snapshot.blockedLinks.isEmpty else { return false }
+        return label.destinations.contains {
+            snapshot.blockedLinks.contains(from: label.source, to: $0)
+        }
+    }
+
+    /// Draws the sign of a cut on each label whose next message the user has ordered to be dropped.
+    /// It goes into the `markCell`: the label's arrow or, without one, its first cell.
+    private mutating func drawPendingDropsOnLabels() {
         for case .next(let source, let destination) in pane.pendingDrops.map(\.target) {
             guard let label = plan.label(from: source, to: destination) else { continue }
             canvas[label.markCell] = Cell(glyph: glyphs.cut, style: .cut)

@@ -4,26 +4,27 @@ import Engine
 ///
 /// The value in focus is the value whose spread the picture shows in colour; there may be none. A
 /// message is *useful* if it has something that its receiver lacks, and otherwise *redundant*. A
-/// *repair* brings values that its receiver has missed. A picture with many messages `hasManyMessages`.
+/// *repair* brings values that its receiver has missed.
 extension ClusterPicture {
     /// The importance of a message, highest first. If several share a cell, the most important one
     /// is shown.
     enum ImportanceRank: Int, CaseIterable {
         case selected
         /// It is one of the useful messages that the eye should follow: those with the value in
-        /// focus or, in a picture that has no focus and is not busy, all of them.
+        /// focus or, in a picture with few messages and no focus, all of them.
         case featured
         case repair
-        /// It has the value in focus, but nothing that its receiver lacks.
+        /// It is redundant, but forwards the value in focus.
         case carryingFocus
         /// It is useful, but not featured.
         case useful
+        /// It is redundant, and does not forward the value in focus.
         case redundant
         /// Its receiver is down.
         case lost
 
-        /// True for the ranks from `selected` to `carryingFocus`, which keep their full form in a
-        /// busy picture.
+        /// True for the ranks from `selected` to `carryingFocus`, which keep their full form even
+        /// in a picture with many messages.
         var isProminent: Bool { rawValue <= ImportanceRank.carryingFocus.rawValue }
     }
 
@@ -33,19 +34,23 @@ extension ClusterPicture {
     func importanceRank(_ message: InFlightMessage) -> ImportanceRank {
         if message.number == pane.selectedMessageNumber { return .selected }
         if message.fate == .lost { return .lost }
-        if message.role == .repair { return .repair }
-        // `.dissemination` is the ordinary forwarding of values. Anti-entropy carries all values,
-        // so having the value in focus does not make it notable.
-        if message.role == .redundant, message.content.kind != .dissemination { return .redundant }
+        switch message.role {
+        case .repair: return .repair
+        case .useful: return isFeatured(usefulMessage: message) ? .featured : .useful
+        case .redundant: return forwardsFocus(message) ? .carryingFocus : .redundant
+        }
+    }
 
-        guard let focus = focusValue else {
-            if message.role == .redundant { return .redundant }
-            return hasManyMessages ? .useful : .featured
-        }
-        guard message.content.carries(focus) else {
-            return message.role == .useful ? .useful : .redundant
-        }
-        return message.role == .useful ? .featured : .carryingFocus
+    private func isFeatured(usefulMessage message: InFlightMessage) -> Bool {
+        guard let focus = focusValue else { return !hasManyMessages }
+        return message.content.carries(focus)
+    }
+
+    /// True if a message passes on the value in focus by ordinary forwarding (`.dissemination`).
+    /// Other kinds do not count: anti-entropy, for example, may carry all values.
+    private func forwardsFocus(_ message: InFlightMessage) -> Bool {
+        guard message.content.kind == .dissemination, let focus = focusValue else { return false }
+        return message.content.carries(focus)
     }
 
     /// Returns the head of a message.
@@ -69,7 +74,9 @@ extension ClusterPicture {
     /// protocol that spreads values by that gossip alone, it counts as ordinary traffic.
     func isAntiEntropy(_ kind: Message.Kind) -> Bool {
         guard kind != .dissemination else { return false }
-        let spreading = snapshot.scenario.broadcastProtocol
-        return spreading.antiEntropy != nil && !spreading.rule.sendsNothing
+        let broadcastProtocol = snapshot.scenario.broadcastProtocol
+        let hasAntiEntropy = broadcastProtocol.antiEntropy != nil
+        let alsoForwardsValues = !broadcastProtocol.rule.sendsNothing
+        return hasAntiEntropy && alsoForwardsValues
     }
 }

@@ -1,7 +1,7 @@
 import Engine
 
 /// The messages in flight. Each has a head, a tail and, if there is room, the number of its value.
-/// Its `ImportanceRank` is its importance, and decides on its head. An `index` is a position in `messages`.
+/// Its `ImportanceRank` decides on its head. An `index` is a position in `messages`.
 ///
 /// ```
 /// ──·7▶───   the value in focus       ──·8•───   another value
@@ -29,6 +29,8 @@ extension ClusterPicture {
                 $0.departsAt > snapshot.now && $0.number != pane.selectedMessageNumber
             }
         }
+
+        // A dense picture shows only the links of one node (its *mesh*), and fewer messages too.
         if snapshot.showsLinksOfOneNodeOnly { return pane.messagesShownWithMesh(messages) }
 
         // Real nodes may also call services, such as a key-value store.
@@ -94,8 +96,11 @@ extension ClusterPicture {
     /// Returns true if a message must take little room: it gets no tail, and is left out where it
     /// would obscure a line.
     private func isQuiet(_ message: InFlightMessage, _ rank: ImportanceRank) -> Bool {
-        if hasManyMessages && !rank.isProminent { return true }
-        // An example is anti-entropy between nodes that agree.
+        let isMinorAmongMany = hasManyMessages && !rank.isProminent
+        if isMinorAmongMany { return true }
+
+        // Redundant messages with several values are quiet even if they are few. Anti-entropy sends
+        // such messages between nodes that already agree.
         return rank == .redundant && message.content.valueCount > 1
     }
 
@@ -109,13 +114,12 @@ extension ClusterPicture {
     }
 
     /// Returns true if `cell` is in the picture, and holds no message, node, label, or heavy line
-    /// of a repair. It may hold the line of a link.
+    /// of a repair, which has the style `.crossing`. It may hold the line of a link.
     func isVacant(_ cell: Point) -> Bool {
         guard !hasMessage(at: cell), !isCovered(cell), canvas.bounds.contains(cell) else {
             return false
         }
-        let isOnRepairLine = canvas[cell].style == .crossing
-        return !isOnRepairLine
+        return canvas[cell].style != .crossing
     }
 
     /// True if a message in `cell` would hide no bend, fork or arrowhead, and touch no other
