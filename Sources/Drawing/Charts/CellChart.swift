@@ -5,8 +5,9 @@ package import Engine
 /// `ChartLayout` decides where everything goes. The initializer then draws the whole chart into
 /// `rows`. Each cell records the `Part` that it belongs to, so that the caller can colour it.
 ///
-/// Here, `a` and `●` are points of two series, and the dots are the reference curve. The dashed
-/// border encloses the results that a *challenge*, an exercise with limits, allows.
+/// A *mark* is a plotted point. Here, `a` and `●` are marks of two series, and the dots are the
+/// reference curve. The dashed border encloses the results that a *challenge*, an exercise with
+/// limits, allows.
 ///
 /// ```
 ///   50┤         a
@@ -78,9 +79,9 @@ package struct CellChart {
         drawHorizontalTicks()
         drawChallengeBorders()
         for place in layout.referenceCurve { draw("·", at: place, .reference) }
-        if chart.hasChosenAxes { connectPoints() }
+        if chart.connectsPointsInCells { connectPoints() }
         for mark in layout.marks { draw(mark) }
-        if layout.appendsLabelsToSigns { appendLabelsToSigns() }
+        if layout.appendsLabelsToMarks { appendLabelsToMarks() }
         write(chart.caption, column: Self.columnsLeftOfPlot + 1, row: 0, .tickLabel)
         for label in layout.labels { write(label) }
     }
@@ -157,17 +158,17 @@ package struct CellChart {
         for (start, end) in layout.lines.flatMap({ zip($0, $0.dropFirst()) }) {
             let width = end.x - start.x
             let height = end.y - start.y
-            let count = max(abs(width), abs(height))
-            for step in stride(from: 1, to: count, by: 1) {
+            let stepCount = max(abs(width), abs(height))
+            for step in stride(from: 1, to: stepCount, by: 1) {
                 let place = ChartLayout.Point(
-                    x: start.x + width * step / count, y: start.y + height * step / count)
+                    x: start.x + width * step / stepCount, y: start.y + height * step / stepCount)
                 draw(isASCII ? "." : "·", at: place, .frame)
             }
         }
     }
 
-    /// Draws a point as the sign of its series, such as `a`. On the Pareto front, where no other
-    /// point is better, the sign is a capital. A point is an `x` if some of its runs lost values or
+    /// Draws a mark as the character of its series, such as `a`, or as a capital on the Pareto
+    /// front, where no other point is better. A mark is an `x` if some of its runs lost values or
     /// could not be measured.
     private mutating func draw(_ mark: ChartLayout.Mark) {
         let sign = chart.series[mark.series].sign
@@ -180,9 +181,9 @@ package struct CellChart {
         draw(character, at: mark.place, .series(mark.series))
     }
 
-    /// Writes the label of each visible point right after its sign, as in `a16`, unless the label
+    /// Writes the label of each visible point right after its mark, as in `a16`, unless the label
     /// would leave the grid or cover anything but the `frame`.
-    private mutating func appendLabelsToSigns() {
+    private mutating func appendLabelsToMarks() {
         for mark in layout.visibleMarks.reversed() {
             let row = Int(mark.place.y)
             let start = Int(mark.place.x) + 1
@@ -197,6 +198,7 @@ package struct CellChart {
 
     /// Writes a label that the layout has placed.
     private mutating func write(_ label: ChartLayout.Label) {
+        // The small chart of the dashboard keeps a label apart from the points around it.
         if chart.isSmall { eraseBackgroundPoints(beside: label) }
         let part: Part =
             switch label.owner {
@@ -206,8 +208,8 @@ package struct CellChart {
         write(label.text, column: Int(label.box.x), row: Int(label.box.y), part)
     }
 
-    /// Erases the points of a background series directly before and after `label`, where they would
-    /// look like a part of its text. Such points matter little, so labels may lie among them.
+    /// Erases the points directly before and after `label`, where they would look like a part of
+    /// its text, if they belong to a *background* series, one whose points labels may cover.
     private mutating func eraseBackgroundPoints(beside label: ChartLayout.Label) {
         let row = Int(label.box.y)
         let start = Int(label.box.x)

@@ -6,8 +6,9 @@ import Engine
 /// offers a list of candidate boxes. The label takes the first box that covers none of the
 /// `obstacles`, and becomes an obstacle itself. A label without a free box is usually left out.
 ///
-/// A *mark* is a plotted point. A *challenge* is an exercise with limits on both axes, which the
-/// chart shows as the border of the allowed area.
+/// A chart is laid out in terminal cells or in SVG pixels. A *mark* is a plotted point; in cells,
+/// it is one character, such as `a`. A *challenge* is an exercise with limits on both axes, which
+/// the chart shows as the border of the allowed area.
 struct ChartLabeler {
     typealias Box = ChartLayout.Box
     typealias Label = ChartLayout.Label
@@ -28,12 +29,14 @@ struct ChartLabeler {
         obstacles.reserveMarks()
         obstacles.reserveCaption()
 
-        // In cells, the name of a challenge lies on its border, so the lines are reserved later.
+        // In cells, the name of a challenge is written over its border. So the names must be placed
+        // before the borders and other lines become obstacles.
         for limits in chart.limits { addName(of: limits) }
         obstacles.reserveLines()
 
-        // Labels that are appended to the signs, as in `a16`, leave no room for any others.
-        if layout.appendsLabelsToSigns { return }
+        // If each label directly follows its mark, as `16` does in `a16`, `CellChart` writes those
+        // labels itself, and they leave no room for any others.
+        if layout.appendsLabelsToMarks { return }
 
         let visible = layout.visibleMarks
         addSeriesNames(among: visible)
@@ -62,8 +65,8 @@ struct ChartLabeler {
         }
     }
 
-    /// Labels the points that have a raised priority, even if another mark covers them. A label of
-    /// `absolute` priority may lie on top of obstacles.
+    /// Labels the points of `absolute` and then of `high` priority, even if another mark covers
+    /// them. A label of `absolute` priority may lie on top of obstacles.
     private mutating func addPriorityLabels() {
         for priority in [TradeOffChart.Point.LabelPriority.absolute, .high] {
             for mark in layout.marks where mark.point.labelPriority == priority {
@@ -88,9 +91,10 @@ struct ChartLabeler {
 
         for mark in marks {
             let boxes = layout.boxes(for: mark.point.label, beside: mark)
+            let unambiguous = boxes.filter { !layout.isMisleading($0, for: mark) }
             addLabel(
-                mark.point.label, in: boxes.filter { !layout.isMisleading($0, for: mark) },
-                owner: .series(mark.series), isBold: mark.point.isBest)
+                mark.point.label, in: unambiguous, owner: .series(mark.series),
+                isBold: mark.point.isBest)
         }
     }
 

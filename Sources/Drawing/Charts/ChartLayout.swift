@@ -73,9 +73,9 @@ struct ChartLayout {
     /// The area inside the axes.
     let plot: Box
     let unit: Unit
-    /// True if the label of each point follows its sign directly, as in `a16`, and is not among the
+    /// True if the label of each point follows its mark directly, as in `a16`, and is not among the
     /// `labels`.
-    let appendsLabelsToSigns: Bool
+    let appendsLabelsToMarks: Bool
     /// The marks in the order to draw them: those on the Pareto front, which no other point beats,
     /// are last, and so on top.
     private(set) var marks: [Mark] = []
@@ -88,7 +88,7 @@ struct ChartLayout {
         self.chart = chart
         self.plot = plot
         self.unit = unit
-        appendsLabelsToSigns = unit == .cell && chart.appendsLabelsToSigns
+        appendsLabelsToMarks = unit == .cell && chart.appendsLabelsToSigns
 
         let all = chart.series.enumerated().flatMap { index, series in
             series.points.map { Mark(place: place(of: $0.tradeOff), series: index, point: $0) }
@@ -150,6 +150,16 @@ struct ChartLayout {
     /// The line through the points of each series; empty if the chart has no lines.
     var lines: [[Point]] {
         chart.hasLines ? chart.series.map { $0.points.map { place(of: $0.tradeOff) } } : []
+    }
+
+    /// The straight pieces of the `referenceCurve` of a layout in pixels, each as its two ends. No
+    /// piece spans a gap in the curve.
+    var referenceSegmentsInPixels: [[Point]] {
+        // The curve's points are one character apart, about 7 pixels, and two or more across a gap.
+        let gapThreshold = 10.0
+        return zip(referenceCurve, referenceCurve.dropFirst())
+            .filter { start, end in end.x - start.x < gapThreshold }
+            .map { start, end in [start, end] }
     }
 
     /// Returns the corner of the area that `limits` allow.

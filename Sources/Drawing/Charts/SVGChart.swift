@@ -22,9 +22,10 @@ extension TradeOffChart {
 ///     the notes, which explain the limits and the symbols
 ///
 /// A *challenge* is an exercise with limits on messages and latency. Its *best* point has the
-/// fewest messages among the points within those limits.
+/// fewest messages among the points within those limits. The *reference curve* gives the messages
+/// that a well-tuned design needs for each latency.
 ///
-/// All lengths are in pixels, and y grows downwards. In calls to `svg`, `as:` gives CSS classes.
+/// All lengths are in pixels, and y grows downwards. The argument `as:` gives CSS classes.
 private struct SVGChart {
     typealias Point = ChartLayout.Point
 
@@ -52,7 +53,7 @@ private struct SVGChart {
     private static let legendToNotes = 22.0
 
     private let chart: TradeOffChart
-    private var svg: SVGDocument
+    private var document: SVGDocument
     /// The y coordinate of the next line below the plots.
     private var nextLineY = 0.0
 
@@ -60,7 +61,7 @@ private struct SVGChart {
         self.chart = chart
         let xName = chart.hasChosenAxes ? chart.xTitle : "latency"
         let title = "\(chart.yTitle) against \(xName)"
-        svg = SVGDocument(
+        document = SVGDocument(
             title: title.prefix(1).uppercased() + title.dropFirst(), subtitle: chart.subtitle,
             textColor: SVGDocument.ink)
         writeBestPoints()
@@ -74,7 +75,7 @@ private struct SVGChart {
         writeNotes(explainsCurve: !last.referenceCurve.isEmpty)
     }
 
-    var text: String { svg.text(height: nextLineY) }
+    var text: String { document.text(height: nextLineY) }
 
     // MARK: The plots
 
@@ -96,30 +97,35 @@ private struct SVGChart {
         let bottom = layout.plot.y + layout.plot.height
 
         // The area that each challenge allows is a shaded rectangle in the lower left of the plot.
+        // The first challenge is drawn last, so that it is on top.
         for corner in chart.limits.reversed().map(layout.corner) {
-            svg.draw("M\(Self.left) \(corner.y)H\(corner.x)V\(bottom)H\(Self.left)", as: "limit")
+            document.draw(
+                "M\(Self.left) \(corner.y)H\(corner.x)V\(bottom)H\(Self.left)", as: "limit")
         }
 
-        svg.drawAxes(
+        document.drawAxes(
             top: top, bottom: bottom, yTicks: layout.yTicks, xTicks: layout.xTicks,
             label: chart.label(ofTick:))
-        svg.writeVerticalAxisTitle(chart.yHeading, plotTop: top)
+        document.writeVerticalAxisTitle(chart.yHeading, plotTop: top)
         if !plot.name.isEmpty {
             let middle = Point(x: (Self.left + Self.right) / 2, y: top - 10)
-            svg.write(plot.name, at: middle, as: "middle strong")
+            document.write(plot.name, at: middle, as: "middle strong")
         }
         if isLast {
             let end = Point(x: Self.right, y: bottom + Self.axisTitleOffset)
-            svg.write(chart.xHeading, at: end, as: "end")
+            document.write(chart.xHeading, at: end, as: "end")
         }
 
-        drawReferenceCurve(through: layout.referenceCurve)
+        drawReferenceCurve(of: layout)
 
         for (index, line) in layout.lines.enumerated() where !line.isEmpty {
-            svg.draw(SVGDocument.line(line), as: "line", color: SVGDocument.color(ofSeries: index))
+            document.draw(
+                SVGDocument.line(line), as: "line", color: SVGDocument.color(ofSeries: index))
         }
 
-        for mark in layout.marks { svg.elements.append(SVGChartMark(mark, in: layout).element) }
+        for mark in layout.marks {
+            document.elements.append(SVGChartMark(mark, in: layout).element)
+        }
         for label in layout.labels { write(label) }
     }
 
@@ -131,18 +137,15 @@ private struct SVGChart {
             case .challenge: nil
             }
         let topToBaseline = 10.0
-        svg.write(
+        document.write(
             label.text, at: Point(x: label.box.x, y: label.box.y + topToBaseline),
             as: label.isBold ? "note strong" : "note", color: color)
     }
 
-    /// Draws the grey curve of the messages that a well-tuned design needs. It has gaps where a
-    /// measured point is at least as good.
-    private mutating func drawReferenceCurve(through points: [Point]) {
-        // Consecutive points are about 7 pixels apart, and about twice that or more across a gap.
-        let gapThreshold = 10.0
-        for (start, end) in zip(points, points.dropFirst()) where end.x - start.x < gapThreshold {
-            svg.draw(SVGDocument.line([start, end]), as: "line")
+    /// Draws the reference curve in grey. It has gaps where a measured point is at least as good.
+    private mutating func drawReferenceCurve(of layout: ChartLayout) {
+        for segment in layout.referenceSegmentsInPixels {
+            document.draw(SVGDocument.line(segment), as: "line")
         }
     }
 
@@ -156,7 +159,7 @@ private struct SVGChart {
         }
         if best.isEmpty { return }
         let text = "Best: \(best.joined(separator: ", "))"
-        svg.write(text, at: Point(x: Self.left, y: Self.bestLineY), as: "strong")
+        document.write(text, at: Point(x: Self.left, y: Self.bestLineY), as: "strong")
     }
 
     /// Names the series below the plots, side by side, and in as many lines as they need.
@@ -172,7 +175,7 @@ private struct SVGChart {
                 x = Self.left
                 nextLineY += Self.lineHeight
             }
-            svg.drawLegendEntry(series.name, ofSeries: index, at: Point(x: x, y: nextLineY))
+            document.drawLegendEntry(series.name, ofSeries: index, at: Point(x: x, y: nextLineY))
             x += width
             isLineEmpty = false
         }
@@ -181,7 +184,7 @@ private struct SVGChart {
 
     private mutating func writeNotes(explainsCurve: Bool) {
         for note in notes(explainsCurve: explainsCurve) {
-            svg.write(note, at: Point(x: Self.left, y: nextLineY), as: "note")
+            document.write(note, at: Point(x: Self.left, y: nextLineY), as: "note")
             nextLineY += Self.lineHeight
         }
     }
@@ -217,8 +220,9 @@ private struct SVGChart {
         }
 
         if explainsCurve {
-            // The curve has the true time until all nodes have a value. The points have an estimate
-            // from the clients' reads, which favours them.
+            // The "hub" is the well-tuned design, in which one node relays all values. Its "true
+            // latencies" are the times until all nodes have a value. They are "never lower" than
+            // the estimates from the clients' reads, by which the points are plotted.
             notes.append("Grey curve: a well-run hub by true latencies, which are never lower.")
         }
         return notes

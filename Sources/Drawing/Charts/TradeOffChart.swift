@@ -52,6 +52,8 @@ package struct TradeOffChart {
     package var labelOptionName: String?
 
     var hasChosenAxes: Bool { axes != nil }
+    /// True if `CellChart` draws the lines between points, if there are any, as rows of dots.
+    var connectsPointsInCells: Bool { hasChosenAxes }
     private var showsChallenge: Bool { !limits.isEmpty }
 
     /// Creates a chart whose axes cover the limits and the comparable points, or all points if none

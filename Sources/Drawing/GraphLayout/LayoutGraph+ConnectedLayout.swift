@@ -1,12 +1,9 @@
 /// The layout of a connected graph, in which links are about 1 long. `points(keeping:)` calls it
 /// for each component.
 ///
-/// A layout starts from a guess. `StressModel` then moves the nodes, so that their distances in the
-/// plane approach their distances in hops; the remaining error is the layout's stress.
-///
-/// The `firstStep` of `StressModel.relax` sets how drastic the moves are. The distance between two
-/// nodes that are h hops apart is corrected at once if the step is at least h², and otherwise only
-/// gradually. So the square of the longest distance can rearrange the whole layout.
+/// A layout starts from a guess. `StressModel` then *relaxes* it: it moves the nodes in ever
+/// smaller steps, so that their distances in the plane approach their distances in hops. The
+/// remaining error is the layout's *stress*.
 extension LayoutGraph {
     // MARK: Without given positions
 
@@ -29,19 +26,14 @@ extension LayoutGraph {
         let guess = model.scaled(Pivots(of: self, count: layoutPivotCount).roughLayout())
         var first = guess.map { $0 + random.point() * Self.startNoise }
         // The guess has a rough shape already, and is relaxed with a moderate step.
-        model.relax(&first, firstStep: max(4, model.longestDistance))
+        model.relax(&first, firstStep: model.moderateStep)
         var layouts = [first]
 
-        // Further layouts start from random points, as many as there is time for. Each must be
-        // relaxed, and have its crossings counted, which is quadratic in the links. The estimate
-        // takes 100 tests for a crossing to cost as much as relaxing one term (a pair of nodes).
-        let linkCount: Int = neighbors.reduce(0) { $0 + $1.count } / 2
-        let workPerLayout = Double(model.termCount) + Double(linkCount) * Double(linkCount) / 100
-        let affordableCount = Int(timeShare * Self.maxRandomStartWork / workPerLayout)
-        for _ in 0..<min(Self.maxRandomStartCount, affordableCount) {
+        // Further layouts start from random points, as many as there is time for.
+        for _ in 0..<randomStartCount(for: model, timeShare: timeShare) {
             var points: [LayoutPoint] = neighbors.map { _ in random.point() }
             // Random points have no shape to keep, so the step may rearrange everything.
-            model.relax(&points, firstStep: model.longestDistance * model.longestDistance)
+            model.relax(&points, firstStep: model.rearrangingStep)
             layouts.append(points)
         }
 
@@ -51,6 +43,16 @@ extension LayoutGraph {
         let costs: [Double] = layouts.map { cost(of: $0, in: model) }
         let cheapest = sortedIndices(by: costs)[0]
         return inStandardOrientation(layouts[cheapest])
+    }
+
+    /// Returns the number of layouts from random points that fit into `timeShare`.
+    private func randomStartCount(for model: StressModel, timeShare: Double) -> Int {
+        // Relaxing a layout costs one unit of work for each term, a pair of nodes in the model.
+        // Counting its crossings tests pairs of links, and 100 tests are taken to cost one unit.
+        let linkCount: Int = neighbors.reduce(0) { $0 + $1.count } / 2
+        let workPerLayout = Double(model.termCount) + Double(linkCount) * Double(linkCount) / 100
+        let affordableCount = Int(timeShare * Self.maxRandomStartWork / workPerLayout)
+        return min(Self.maxRandomStartCount, affordableCount)
     }
 
     /// The number of pivots for the first layout: 40, or down to 6 in a very large graph, because
@@ -81,7 +83,8 @@ extension LayoutGraph {
         // closer to an anchor, and so have a place already.
         var hops = [Int](repeating: Self.unreached, count: nodeCount)
         var random = LayoutRandom()
-        for node in search(from: anchors, hops: &hops).dropFirst(anchors.count) {
+        let nearestFirst = search(from: anchors, hops: &hops)
+        for node in nearestFirst.dropFirst(anchors.count) {
             let placed = neighbors[node].filter { hops[$0] < hops[node] }.map { points[$0] }
             points[node] = placed.centroid + random.point()
         }
@@ -90,7 +93,7 @@ extension LayoutGraph {
         // hops to a distant node says little about the distance, so only nearby nodes count.
         let isMap = 2 * anchors.count > nodeCount
         var model = StressModel(self, isFixed: isFixed, maxHops: isMap ? 2 : .max)
-        model.relax(&points, firstStep: 2 * model.longestDistance * model.longestDistance)
+        model.relax(&points, firstStep: model.stepAroundFixedNodes)
         return points
     }
 }

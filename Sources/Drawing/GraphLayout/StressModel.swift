@@ -31,7 +31,7 @@ struct StressModel {
     private var terms: [Term] = []
     private var random = LayoutRandom()
     /// The largest distance of a term, and at least 1.
-    private(set) var longestDistance = 1.0
+    private var longestDistance = 1.0
 
     var termCount: Int { terms.count }
 
@@ -101,15 +101,15 @@ struct StressModel {
 
     /// Adds terms that move each node to its distance from each pivot, but do not move the pivot.
     ///
-    /// A pivot's region is the nodes to which it is the nearest pivot. A term with a pivot that is
-    /// h hops away replaces the terms with the region's nodes within h / 2 hops of the pivot, so
-    /// its weight is multiplied by the number of those nodes.
+    /// A pivot's *region* is the nodes to which it is the nearest pivot. For a node that is 6 hops
+    /// away, the pivot stands in for the region's nodes within 3 hops of the pivot, half as far.
+    /// So the term's weight is multiplied by the number of those nodes.
     private mutating func addPivotTerms(of graph: LayoutGraph, isFixed: [Bool]) {
         let pivots = Pivots(of: graph, count: Self.pivotCount(nodeCount: graph.nodeCount))
-        for (pivot, hops) in pivots.hops.enumerated() {
+        for (pivotIndex, hops) in pivots.hops.enumerated() {
             // Entry d becomes the number of nodes in the region within d hops of the pivot.
             var countWithin = [Float](repeating: 0, count: (hops.max() ?? 0) + 1)
-            for node in hops.indices where pivots.nearest[node] == pivot {
+            for node in hops.indices where pivots.nearest[node] == pivotIndex {
                 countWithin[hops[node]] += 1
             }
             for distance in countWithin.indices.dropFirst() {
@@ -119,7 +119,7 @@ struct StressModel {
             // The pivot's neighbours already have a term with it.
             for node in hops.indices where hops[node] > 1 && !isFixed[node] {
                 addTerm(
-                    node, pivots.nodes[pivot], hops: hops[node],
+                    node, pivots.nodes[pivotIndex], hops: hops[node],
                     firstFactor: countWithin[hops[node] / 2], secondFactor: 0)
             }
         }
@@ -139,20 +139,30 @@ struct StressModel {
         for index in terms.indices { terms.swapAt(index, random.next(below: index + 1)) }
     }
 
+    // MARK: First steps for `relax`
+
+    /// A step size that can rearrange the whole layout: even the longest term makes its full move.
+    var rearrangingStep: Double { longestDistance * longestDistance }
+
+    /// A step size that keeps the rough shape of a large layout: short terms, at least those of up
+    /// to 2 hops (2² = 4), make their full move, but long terms only a part of it.
+    var moderateStep: Double { max(4, longestDistance) }
+
+    /// The step size for placing nodes among fixed ones. It is twice `rearrangingStep`, so all
+    /// terms keep making their full move until the step size has fallen by half.
+    var stepAroundFixedNodes: Double { 2 * longestDistance * longestDistance }
+
     // MARK: Moving the nodes
 
     /// Moves the points towards less stress, with links of length 1.
     ///
-    /// An *epoch* applies every term once, and the step size falls from epoch to epoch. While the
-    /// step size is above the square of a term's distance, the term makes its whole move at once.
-    /// So a large `firstStep` rearranges the whole layout, and a small one only refines it.
+    /// An *epoch* applies every term once. Each term moves its nodes by a fraction of its error:
+    /// the step size times its weight, 1 / hops², up to a limit. The step size falls from epoch to
+    /// epoch. A large `firstStep` rearranges the whole layout, and a small one only refines it.
     mutating func relax(_ points: inout [LayoutPoint], firstStep: Double) {
-        // The step size is multiplied by `decay` 64 or 32 times to reach `lastStep`. So `decay` is
-        // the 64th or 32nd root of their ratio, which 6 or 5 square roots give without `pow`.
-        let rootCount = terms.count < Self.termCountForFewerEpochs ? 6 : 5
-        let lastEpoch = 1 << rootCount
-        var decay = Self.lastStep / firstStep
-        for _ in 0..<rootCount { decay = decay.squareRoot() }
+        // Each epoch multiplies the step size by `decay`, so that the last epoch has `lastStep`.
+        let lastEpoch = terms.count < Self.termCountForFewerEpochs ? 64 : 32
+        let decay = Self.root(of: Self.lastStep / firstStep, degree: lastEpoch)
 
         let shufflesAgain = terms.count < Self.termCountForNoShuffling
         var step = firstStep
@@ -166,7 +176,7 @@ struct StressModel {
                 if offset.x == 0 && offset.y == 0 { offset = random.point() * 1e-3 }
 
                 // `move` is half of the error, (length - distance) / 2, along the line between the
-                // nodes. If both make the whole move, they end up at the term's distance.
+                // nodes. If both make the full move, they end up at the term's distance.
                 let length = max(1e-9, offset.length)
                 let move = offset * (0.5 - 0.5 * Double(term.distance) / length)
                 points[first] = points[first] - move * min(1, step * Double(term.firstWeight))
@@ -174,6 +184,11 @@ struct StressModel {
             }
             step *= decay
         }
+    }
+
+    /// Returns a root of `value` whose `degree` is a power of two, by repeated square roots.
+    private static func root(of value: Double, degree: Int) -> Double {
+        degree == 1 ? value : root(of: value.squareRoot(), degree: degree / 2)
     }
 
     /// Returns the weighted sum of the squared errors of all terms.

@@ -25,7 +25,8 @@ extension ClusterPane {
     /// Grouped nodes get no lines from the plan, because `GroupLayout` joins their frames. The
     /// picture still needs a plan then, to look up which cells the frames cover.
     func linkPlan(for layout: ClusterLayout, columns: Int, rows: Int) -> LinkPlan {
-        let boxes = layout.groups?.groups.map(\.frame) ?? layout.positions.indices.map(layout.area)
+        let groupFrames = layout.groups?.groups.map(\.frame)
+        let boxes = groupFrames ?? layout.positions.indices.map(layout.area)
         let hasLines = snapshot.showsLinks && !layout.isGrouped
         // The lowest rows may belong to the bar that counts the hops in a large tree.
         let rowsAboveHopBar = layout.hopBarArea?.row ?? rows
@@ -44,13 +45,14 @@ extension ClusterPane {
 
     /// Notes the topology's shape in `input`, so that the lines can take routes that suit it.
     private func describeTopology(in input: inout LinkPlan.Input, for layout: ClusterLayout) {
+        // The overlay is the topology with the user's edits, such as added links or removed nodes.
         let overlay = snapshot.drawnOverlay
         let unedited = overlay.base
         if case .tree(let arity) = unedited.outline {
             input.arity = arity
             if !layout.isGrouped {
                 let nodeCount = layout.positions.count
-                input.placesInTree = heapOrderIndices(in: overlay, nodeCount: nodeCount)
+                input.placesInTree = placesInTree(of: overlay, nodeCount: nodeCount)
             }
         }
         // The `heap` topology is drawn as a tree, but also has links from the leaves back up.
@@ -63,12 +65,18 @@ extension ClusterPane {
     /// Returns each node's place in the tree, counted level by level; empty if the nodes' own
     /// indices serve as their places.
     ///
-    /// The two differ once the user has removed a node. Without node 1 of four, the others have the
-    /// indices 0, 1 and 2, but keep the places 0, 2 and 3.
-    private func heapOrderIndices(in overlay: Overlay, nodeCount: Int) -> [Int] {
-        // Removing a node fixes the topology's number of nodes. A cluster of real processes need
-        // not have that number.
-        guard overlay.requiredNodeCount == nodeCount else { return [] }
-        return (0..<nodeCount).map { overlay.editNumber(of: NodeID($0)) }
+    /// Removing a node renumbers the later nodes, but each keeps its place, which is its original
+    /// index. Without node 1 of four, the others have the indices 0, 1, 2 and the places 0, 2, 3.
+    private func placesInTree(of overlay: Overlay, nodeCount: Int) -> [Int] {
+        // A topology from which a node was removed has a required size. Without one, no node has
+        // been renumbered.
+        guard let requiredNodeCount = overlay.requiredNodeCount else { return [] }
+        // A cluster of real processes may have another size than its topology.
+        guard nodeCount == requiredNodeCount else { return [] }
+
+        return (0..<nodeCount).map { index in
+            let originalIndex = overlay.editNumber(of: NodeID(index))
+            return originalIndex
+        }
     }
 }

@@ -24,10 +24,11 @@ extension ClusterPane {
         // A map without arrival times, such as that of a failure detector, has no brief legend.
         guard arrivalMap != nil else { return .empty }
 
-        let numbers = numberWordings(in: layout)
-        let both = numbers.map { StyledText.joining([symbolMarkingLegend, $0]) }
-        let row = LegendRow(scales: scaleVersions(in: layout), columns: columns)
-        return row.text(withFirstOf: both + numbers + [symbolMarkingLegend])
+        let symbols = symbolMarkingLegend  // Such as `* hub`; often empty.
+        let numbersAlone = numberWordings(in: layout)
+        let symbolsWithNumbers = numbersAlone.map { StyledText.joining([symbols, $0]) }
+        let row = LegendRow(scales: scaleWordings(in: layout), columns: columns)
+        return row.text(withFirstOf: symbolsWithNumbers + numbersAlone + [symbols])
     }
 
     // MARK: The full legend
@@ -43,7 +44,7 @@ extension ClusterPane {
         if let membership { return membership.legend(of: layout, in: self, within: columns) }
         if let markingOverlay { return markingOverlay.legend(of: layout, within: columns) }
 
-        let scales = scaleVersions(in: layout)
+        let scales = scaleWordings(in: layout)
         let scaleAlone = scales.longest(within: columns)
 
         // If the nodes are drawn in groups, such as data centres, and some links between the groups
@@ -58,6 +59,7 @@ extension ClusterPane {
         return line.columns > 0 ? line : scaleAlone
     }
 
+    /// Returns the wordings of the note that links are left out, longest first.
     private func notesOnHiddenLinks(of groups: GroupLayout) -> [String] {
         let shown = groups.links.count
         guard shown > 0 else { return ["links are not drawn"] }
@@ -68,24 +70,29 @@ extension ClusterPane {
     // MARK: The scale
 
     /// Returns the wordings of the scale; none if the nodes do not show arrival times.
-    private func scaleVersions(in layout: ClusterLayout) -> ArrivalMap.ScaleVersions {
+    private func scaleWordings(in layout: ClusterLayout) -> ArrivalMap.Wordings {
         guard let arrivalMap else { return .none }
         let display = arrivalDisplay(in: layout)
-        if display == .colors { return colorScaleVersions(of: arrivalMap) }
+        if display == .colors { return colorScaleWordings(of: arrivalMap) }
 
         // Without enough colours, a node of a single cell shows its time as a digit.
-        if layout.nodeSize == .dot { return arrivalMap.legends(display) }
+        if layout.nodeSize == .dot { return arrivalMap.wordings(display) }
 
-        // A larger node shows its time as a note, such as `+4`. Crowded layouts get no scale.
-        let isPackedInGroups = layout.isGrouped && !layout.hasMarginsAroundGroupedNodes
-        let isCrowded = layout.shortensNamesToNumbers || isPackedInGroups
-        return isCrowded ? .none : arrivalMap.timeNoteLegends(display)
+        // A larger node shows its time as a note beside it, such as `+4`.
+        return isTooCrowdedForTimeNotes(layout) ? .none : arrivalMap.timeNoteWordings(display)
     }
 
-    private func colorScaleVersions(of arrivalMap: ArrivalMap) -> ArrivalMap.ScaleVersions {
+    /// Returns true if names such as `n12` are shortened to `12`, or if the nodes fill the frames
+    /// of their groups without margins between them.
+    private func isTooCrowdedForTimeNotes(_ layout: ClusterLayout) -> Bool {
+        let isPackedInGroups = layout.isGrouped && !layout.hasMarginsAroundGroupedNodes
+        return layout.shortensNamesToNumbers || isPackedInGroups
+    }
+
+    private func colorScaleWordings(of arrivalMap: ArrivalMap) -> ArrivalMap.Wordings {
         // If a repair, such as anti-entropy, has delivered the value after a partition, it matters
         // more which nodes were late than by how much.
         let isRepairedAfterCut = arrivalAcrossCut != nil && arrivalMap.hasRepairedLateNode
-        return isRepairedAfterCut ? arrivalMap.legendsAfterCut : arrivalMap.legends(.colors)
+        return isRepairedAfterCut ? arrivalMap.wordingsAfterCut : arrivalMap.wordings(.colors)
     }
 }

@@ -1,12 +1,15 @@
 import Engine
 
-/// The legend's entries for batches, which are messages that carry a node's queued values together.
-/// An entry is a sample of a symbol with its meaning, such as `[3] batch of 3`.
+/// The part of the legend about batches, the messages that carry a node's queued values together.
 ///
-/// Each list of entries holds alternative wordings, best first, of which the legend shows at most
-/// one. The `focus` is the value that the picture is about.
+/// An *entry* is a sample of a symbol with its meaning, such as `[3] batch of 3`. A *wording* is a
+/// line of one or more entries. The functions here return alternative wordings, best first, of
+/// which the legend shows at most one.
+///
+/// A batch is drawn in grey, or in colour if it carries the `focus`, the value that the picture is
+/// about.
 extension ClusterPane {
-    /// Returns the entries for batches; empty if none is to be seen.
+    /// Returns the wordings for batches; empty if no batch is to be seen.
     func batchWordings(in layout: ClusterLayout) -> [StyledText] {
         guard snapshot.sendsBatches else { return [] }
         let hasValuesInFlight = snapshot.messages.contains {
@@ -17,58 +20,72 @@ extension ClusterPane {
         if snapshot.scenario.broadcastProtocol.batching.sendsEmpty {
             let dot = StyledText.sign(ClusterGlyphs(glyphs).emptyBatch, .label)
             guard hasValuesInFlight else { return [dot + .faint(" empty batch")] }
-            return nonEmptyBatchEntries(in: layout).map { .joining([$0, dot + .faint(" empty")]) }
+            let emptyEntry = dot + .faint(" empty")
+            return nonEmptyBatchWordings(in: layout).map { .joining([$0, emptyEntry]) }
         }
 
-        // While clients send, the entry stays even if no batch is in flight at this moment.
+        // While clients send, the wordings stay even if no batch is in flight at this moment.
         let areClientsSending = snapshot.scenario.workload.rate > 0 && snapshot.phase == .operating
         let isQuiet =
             !areClientsSending && !hasValuesInFlight && snapshot.valueStates.incomplete.isEmpty
-        return isQuiet ? [] : nonEmptyBatchEntries(in: layout)
+        return isQuiet ? [] : nonEmptyBatchWordings(in: layout)
     }
 
-    /// Returns the entries for batches that are not empty, and for the values queued at a node.
-    /// A batch is grey, or in colour if it carries the value in focus. The longest entry is:
-    ///
-    /// ```
-    /// [3] batch  [3] with value 5  (3) queued
-    /// grey       in colour
-    /// ```
-    private func nonEmptyBatchEntries(in layout: ClusterLayout) -> [StyledText] {
-        let look = expectedBatchLook(in: layout)
-        let sample = StyledText.label(
-            look.mayShrinkToSquare ? "\(look.sized) \(ClusterGlyphs(glyphs).batch)" : look.sized)
-        let short = sample + .faint(" batch")
-        // The square `■` shows no size, so the words then name none either.
-        let long = look.mayShrinkToSquare ? short : sample + .faint(" batch of 3")
-
-        guard let value = focus?.value else { return [long, short] }
-        if hasOneValueAtATime { return Self.entriesForOneValue(shortest: short) }
-
-        let withValue = Self.focusSample + .faint(" with value \(value)")
-        let greyAndColored = StyledText.joining([short, withValue])
-        guard mayShowQueues(in: layout) else { return [greyAndColored, long, short] }
-
-        // Queues matter more than the sample in colour.
-        let withQueue = [greyAndColored, long, short].each(followedBy: [Self.queueEntry])
-        return withQueue + [long, short]
-    }
-
-    /// Returns the entries for a run with one value at a time. Nearly all of its batches carry the
-    /// value in focus, so the sample in colour stands for all.
-    private static func entriesForOneValue(shortest: StyledText) -> [StyledText] {
-        [
-            .joining([focusSample + .faint(" batch of 3"), queueEntry]),
-            .joining([focusSample + .faint(" batch"), queueEntry]),
-            shortest,
+    /// Returns the wordings for batches that are not empty, and for the values queued at a node.
+    private func nonEmptyBatchWordings(in layout: ClusterLayout) -> [StyledText] {
+        let grey = greyEntry(in: layout, namesSize: false)
+        let greyWithSize = greyEntry(in: layout, namesSize: true)
+        let greyOnly = [
+            greyWithSize,  // [3] batch of 3
+            grey,  // [3] batch
         ]
+        guard let value = focus?.value else { return greyOnly }
+
+        // With one value at a time, nearly all batches are in colour. The grey entry is only the
+        // last resort, for a narrow legend.
+        if hasOneValueAtATime {
+            return [
+                .joining([Self.coloredEntry("batch of 3"), Self.queueEntry]),
+                .joining([Self.coloredEntry("batch"), Self.queueEntry]),
+                grey,
+            ]
+        }
+
+        let colored = Self.coloredEntry("with value \(value)")
+        let greyAndColored = StyledText.joining([grey, colored])  // [3] batch  [3] with value 5
+        guard mayShowQueues(in: layout) else { return [greyAndColored] + greyOnly }
+
+        // As room runs out, the entry in colour is dropped before the one for queues.
+        let withQueue: [StyledText] = [
+            .joining([greyAndColored, Self.queueEntry]),  // [3] batch  [3] with value 5  (3) queued
+            .joining([greyWithSize, Self.queueEntry]),  // [3] batch of 3  (3) queued
+            .joining([grey, Self.queueEntry]),  // [3] batch  (3) queued
+        ]
+        return withQueue + greyOnly
     }
 
-    /// The text `[3]` in the style of a batch that carries the value in focus.
-    private static var focusSample: StyledText { StyledText(ClusterGlyphs.batch(of: 3), .batch) }
+    // MARK: Entries
+
+    /// Returns the entry for a grey batch: `[3] batch`, or `[3] batch of 3` if it `namesSize`.
+    private func greyEntry(in layout: ClusterLayout, namesSize: Bool) -> StyledText {
+        let look = expectedBatchLook(in: layout)
+        if look.mayShrinkToSquare {
+            // A batch may also be drawn as `■`, which shows no size, so the words name none either.
+            let samples = "\(look.sized) \(ClusterGlyphs(glyphs).batch)"
+            return StyledText.label(samples) + .faint(" batch")
+        }
+        return StyledText.label(look.sized) + .faint(namesSize ? " batch of 3" : " batch")
+    }
+
+    /// Returns `[3]` in the colour of a batch that carries the focus, followed by `meaning`.
+    private static func coloredEntry(_ meaning: String) -> StyledText {
+        StyledText(ClusterGlyphs.batch(of: 3), .batch) + .faint(" \(meaning)")
+    }
 
     /// The entry for the values that wait at a node for its next batch.
     private static var queueEntry: StyledText { StyledText.label("(3)") + .faint(" queued") }
+
+    // MARK: Conditions
 
     /// True if clients broadcast by a schedule that leaves the viewer time to watch each value.
     private var hasOneValueAtATime: Bool {

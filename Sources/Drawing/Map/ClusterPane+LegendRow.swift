@@ -17,7 +17,7 @@ extension ClusterPane {
         /// The width of the space between two parts of the legend.
         static let gapColumns = 2
 
-        let scales: ArrivalMap.ScaleVersions
+        let scales: ArrivalMap.Wordings
         let columns: Int
 
         /// Returns the `entries` that fit beside the shortest scale that has a heading.
@@ -70,7 +70,7 @@ extension ClusterPane {
 
     /// Returns the scales that may stand beside symbols. The symbols get only the room that the
     /// shortest of these leaves, so they cannot reduce the scale to a bare `████ late`.
-    private func scalesBesideSymbols(_ all: ArrivalMap.ScaleVersions) -> ArrivalMap.ScaleVersions {
+    private func scalesBesideSymbols(_ all: ArrivalMap.Wordings) -> ArrivalMap.Wordings {
         // The heading gives way only to the symbols of a value that has crossed a healed cut.
         let mayOmitHeading = arrivalAcrossCut != nil
         var scales = all
