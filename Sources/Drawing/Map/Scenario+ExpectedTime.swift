@@ -42,27 +42,37 @@ extension Scenario {
 
     /// Returns the number of hops to allow for, which is at least `leastHopCount`.
     private func expectedHops(knownHops: Int) -> Int {
-        // Gossip in rounds picks its peers at random, so only the number of nodes matters. The
-        // nodes with the value about double in each round, and the last few are harder to hit.
         let gossipsInRounds =
             broadcastProtocol.routing == .random && broadcastProtocol.intervalIfOnlyRounds != nil
-        if gossipsInRounds {
-            let doublings = Int.bitWidth - nodeCount.leadingZeroBitCount  // About log2(nodeCount).
-            let roundsForLastNodes = 2
-            return max(Self.leastHopCount, doublings + roundsForLastNodes)
-        }
+        if gossipsInRounds { return max(Self.leastHopCount, expectedGossipRounds) }
 
-        // The hops of slow senders, which have a bandwidth limit or a validation time, are too long
-        // for a generous guess of their number. Only regular shapes, such as grids, keep the guess.
-        let hasRegularShape = overlay.outline != .free
-        if hasSlowSenders && !hasRegularShape { return max(Self.leastHopCount, knownHops) }
-
-        return max(Self.leastHopCount, knownHops, guessedHops)
+        let hops = max(Self.leastHopCount, knownHops)
+        return trustsGuessFromTopology ? max(hops, hopsGuessedFromTopology) : hops
     }
 
-    /// A guess of the hops from the topology: about its diameter, but at most the side of a square
-    /// grid with as many nodes. For 100 nodes, the guess is 10 hops in both a grid and a line.
-    private var guessedHops: Int {
+    /// The rounds that gossip needs. It picks its peers at random, so the topology does not matter.
+    private var expectedGossipRounds: Int {
+        // The nodes with the value about double in each round, and the last few are harder to hit.
+        let doublings = Int.bitWidth - nodeCount.leadingZeroBitCount  // About log2(nodeCount).
+        let roundsForLastNodes = 2
+        return doublings + roundsForLastNodes
+    }
+
+    /// True if the estimate uses `hopsGuessedFromTopology`, which may be too high.
+    ///
+    /// With slow senders, which have a bandwidth limit or a validation time, each surplus hop adds
+    /// much time. The guess is then trusted only for a regular shape, such as a grid or a ring.
+    private var trustsGuessFromTopology: Bool {
+        let hasRegularShape = overlay.outline != .free
+        return !hasSlowSenders || hasRegularShape
+    }
+
+    /// The smaller of two numbers: the hops that a square grid with as many nodes needs, and
+    /// roughly the topology's diameter.
+    ///
+    /// For 100 nodes, a star gets at most 3 hops, and a grid 10. A line also gets only 10, so a
+    /// caller must pass `knownHops` to allow for its whole length.
+    private var hopsGuessedFromTopology: Int {
         // A protocol may bring a topology of its own.
         var topology = overlay
         if case .fixedTopology(let own) = broadcastProtocol.routing { topology = own }
@@ -75,17 +85,14 @@ extension Scenario {
         if topology.isImplicitCompleteGraph(nodeCount: nodeCount) { return 1 }
 
         guard let diameter = roughDiameter(of: topology) else { return gridHops }
-        // The search may have missed a path with one more hop.
+        // The rough diameter can be too low, so allow for one more hop.
         return min(gridHops, diameter + 1)
     }
 
-    /// Returns the diameter as a search from a single node estimates it, so it can be too low.
-    /// Nil if the graph is not connected.
+    /// Returns an estimate of the diameter, which is cached; nil if the graph is not connected.
     private func roughDiameter(of topology: Overlay) -> Int? {
         Self.diameters.value(for: DiameterKey(overlay: topology, nodeCount: nodeCount)) {
-            let graph = topology.graph(nodeCount: nodeCount)
-            // With no steps to spend on an exact result, this searches from a sample of one node.
-            return graph.hopStatistics(stepLimit: 0, sampleLimit: 1)?.diameter
+            topology.graph(nodeCount: nodeCount).diameterSampledFromOneNode
         }
     }
 
@@ -96,4 +103,13 @@ extension Scenario {
     }
 
     private static let diameters = Cache<DiameterKey, Int?>()
+}
+
+extension TopologyGraph {
+    /// The diameter as a search from a single node estimates it; nil if the graph is not connected.
+    fileprivate var diameterSampledFromOneNode: Int? {
+        // A budget of zero rules out the exact result, for which every node would start a search.
+        let searchBudget = 0
+        return hopStatistics(stepLimit: searchBudget, sampleLimit: 1)?.diameter
+    }
 }

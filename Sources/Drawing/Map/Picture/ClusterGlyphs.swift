@@ -26,6 +26,8 @@ package struct ClusterGlyphs {
     /// The symbols for a useful message with one value and with several.
     package var useful: Unicode.Scalar { pick("•", "•", "*") }
     package var batch: Unicode.Scalar { pick("■", "■", "#") }
+    /// A dot that stands out among the small ones, `·`, in the picture of a very large cluster.
+    var boldDot: Unicode.Scalar { useful }
     /// A batch that was sent without any values.
     package var emptyBatch: Unicode.Scalar { pick("•", "•", "o") }
     /// A redundant message in lists and charts. The map itself uses `redundantHead`.

@@ -11,26 +11,29 @@ import Engine
 ///  n15 n16        ▶ n6
 ///  ▶6  →8
 /// ```
+///
+/// An `index` is that of a message in `messages`. The message's `importance` decides the glyph and
+/// the colour of its head.
 extension ClusterPicture {
     /// Shows `messages[index]` on its label, if it has one, and at its receiver. A *quiet* message
     /// is an unimportant one, which at most colours its label.
-    mutating func drawMessageOnLabel(for index: Int, _ rank: ImportanceRank, isQuiet: Bool) {
+    mutating func drawMessageOnLabel(for index: Int, _ importance: ImportanceRank, isQuiet: Bool) {
         let message = messages[index]
         guard message.fate != .cut else { return }
 
         if let label = plan.label(from: message.source, to: message.destination) {
-            light(label, for: index, rank, isQuiet: isQuiet)
+            lightUp(label, for: index, importance, isQuiet: isQuiet)
         }
-        if !isQuiet { markPort(for: index, rank) }
+        if !isQuiet { markPort(for: index, importance) }
     }
 
     /// Shows `messages[index]` on `label`, unless an earlier message is already shown there.
-    private mutating func light(
-        _ label: LinkLabel, for index: Int, _ rank: ImportanceRank, isQuiet: Bool
+    private mutating func lightUp(
+        _ label: LinkLabel, for index: Int, _ importance: ImportanceRank, isQuiet: Bool
     ) {
         // The `markCell` is the label's arrow or, in a label without one (`6`), its first cell.
         guard !hasMessage(at: label.markCell) else { return }
-        let head = legibleHead(of: messages[index], rank, heading: .right)
+        let head = legibleHead(of: messages[index], importance, heading: .right)
 
         if isQuiet {
             // The path of the value that the user follows matters more than a quiet message.
@@ -47,22 +50,23 @@ extension ClusterPicture {
 
     /// Draws the head of `messages[index]` at its receiver's port, if the message brings something
     /// new or is selected.
-    private mutating func markPort(for index: Int, _ rank: ImportanceRank) {
+    private mutating func markPort(for index: Int, _ importance: ImportanceRank) {
         let message = messages[index]
         guard message.role != .redundant || message.number == pane.selectedMessageNumber,
             let port = entryPort(of: message.destination), isVacant(port.cell)
         else { return }
-        put(legibleHead(of: message, rank, heading: port.heading), at: port.cell, for: index)
+        put(legibleHead(of: message, importance, heading: port.heading), at: port.cell, for: index)
     }
 
     /// Returns the head of a message, adjusted so that it can be seen next to a label or a name.
     private func legibleHead(
-        of message: InFlightMessage, _ rank: ImportanceRank, heading: Direction
+        of message: InFlightMessage, _ importance: ImportanceRank, heading: Direction
     ) -> Cell {
-        var head = headCell(of: message, rank, heading: heading)
-        // A link's label at rest is dim, so a dim message takes the brighter grey of ordinary text.
+        var head = headCell(of: message, importance, heading: heading)
+        // A label without a message is already dim, so a dim head would not stand out.
+        let brighterGrey = Style.label
         let isDim = head.style == .redundant || head.style == .faint
-        if isDim { head.style = .label }
+        if isDim { head.style = brighterGrey }
         // In ASCII, the head may be a letter, which would look like a part of a name.
         if head.glyph.properties.isAlphabetic { head.glyph = glyphs.arrows[heading.rawValue] }
         return head

@@ -17,7 +17,8 @@ extension ClusterPicture {
     /// note only if the terminal has too few colours to show it by the colour of the tile.
     mutating func drawNote(at index: Int, _ appearance: NodeAppearance) {
         if drawQueueLength(at: index) { return }
-        if appearance.isFilled, appearance.needsArrivalAsText { drawArrival(at: index) }
+        let isShownWithValue = appearance.isFilled
+        if isShownWithValue, appearance.needsArrivalAsText { drawArrival(at: index) }
     }
 
     /// Draws the number of values that are queued for the node's next batch, such as `(3)`. Returns
@@ -33,14 +34,18 @@ extension ClusterPicture {
     /// Draws the arrival time, such as `+3`, outside the tile, where it cannot be taken for a name
     /// or a value.
     private mutating func drawArrival(at index: Int) {
-        // The ends of a repair without a line already have the notes "from" and "to".
+        // If no line could be drawn for a message that repaired a loss, its sender and its receiver
+        // already have the notes "from" and "to".
         let hasFromOrToNote = endsOfUnroutedRepair.contains(NodeID(index))
         guard !layout.shortensNamesToNumbers, !hasFromOrToNote,
             let note = pane.arrivalMap?.timeNote(at: index)
         else { return }
 
-        // A few colours are enough to tell late nodes apart.
-        if arrivalDisplay == .digitsOnColors, pane.arrivalMap?.isLate(at: index) == true { return }
+        // With `.digitsOnColors`, tiles have one colour for "on time" and another for "late". The
+        // note of a late node, `++`, would only repeat its colour.
+        let isColoredAsLate =
+            arrivalDisplay == .digitsOnColors && pane.arrivalMap?.isLate(at: index) == true
+        if isColoredAsLate { return }
         annotate(index, with: note, style: .faint)
     }
 

@@ -34,10 +34,8 @@ extension ClusterPicture {
     private mutating func drawDot(of index: Int, _ appearance: NodeAppearance) {
         let filledGlyph = appearance.arrivalDigit ?? glyphs.fullNode
         let glyph = appearance.sign ?? (appearance.isFilled ? filledGlyph : glyphs.emptyNode)
-        let hasArrivalColor = appearance.isFilled && appearance.colorIndex != nil
-        let style = hasArrivalColor ? appearance.fillStyle : appearance.glyphStyle
-        canvas[layout.positions[index]] = Cell(
-            glyph: glyph, style: index == pane.selectedNode?.index ? .selected : style)
+        let style = index == pane.selectedNode?.index ? .selected : appearance.dotStyle
+        canvas[layout.positions[index]] = Cell(glyph: glyph, style: style)
     }
 
     /// Draws a node's background, its name and `values` below it. A sign, such as that of an
@@ -45,8 +43,8 @@ extension ClusterPicture {
     private mutating func drawTile(of index: Int, values: String?, _ appearance: NodeAppearance) {
         let margin = layout.hasMarginsAroundGroupedNodes ? 1 : 0
         let area = layout.area(of: index).droppingRows(margin).inset(columns: margin)
-        let style = styleOfText(appearance)
-        canvas.fill(area, with: background(appearance))
+        let (background, style) = tileLook(appearance)
+        canvas.fill(area, with: background)
 
         let name = tileName(of: NodeID(index), within: area.columns)
         let row = area.row + (area.rows - 1) / 2
@@ -79,27 +77,33 @@ extension ClusterPicture {
         }
     }
 
-    /// Returns the cell that covers a tile behind its text.
-    private func background(_ appearance: NodeAppearance) -> Cell {
-        if appearance.isPresumed {
-            let hasArrivalColor = appearance.colorIndex != nil
-            return Cell(
-                glyph: "░", style: hasArrivalColor ? appearance.fillStyle : appearance.glyphStyle)
+    /// Returns the cell that covers a tile behind its text, and the style of that text.
+    private func tileLook(_ appearance: NodeAppearance) -> (background: Cell, textStyle: Style) {
+        if appearance.isPresumed { return presumedTileLook(appearance) }
+        if appearance.isFilled {
+            return (Cell(glyph: " ", style: appearance.fillStyle), appearance.fillStyle)
         }
-        if appearance.isFilled { return Cell(glyph: " ", style: appearance.fillStyle) }
+        return (unfilledBackground(appearance), appearance.textStyle)
+    }
+
+    /// Returns the look of a presumed node: a stipple, in the colour of its arrival time if any.
+    private func presumedTileLook(_ appearance: NodeAppearance)
+        -> (background: Cell, textStyle: Style)
+    {
+        guard appearance.colorIndex != nil else {
+            return (Cell(glyph: "░", style: appearance.glyphStyle), appearance.textStyle)
+        }
+        let textStyle = appearance.isFilled ? appearance.fillStyle : appearance.textStyle
+        return (Cell(glyph: "░", style: appearance.fillStyle), textStyle)
+    }
+
+    private func unfilledBackground(_ appearance: NodeAppearance) -> Cell {
         if appearance.hasGreyBackground { return Cell(glyph: " ", style: .tile) }
 
         // A dim stipple stands in for grey, as on a terminal with few colours.
         let isWiderThanName = layout.nodeSize.columns > 3  // such as `n12`
         let hasStipple = pane.glyphs != .ascii && isWiderThanName
         return hasStipple ? Cell(glyph: "░", style: .frame) : .blank
-    }
-
-    /// Returns the style of the text in a tile, which matches the tile's `background`.
-    private func styleOfText(_ appearance: NodeAppearance) -> Style {
-        let isUncoloredStipple = appearance.isPresumed && appearance.colorIndex == nil
-        let isInColor = appearance.isFilled && !isUncoloredStipple
-        return isInColor ? appearance.fillStyle : appearance.textStyle
     }
 
     /// Returns the cell for the sign of a node whose name fills its tile.
@@ -123,9 +127,11 @@ extension ClusterPicture {
     /// Returns the text of a node: its label in a graph that has labels, or else its name.
     private func tileName(of node: NodeID, within columns: Int) -> String {
         guard layout.labels.isEmpty else { return layout.labels[node.index] }
-        // The edit number, 12 for n12, is the index that the node would have if none were removed.
         let hasRoomOnlyForNumber = columns == 2
-        if hasRoomOnlyForNumber { return "\(snapshot.overlay.editNumber(of: node))" }
+        if hasRoomOnlyForNumber {
+            let numberInName = snapshot.overlay.editNumber(of: node)  // 12 for n12
+            return "\(numberInName)"
+        }
         return snapshot.names[node].shortened(to: columns)
     }
 
@@ -133,7 +139,8 @@ extension ClusterPicture {
     /// is a superscript, because plain digits would look like part of the name.
     private func hop(of index: Int) -> Unicode.Scalar? {
         let hasSuperscripts = pane.glyphs == .braille
-        guard hasSuperscripts, !layout.shortensNamesToNumbers else { return nil }
+        let hasRoomForHop = !layout.shortensNamesToNumbers
+        guard hasSuperscripts, hasRoomForHop else { return nil }
         guard let hop = pane.followedValue?.hops[index] else { return nil }
         // After the ten digits comes `⁺`, for any higher hop.
         return GlyphSet.raisedDigits[min(hop, 10)]

@@ -13,7 +13,8 @@ extension ClusterPicture {
     /// Draws the links without a line that the selected node sends over, or the followed value
     /// took.
     mutating func drawOmittedLinks() {
-        let arcs = arcsOfInterest
+        // Some of these arcs may already have a line.
+        let arcs = arcsOfSelectedNode + arcsOfFollowedValue
         let seeksCurves = arcs.count <= Self.maxCurvedArcs
         // A bulge says how far a curve bends. With none to try, the router finds no curve.
         let bulges = seeksCurves ? LinkPlan.bulges : []
@@ -32,19 +33,22 @@ extension ClusterPicture {
         }
     }
 
-    /// The arcs from the selected node, and those that the followed value took. Some of them may
-    /// already have a line.
-    private var arcsOfInterest: [(source: NodeID, destination: NodeID)] {
-        var arcs: [(source: NodeID, destination: NodeID)] = []
-        if let node = pane.selectedNode, node.index < snapshot.neighbors.count {
-            // `peersOfSelectedNode` is nil unless the protocol lets nodes choose their peers.
-            let peers = pane.peersOfSelectedNode ?? linkTargets(of: node)
-            arcs = peers.map { (node, $0) }
-        }
+    /// The arcs over which the selected node sends.
+    private var arcsOfSelectedNode: [(source: NodeID, destination: NodeID)] {
+        guard let node = pane.selectedNode, node.index < snapshot.neighbors.count else { return [] }
+        // `peersOfSelectedNode` is nil unless the protocol lets nodes choose their peers.
+        let peers = pane.peersOfSelectedNode ?? linkTargets(of: node)
+        return peers.map { (node, $0) }
+    }
 
+    /// The arcs that the followed value took; empty if the plan has left out none of the links.
+    private var arcsOfFollowedValue: [(source: NodeID, destination: NodeID)] {
+        // Either the plan has dropped links itself, or it was given only those of the selected
+        // node, as happens if nodes choose their peers in a dense graph.
         let lacksLines = plan.omitsLinks || snapshot.showsLinksOfOneNodeOnly
-        guard lacksLines, let followed = pane.followedValue else { return arcs }
+        guard lacksLines, let followed = pane.followedValue else { return [] }
 
+        var arcs: [(source: NodeID, destination: NodeID)] = []
         // Entry i of `sources` is the node from which node i got the value, perhaps over no link.
         for (index, source) in followed.sources.enumerated() {
             if let source, linkTargets(of: source).contains(NodeID(index)) {
@@ -54,7 +58,7 @@ extension ClusterPicture {
         return arcs
     }
 
-    /// Returns the nodes to which `node` has a link, with or without a line.
+    /// Returns the nodes to which `node` has a link.
     private func linkTargets(of node: NodeID) -> [NodeID] { snapshot.mapLinks[node.index] }
 
     /// Draws a one-way link that has no line in the plan. It passes behind the plan's lines, and

@@ -9,8 +9,9 @@ import Text
 /// n4 ━━━━━━━━━━━▶ n5    n6
 /// ```
 ///
-/// - A *heavy line*, in the style `.crossing`, shows the message that brought the value in focus
-///   across a healed cut, and the largest repairs that were too quick to be seen in flight.
+/// - A *heavy line*, in the style `.crossing`, shows the *arrival across a cut*: the message that
+///   brought the value in focus over blocked links once they had healed. Of the repairs that were
+///   too quick to be seen in flight, those that brought the most values get heavy lines too.
 /// - A `◆` marks a node that got the value in focus by a repair.
 /// - A *dotted path* shows a repair that is bringing the value in focus, or has just done so.
 extension ClusterPicture {
@@ -38,7 +39,7 @@ extension ClusterPicture {
     }
 
     /// Draws a `◆` beside each repaired node that still holds the value in focus. The receiver of
-    /// the arrival across a cut is left to `drawHeavyLines`.
+    /// the arrival across a cut gets none, since it is the end of a heavy line.
     private mutating func markRepairedNodes() {
         guard let repaired = pane.arrivalMap?.repairedNodes else { return }
         guard let holders = pane.focus?.holders else { return }
@@ -111,17 +112,17 @@ extension ClusterPicture {
         annotate(destination.index, with: "to", style: .crossing)
     }
 
-    /// Returns the route of a heavy line; nil in a picture of groups, if there is no route, or if
-    /// it would hide more than one cell of other heavy lines and the wall of a cut.
+    /// Returns the route for a heavy line, if there is one and it is free: at most one of its cells
+    /// is taken by another heavy line or by the wall that marks a cut. Nil in a picture of groups.
     private func freeRoute(from source: NodeID, to destination: NodeID) -> LinkRoute? {
         guard !layout.isGrouped, let route = heavyRoute(from: source, to: destination) else {
             return nil
         }
 
-        let hiddenCount = route.steps.count {
+        let takenCellCount = route.steps.count {
             canvas[$0.cell].style == .crossing || isOnWall($0.cell)
         }
-        return hiddenCount <= 1 ? route : nil
+        return takenCellCount <= 1 ? route : nil
     }
 
     /// Returns the line of the link between two nodes or, if they have none, a new line around the
@@ -151,8 +152,7 @@ extension ClusterPicture {
     /// Draws a heavy line, with an arrowhead at its end.
     private mutating func drawHeavy(_ route: LinkRoute) {
         // Without colours, a heavy line would look like the wall of a cut, so it is doubled.
-        let isColorless = arrivalDisplay == .digits
-        let lineGlyphs = isColorless ? LineWeight.double : emphasizedLineGlyphs
+        let lineGlyphs = arrivalDisplay.hasColors ? emphasizedLineGlyphs : LineWeight.double
         for step in route.steps {
             var glyph = step.stroke.glyph
             if case .box(let sides) = step.stroke { glyph = lineGlyphs[Int(sides)] }
@@ -209,4 +209,9 @@ extension ClusterPicture {
             }
         }
     }
+}
+
+extension ArrivalDisplay {
+    /// True if the terminal has colours, even if only a few.
+    var hasColors: Bool { self != .digits }
 }

@@ -9,14 +9,12 @@ import Text
 /// ┄┄┄┄▸   redundant, on a link    ⠒⠒⠒⠒▸   an extra line, outside the links
 /// ```
 ///
-/// *Gossip* is any message of anti-entropy. Its trails keep apart from the links.
+/// *Gossip* is any message of anti-entropy. Its trails keep apart from the links. A *repair* is a
+/// message that brings a node values which it has missed. The repairs with the most values, the
+/// `largestRepairTrails`, are not drawn here: `drawRepairs` gives them heavy lines.
 extension ClusterPicture {
-    /// The amounts, in columns and best first, by which a curve of gossip between neighbours may
-    /// bulge to keep apart from their link.
-    private static let bulgesBesideLink: [Double] = [4.5, -4.5, 6, -6, 3, -3]
-
     /// The state that one trail passes on to the next while they are drawn.
-    private struct TrailPass {
+    struct TrailPass {
         /// The indices of the links whose line already shows a message in flight or a trail.
         var takenLinks: Set<Int>
         /// The number of trails that may still try for an extra line.
@@ -25,18 +23,6 @@ extension ClusterPicture {
         var stops: [Point] = []
         /// True if "gossip stopped" has been written beside a trail. Only one gets this caption.
         var hasCaption = false
-    }
-
-    /// The largest number of extra lines.
-    private var maxExtraLines: Int {
-        // Extra lines would distract from the heavy lines of `drawRepairs`.
-        let showsHeavyLine = pane.arrivalAcrossCut != nil || !pane.largestRepairTrails.isEmpty
-        if showsHeavyLine { return 0 }
-
-        // Among the links, more than a few would be a tangle. A picture without links has room for
-        // one in every fourth row.
-        let fewLines = 4
-        return plan.links.isEmpty ? max(fewLines, canvas.rows / 4) : fewLines
     }
 
     /// Draws the trails. Returns the cells at which a cut has stopped one, which must be marked
@@ -55,8 +41,9 @@ extension ClusterPicture {
         return pass.stops
     }
 
-    /// The trails to draw, most important first. The largest repairs are left to `drawRepairs`.
+    /// The trails to draw, most important first.
     private var shownTrails: [MessageTrail] {
+        // A map that has only the selected node's links also has only that node's trails.
         let onlyNode = snapshot.showsLinksOfOneNodeOnly ? pane.selectedNode : nil
         let largestRepairs = pane.largestRepairTrails
         return pane.trails.filter { trail in
@@ -76,7 +63,8 @@ extension ClusterPicture {
         markReceiver(of: trail)
     }
 
-    private func style(of trail: MessageTrail) -> Style {
+    /// Returns the style of a trail, which tells gossip, useful and redundant messages apart.
+    func style(of trail: MessageTrail) -> Style {
         if isAntiEntropy(trail.kind) { return pane.gossipTrailStyle }
         guard trail.result != .redundant else { return .label }
         return trail.carriesFocusedValue ? .focus : .useful
@@ -84,13 +72,14 @@ extension ClusterPicture {
 
     /// Returns all of `route` or, for a stopped trail, the part up to the wall of the cut. A
     /// stopped trail that meets no wall ends halfway.
-    private func travelledPart(of route: LinkRoute, by trail: MessageTrail) -> LinkRoute {
+    func travelledPart(of route: LinkRoute, by trail: MessageTrail) -> LinkRoute {
         guard trail.isStopped else { return route }
         let indexAtWall = route.steps.firstIndex { isOnWall($0.cell) }
         return route.prefix(through: indexAtWall ?? route.steps.count / 2)
     }
 
-    private mutating func drawArrowhead(at end: LinkRoute.Step, style: Style) {
+    /// Draws the arrowhead of a trail, unless a node or a label covers its cell.
+    mutating func drawArrowhead(at end: LinkRoute.Step, style: Style) {
         guard !isCovered(end.cell) else { return }
         canvas[end.cell] = Cell(glyph: glyphs.arrows[end.forward.rawValue], style: style)
     }
@@ -132,64 +121,7 @@ extension ClusterPicture {
         return travelled
     }
 
-    // MARK: Outside the links
-
-    /// Draws a trail as an extra line. Returns false if it gets none.
-    private mutating func drawAsExtraLine(_ trail: MessageTrail, in pass: inout TrailPass) -> Bool {
-        // The heap topology is drawn as a tree, which only stopped trails may cross.
-        if plan.input.isHeap && !trail.isStopped { return false }
-        guard pass.extraLineAttemptsLeft > 0 else { return false }
-        pass.extraLineAttemptsLeft -= 1
-        guard let route = extraRoute(of: trail) else { return false }
-
-        let drawn = drawDotted(trail, along: route)
-        guard trail.isStopped else { return true }
-        pass.stops.append(drawn.lastStep.cell)
-        if isAntiEntropy(trail.kind), !pass.hasCaption {
-            pass.hasCaption = drawFirstFittingText(
-                ["gossip stopped", "stopped"], along: drawn, style: .repair)
-        }
-        return true
-    }
-
-    /// Returns a line for a trail that does not follow a link; nil if no line passes the nodes.
-    private func extraRoute(of trail: MessageTrail) -> LinkRoute? {
-        guard let source = boxIndex(of: trail.source),
-            let destination = boxIndex(of: trail.destination)
-        else { return nil }
-
-        // The line to a service is straight, whatever it passes.
-        let involvesService = max(source, destination) >= layout.positions.count
-        if involvesService { return plan.directRoute(from: source, to: destination) }
-
-        // Beside a link, the straight line (a bulge of 0) is the last resort.
-        let isBesideLink = plan.link(from: trail.source, to: trail.destination) != nil
-        let bulges = isBesideLink ? Self.bulgesBesideLink + [0] : LinkPlan.bulges
-        return plan.router.curve(from: source, to: destination, bulges: bulges)
-    }
-
-    /// Returns the index of a node or a service among the boxes of the plan; nil if it has none.
-    private func boxIndex(of node: NodeID) -> Int? {
-        if node.index < layout.positions.count { return node.index }
-        let service = snapshot.services.prefix(layout.serviceAreas.count).firstIndex {
-            $0.service == node
-        }
-        return service.map { layout.positions.count + $0 }
-    }
-
-    /// Draws a line that passes behind links and text. Returns the part of `route` that it spans.
-    private mutating func drawDotted(_ trail: MessageTrail, along route: LinkRoute) -> LinkRoute {
-        let travelled = travelledPart(of: route, by: trail)
-        let style = style(of: trail)
-        for step in travelled.steps where !isCovered(step.cell) {
-            guard plan.router.strokes[step.cell] == nil, !canvas[step.cell].isText else { continue }
-            // Without braille, `/` and `\` would look like one more link.
-            let glyph = plan.router.usesBraille ? step.stroke.glyph : glyphs.tail
-            canvas[step.cell] = Cell(glyph: glyph, style: style)
-        }
-        if !trail.isStopped { drawArrowhead(at: travelled.lastStep, style: style) }
-        return travelled
-    }
+    // MARK: At the receiver
 
     /// Draws an arrowhead beside the receiver of a trail without a line, if the trail was useful.
     /// In the heap topology, where gossip that arrives never has a line, any gossip gets one too.
@@ -220,12 +152,11 @@ extension ClusterPicture {
 extension ClusterPane {
     /// The style of a trail of gossip: the colour of repairs or, in a terminal without colours,
     /// plain text. There, the style of repairs would underline each dot.
-    var gossipTrailStyle: Style {
-        let isColorless = arrivalDisplay == .digits
-        return isColorless ? .label : .repair
-    }
+    var gossipTrailStyle: Style { arrivalDisplay.hasColors ? .repair : .label }
 }
 
+/// The glyphs of trails. `pick` takes three forms of a glyph: for a terminal with braille, for one
+/// with only blocks, and for one with only ASCII.
 extension ClusterGlyphs {
     /// Returns the dashed form of a straight piece of a link; nil for any other piece.
     func dash(for stroke: LinkRoute.Stroke, isStrong: Bool) -> Unicode.Scalar? {
@@ -253,12 +184,5 @@ extension ClusterGlyphs {
 
 extension MessageTrail {
     /// True if a cut has stopped the message.
-    fileprivate var isStopped: Bool { result == .blockedByCut }
-}
-
-extension Cell {
-    /// True for a letter or a digit, which a line passes behind.
-    fileprivate var isText: Bool {
-        glyph.properties.isAlphabetic || GlyphSet.digits.contains(glyph)
-    }
+    var isStopped: Bool { result == .blockedByCut }
 }

@@ -10,7 +10,8 @@ import Text
 ///
 /// A cut is a set of blocked links, such as a partition. The value in focus is the value whose
 /// spread the picture shows in colour. A repair is a message, for example of anti-entropy, that
-/// brings a node values which it has missed.
+/// brings a node values which it has missed. Repairs are drawn as dotted paths, and the most
+/// notable ones as heavy lines.
 struct ClusterPicture {
     /// The entry in `messageIndexAt` for a cell without a message.
     static var noMessage: Int32 { -1 }
@@ -47,7 +48,7 @@ struct ClusterPicture {
     /// `drawRepairs` sets them, and `drawNodes` gives them a colour of their own.
     var endsOfUnroutedRepair = NodeSet()
 
-    /// The largest number of messages for which a picture is not `hasManyMessages`.
+    /// The number of messages above which a picture `hasManyMessages`.
     static let maxProminentMessages = 24
 
     /// True if there are so many messages that the unimportant ones must take little room.
@@ -65,12 +66,7 @@ struct ClusterPicture {
             wall == nil ? Self.isolatedNodes(in: pane.snapshot, layout, plan) : NodeSet()
         holderNodes = pane.holderNodes
 
-        canvas = plan.canvas
-        // The plan ends above the chart of hops, which the pane later draws into this canvas.
-        if layout.hopBarArea != nil {
-            canvas = Canvas(columns: columns, rows: rows)
-            canvas.draw(plan.canvas, column: 0, row: 0)
-        }
+        canvas = Self.initialCanvas(with: plan, layout, columns: columns, rows: rows)
 
         sendsBatches = pane.snapshot.sendsBatches
         messages = Self.visibleMessages(in: pane)
@@ -81,6 +77,18 @@ struct ClusterPicture {
         if !sendsBatches { countMessagesByLink() }
 
         drawLayers()
+    }
+
+    /// Returns a canvas for the whole picture that has only the lines of `plan`.
+    private static func initialCanvas(
+        with plan: LinkPlan, _ layout: ClusterLayout, columns: Int, rows: Int
+    ) -> Canvas {
+        guard layout.hopBarArea != nil else { return plan.canvas }
+
+        // The pane later adds a chart of hops at the bottom, and the plan's canvas ends above it.
+        var canvas = Canvas(columns: columns, rows: rows)
+        canvas.draw(plan.canvas, column: 0, row: 0)
+        return canvas
     }
 
     private mutating func countMessagesByLink() {
@@ -98,7 +106,7 @@ struct ClusterPicture {
         if let groups = layout.groups { drawGroups(of: groups) }
         drawLinks()
         drawStubsOfNonMeshLinks()
-        if !layout.isGrouped, pane.arrivalAcrossCut == nil { drawDottedRepairPaths() }
+        if showsDottedRepairPaths { drawDottedRepairPaths() }
         drawLabels()
 
         // 2. Messages: those that have just arrived, those in flight, and those that were lost.
@@ -120,6 +128,10 @@ struct ClusterPicture {
         drawServices()
         drawHiddenLinksNote()
     }
+
+    /// True unless the nodes are in groups, or the picture highlights a single message instead: the
+    /// one that brought the value in focus across a cut that has healed.
+    private var showsDottedRepairPaths: Bool { !layout.isGrouped && pane.arrivalAcrossCut == nil }
 
     /// True if a node, a label, a group or a service covers the cell.
     func isCovered(_ cell: Point) -> Bool { plan.router.owners[cell] != LinkRouter.noOwner }

@@ -30,38 +30,38 @@ struct MarkedNodeName {
         on canvas: inout Canvas, in area: Rect, row: Int, style: Style,
         leavingRoomFor symbol: Unicode.Scalar?
     ) {
+        // In a box of one or two rows, the name is in the top row, whose last cell has the symbol.
         let sharesRowWithSymbol = symbol != nil && area.rows <= 2
         let room = area.columns - (sharesRowWithSymbol ? 1 : 0)
 
-        // Only a box of one row adapts the form of the name to the symbol. Taller boxes use the
-        // same form with and without a symbol, and cut it short if it would run into the symbol.
-        let name: String
+        let text: String
         if let symbol, area.rows == 1 {
-            name = form(before: symbol, within: room)
+            text = fittedName(beforeSymbol: symbol, within: room).shortened(to: room)
         } else {
-            name = form(within: area.columns)
+            // A taller box chooses between name and number by its full width, with or without a
+            // symbol. With two rows, the symbol may then cost the name its last column.
+            text = fittedName(within: area.columns).shortened(to: room)
         }
-        let text = name.shortened(to: room)
         canvas.write(text, column: area.column + (room - text.columns) / 2, row: row, style: style)
     }
 
-    /// Returns the form of the name for a box of one row, where `symbol` directly follows `room`.
-    private func form(before symbol: Unicode.Scalar, within room: Int) -> String {
-        guard GlyphSet.digits.contains(symbol) else { return form(within: room) }
+    /// Returns the name for a box of one row, where `symbol` directly follows `room`.
+    private func fittedName(beforeSymbol symbol: Unicode.Scalar, within room: Int) -> String {
+        guard GlyphSet.digits.contains(symbol) else { return fittedName(within: room) }
 
         // A symbol that is a digit would look like a part of the name, so a colon comes between
         // them: `n1:5`, and not `n15`.
-        let name = form(within: room - 1)
+        let name = fittedName(within: room - 1)
         return name.isEmpty ? name : (name + ":").rightAligned(to: room)
     }
 
-    /// Returns the form of the name that fits into `room` columns. The first rule that applies:
+    /// Returns the name in at most `room` columns. The first rule that applies:
     ///
     /// 1. The full name, if it fits.
     /// 2. The node's number, for a default name (`n12` becomes `12`) or in very little room. If not
     ///    even the number fits, the result is empty.
     /// 3. The name cut short.
-    private func form(within room: Int) -> String {
+    private func fittedName(within room: Int) -> String {
         guard fullName.columns > room else { return fullName }
 
         var name = fullName

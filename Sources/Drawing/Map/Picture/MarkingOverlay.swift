@@ -19,10 +19,12 @@ struct MarkingOverlay {
     /// True if the terminal has enough colours to tell all shades apart.
     private let hasAllColors: Bool
 
-    /// The styles of the shades -4 to 4, from dark blue over green to dark orange. They are chosen
-    /// for their colours alone.
+    /// The styles of the shades -4 to 4. They are borrowed from the map of arrival times, for their
+    /// colours alone.
     private static let styles: [Style] = [
-        .heard5, .heard4, .heard2, .heard0, .holder, .heard6, .heard7, .heard8, .heard9,
+        .heard5, .heard4, .heard2, .heard0,  // -4 to -1: dark to light blue
+        .holder,  // 0: green
+        .heard6, .heard7, .heard8, .heard9,  // 1 to 4: light to dark orange
     ]
 
     init(_ marking: Marking, colorSupport: ArrivalDisplay) {
@@ -77,30 +79,48 @@ struct MarkingOverlay {
             let node = NodeID(index)
             guard let mark = marking.mark(of: node) else { continue }
             let area = layout.area(of: index)
-            let style = style(of: mark)
-            let textStyle = node == pane.selectedNode ? .selected : style
+            let nameStyle = node == pane.selectedNode ? .selected : style(of: mark)
 
             let hasRoomForName = !layout.isTerritory && area.columns >= 2
             guard hasRoomForName else {
-                canvas.fill(area, with: Cell(glyph: cell(of: mark).glyph, style: textStyle))
+                canvas.fill(area, with: Cell(glyph: cell(of: mark).glyph, style: nameStyle))
                 continue
             }
 
-            canvas.fill(area, with: Cell(glyph: " ", style: style))
-            let nameRow = area.rows == 2 ? area.row : area.middle.row
-            let name = MarkedNodeName(of: node, in: layout, of: pane)
-            let symbol = showsSymbols ? mark.symbol : nil
-            name.draw(on: &canvas, in: area, row: nameRow, style: textStyle, leavingRoomFor: symbol)
-            if showsSymbols { canvas[area.endColumn - 1, area.row] = cell(of: mark) }
+            let hasRowForDetail = area.rows > 1
+            let box = NodeBox(
+                area: area, name: MarkedNodeName(of: node, in: layout, of: pane),
+                nameStyle: nameStyle,
+                detail: hasRowForDetail ? heldValues?.texts[index] ?? numberText(of: node) : nil)
+            draw(box, with: mark, on: &canvas)
+        }
+    }
 
-            // The node's values, or else its number, go below the name if they fit.
-            guard area.rows > 1 else { continue }
-            let detail = heldValues?.texts[index] ?? numberText(of: node)
-            if detail.columns <= area.columns {
-                canvas.write(
-                    detail, column: area.column + (area.columns - detail.columns) / 2,
-                    row: nameRow + 1, style: style)
-            }
+    /// A node that has room for its name.
+    private struct NodeBox {
+        let area: Rect
+        let name: MarkedNodeName
+        let nameStyle: Style
+        /// The text below the name: the node's values, or else its number. Nil in a single row.
+        let detail: String?
+    }
+
+    /// Draws one node in the colour of `mark`: its name, the symbol, and the detail if it fits.
+    private func draw(_ box: NodeBox, with mark: NodeMark, on canvas: inout Canvas) {
+        let area = box.area
+        let style = style(of: mark)
+        canvas.fill(area, with: Cell(glyph: " ", style: style))
+
+        // Of two rows, the name takes the upper one, which leaves the lower one for the detail.
+        let nameRow = area.rows == 2 ? area.row : area.middle.row
+        let symbol = showsSymbols ? mark.symbol : nil
+        box.name.draw(
+            on: &canvas, in: area, row: nameRow, style: box.nameStyle, leavingRoomFor: symbol)
+        if showsSymbols { canvas[area.endColumn - 1, area.row] = cell(of: mark) }
+
+        if let detail = box.detail, detail.columns <= area.columns {
+            let column = area.column + (area.columns - detail.columns) / 2
+            canvas.write(detail, column: column, row: nameRow + 1, style: style)
         }
     }
 

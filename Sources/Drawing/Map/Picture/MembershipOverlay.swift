@@ -26,7 +26,7 @@ package struct MembershipOverlay {
     /// The width of the narrowest node that shows a name.
     private static let minColumnsForName = 2
     /// The style of the nodes that probe, and of the paths through the helpers.
-    private static let probeStyle = Style.useful
+    static let probeStyle = Style.useful
 
     package init(
         statuses: [MemberStatus], observer: NodeID?, probe: MembershipMatrix.IndirectProbe?
@@ -71,9 +71,12 @@ package struct MembershipOverlay {
     /// Returns the node's name, shortened to `columns`. The narrowest nodes get only their number:
     /// `12` for `n12`.
     private static func name(of node: NodeID, within columns: Int, _ pane: ClusterPane) -> String {
-        columns == minColumnsForName
-            ? "\(pane.snapshot.overlay.editNumber(of: node))"
-            : pane.snapshot.names[node].shortened(to: columns)
+        guard columns == minColumnsForName else {
+            return pane.snapshot.names[node].shortened(to: columns)
+        }
+        let topology = pane.snapshot.overlay
+        let numberInName = topology.editNumber(of: node)
+        return "\(numberInName)"
     }
 
     /// Draws over the nodes of a finished picture.
@@ -136,57 +139,24 @@ package struct MembershipOverlay {
         // The name is centred. An odd spare column goes to its left, where the sign needs it.
         let name = Self.name(of: node, within: area.columns, pane)
         let nameStart = area.column + (area.columns - name.columns + 1) / 2
+        let nameEnd = nameStart + name.columns
         let row = area.row + (area.rows - 1) / 2
         let nameStyle = node == pane.selectedNode ? .selected : style
         canvas.write(name, column: nameStart, row: row, style: nameStyle)
 
         // If the name fills the node, the signs take the cells just outside it.
         if tile.hasSign {
-            // A name that starts in the picture's first column gets the sign after it instead.
-            let column = nameStart > 0 ? nameStart - 1 : name.columns
+            // A name that starts in column 0 gets the sign after it, in column `name.columns`. The
+            // sign of an outage, if there is one, then replaces it.
+            let isAtLeftEdge = nameStart <= 0
+            let column = isAtLeftEdge ? name.columns : nameStart - 1
             canvas[column, row] = Cell(glyph: status.sign, style: style)
         }
         if var outage = pane.snapshot.nodeStates[node.index].sign(in: ClusterGlyphs(pane.glyphs)) {
             // A suspect or dead node is filled with a colour, which the sign takes on.
             if status != .alive { outage.style = style }
-            canvas[nameStart + name.columns, row] = outage
+            canvas[nameEnd, row] = outage
         }
-    }
-
-    /// Draws a dotted path through each helper, and the failed direct ping with a cross on it.
-    private func draw(
-        _ probe: MembershipMatrix.IndirectProbe, on canvas: inout Canvas, layout: ClusterLayout,
-        glyphs: GlyphSet
-    ) {
-        func cells(from source: NodeID, to destination: NodeID) -> [Point] {
-            guard max(source, destination).index < layout.positions.count else { return [] }
-            let path = LinkPath(
-                from: layout.positions[source.index], to: layout.positions[destination.index],
-                resolution: .cell)
-            return (0...path.lastStep).map(path.cell)
-        }
-
-        // `pick` chooses the character for a terminal with braille, with blocks, or with ASCII.
-        let symbols = ClusterGlyphs(glyphs)
-        let dot = Cell(glyph: symbols.pick("·", "·", "."), style: Self.probeStyle)
-        for helper in probe.helpers {
-            let detour =
-                cells(from: probe.source, to: helper) + cells(from: helper, to: probe.target)
-            for cell in detour { canvas[cell] = dot }
-        }
-
-        let direct = cells(from: probe.source, to: probe.target)
-        for cell in direct {
-            canvas[cell] = Cell(glyph: symbols.pick("•", "•", "*"), style: .missing)
-        }
-
-        // The cross goes in the middle of the cells that no node will cover. A territory has no
-        // boxes to avoid, since its nodes are drawn as dots.
-        let free = direct.filter { cell in
-            layout.isTerritory
-                || !layout.positions.indices.contains { layout.area(of: $0).contains(cell) }
-        }
-        if !free.isEmpty { canvas[free[free.count / 2]] = Cell(glyph: symbols.cut, style: .fail) }
     }
 }
 
@@ -214,7 +184,7 @@ extension MemberStatus {
         switch self {
         case .alive: .informed
         case .suspect: .suspect
-        case .dead: .outdated
+        case .dead: .outdated  // shared with the nodes that have made a mistake
         }
     }
 }

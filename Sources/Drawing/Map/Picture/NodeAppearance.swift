@@ -23,9 +23,9 @@ struct NodeAppearance {
     var colorIndex: Int?
     /// The arrival time as a digit, in a terminal that has too few colours for it; otherwise nil.
     var arrivalDigit: Unicode.Scalar?
-    /// The style of a filled tile, and of a filled dot that shows an arrival time.
+    /// The colour of a node that holds the value: the background of a filled tile.
     var fillStyle = Style.holder
-    /// The style of any other dot, and of a `sign` beside a tile.
+    /// The style of a glyph on the picture's own background, such as a `sign` beside a tile.
     var glyphStyle: Style
     /// The style of the name in a tile that is not filled.
     var textStyle = Style.label
@@ -36,6 +36,12 @@ struct NodeAppearance {
     /// with all colours, and a node without the sign of a mistake, isolation or an outage.
     private(set) var hasGreyBackground = false
 
+    /// True if the node is filled with the colour of its arrival time.
+    var hasArrivalColor: Bool { isFilled && colorIndex != nil }
+
+    /// The style of the node if it is drawn as a dot.
+    var dotStyle: Style { hasArrivalColor ? fillStyle : glyphStyle }
+
     /// True if the arrival time is known, but the terminal has too few colours to show it.
     var needsArrivalAsText: Bool { arrivalDigit != nil }
 
@@ -43,12 +49,8 @@ struct NodeAppearance {
     private static let minColumnsForRepairSign = 4
 
     init(of node: NodeID, in picture: ClusterPicture) {
-        let snapshot = picture.snapshot
-        // Real nodes whose workload broadcasts no values, such as a counter, have `answers`. Unless
-        // a value is in focus, these answers to clients say whether a node is up to date.
-        let decidingAnswers = picture.pane.focus == nil ? snapshot.answers : nil
-        let isHolder = decidingAnswers?.isCurrent(at: node) ?? picture.holderNodes.contains(node)
-        let outage = snapshot.nodeStates[node.index].sign(in: picture.glyphs)
+        let isHolder = picture.isHolder(node)
+        let outage = picture.snapshot.nodeStates[node.index].sign(in: picture.glyphs)
         isFilled = isHolder && outage == nil
         isPresumed = picture.pane.focus?.presumedHolders.contains(node) ?? false
         if picture.hasAllColors {
@@ -78,7 +80,8 @@ struct NodeAppearance {
     /// Marks a repair on the node itself, where the picture has no room to draw it outside.
     private mutating func showRepair(at node: NodeID, in picture: ClusterPicture) {
         // If no line fits between the sender and the receiver, both get a colour of their own.
-        if picture.endsOfUnroutedRepair.contains(node) { fillStyle = .crossingEnd }
+        let styleOfRepairEnds = Style.crossingEnd
+        if picture.endsOfUnroutedRepair.contains(node) { fillStyle = styleOfRepairEnds }
 
         // There is no room for a symbol beside a dot, or beside a node in a group.
         let layout = picture.layout
@@ -119,4 +122,12 @@ struct NodeAppearance {
 extension ClusterPicture {
     /// True if the terminal has enough colours to show arrival times without digits.
     fileprivate var hasAllColors: Bool { arrivalDisplay == .colors }
+
+    /// Returns true if `node` holds the value in focus or, without a focus, is up to date.
+    fileprivate func isHolder(_ node: NodeID) -> Bool {
+        // Real nodes whose workload broadcasts no values, such as a counter, are judged by their
+        // answers to clients.
+        if pane.focus == nil, let answers = snapshot.answers { return answers.isCurrent(at: node) }
+        return holderNodes.contains(node)
+    }
 }

@@ -14,6 +14,7 @@ import Text
 /// 4. Dotted lines for *repairs*, which are deliveries of the value by anti-entropy.
 /// 5. Signs for single nodes: the value's origin, repaired nodes, outages and the selection.
 struct TerritoryPicture {
+    /// The pane that the picture is for. It is large, so it is stored behind a reference.
     @Indirect private var pane: ClusterPane
     private let glyphs: ClusterGlyphs
     private let territory: any Territory
@@ -28,10 +29,10 @@ struct TerritoryPicture {
     private static let nodeDot = Cell(glyph: "·", style: .frame)
     /// The number of cells that the picture must have for each node to get a dot.
     private static let minCellsPerNodeDot = 2.5
-    /// Walls are drawn only if they take less than one in this many cells of the picture.
-    private static let cellsPerWallCell = 3
-    /// Repaired nodes get signs only if these take less than one in this many cells.
-    private static let cellsPerRepairSign = 8
+    /// The limit on walls: they are left out if they would take 1 in 3 of all cells, or more.
+    private static let minCellsPerWallCell = 3
+    /// The limit on the signs of repaired nodes, which are left out from 1 in 8 of all cells on.
+    private static let minCellsPerRepairSign = 8
 
     init(_ pane: ClusterPane, layout: ClusterLayout, columns: Int, rows: Int) {
         let snapshot = pane.snapshot
@@ -69,12 +70,13 @@ struct TerritoryPicture {
     static let filledCell = Cell(glyph: "█", style: .informed)
 
     /// Returns true if the areas of nodes without the value are drawn, instead of staying blank.
-    ///
-    /// A tree needs these areas to show its shape, and a picture of the nodes that are up to date
-    /// needs them while no node is.
     private static func fillsLackingNodes(_ pane: ClusterPane, in layout: ClusterLayout) -> Bool {
+        // A tree needs these areas to show its shape.
         let isTree = layout.levels != nil
-        return isTree || pane.isAboutAllValues
+        // With no value in focus, the picture fills the nodes that are up to date. There may be
+        // none, and without these areas it would then look empty.
+        let showsUpToDateNodes = pane.isAboutAllValues
+        return isTree || showsUpToDateNodes
     }
 
     /// Returns the cell that stands for a node without the value: grey if the areas of such nodes
@@ -136,7 +138,7 @@ struct TerritoryPicture {
             }
         }
 
-        let isTooScattered = Self.cellsPerWallCell * walls.count >= cellCount
+        let isTooScattered = Self.minCellsPerWallCell * walls.count >= cellCount
         if isTooScattered { return }
         for (point, glyph) in walls {
             canvas[point] = Cell(glyph: glyph, style: .cut)
@@ -173,7 +175,7 @@ struct TerritoryPicture {
         let usesOnlyAntiEntropy = pane.snapshot.scenario.broadcastProtocol.rule.sendsNothing
         guard !usesOnlyAntiEntropy else { return }
 
-        let lineDot = Cell(glyph: glyphs.useful, style: .repair)
+        let lineDot = Cell(glyph: glyphs.boldDot, style: .repair)
         for repairPath in pane.dottedRepairPaths {
             let path = LinkPath(
                 from: territory.middle(of: repairPath.source.index),
@@ -194,7 +196,8 @@ struct TerritoryPicture {
         guard let arrivalMap = pane.arrivalMap else { return }
         canvas[territory.middle(of: arrivalMap.origin.index)].glyph = glyphs.fullNode
 
-        guard Self.cellsPerRepairSign * arrivalMap.repairedNodes.count < cellCount else { return }
+        let areTooMany = Self.minCellsPerRepairSign * arrivalMap.repairedNodes.count >= cellCount
+        if areTooMany { return }
         for node in arrivalMap.repairedNodes {
             canvas[territory.middle(of: node.index)].glyph = glyphs.repair
         }

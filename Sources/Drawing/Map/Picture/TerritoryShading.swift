@@ -11,6 +11,9 @@ import Engine
 /// 1. Fewer than half of its nodes are holders: the cell is mostly empty.
 /// 2. Some node that is not down lacks the value: a half block, `▀` or `▄`.
 /// 3. All nodes are holders or down: the latest arrival time of the holders, or else `█`.
+///
+/// A cell of a tree may span several levels. For a value in focus, the rules count only the nodes
+/// of its lowest level, so that the few nodes above do not hide how far the value has spread.
 struct TerritoryShading {
     private let glyphs: ClusterGlyphs
     /// True if the picture shows the levels of a tree (`TreeLevels`), and false for a `TileGrid`.
@@ -67,9 +70,8 @@ struct TerritoryShading {
     /// Returns the cell for some nodes. `nodeRows` has a range of nodes for each row of the grid,
     /// or each level of the tree, that lies in the cell; the upper ones come first.
     private func cell(for nodeRows: [Range<Int>]) -> Cell {
-        // In a tree, a single value is judged by the lowest level in the cell, so that the few
-        // nodes of the upper levels do not hide how far it has spread.
-        let countedRows = isTree && !isAboutAllValues ? nodeRows.suffix(1) : nodeRows[...]
+        let countsOnlyLowestLevel = isTree && !isAboutAllValues
+        let countedRows = countsOnlyLowestLevel ? nodeRows.suffix(1) : nodeRows[...]
         let tally = tally(of: countedRows)
 
         // Rule 1: fewer than half of the nodes are holders.
@@ -79,6 +81,7 @@ struct TerritoryShading {
 
         // Rule 2: at least half are holders, but some node still lacks the value.
         if let firstLackingRow = tally.firstLackingRow {
+            // If only the lowest level counts, a cell of one level gets `▄`, and any other `▀`.
             let topRowOfCell = nodeRows.first
             return halfBlock(lacksInTopRow: firstLackingRow == topRowOfCell)
         }
@@ -124,8 +127,7 @@ struct TerritoryShading {
         // The first hops in a tree reach single nodes, far apart, and would fill no cell. So a dot
         // shows any holder, even one in the upper levels, which the tally may have left out.
         if isTree, tally.holderCount > 0 || nodeRows.dropLast().contains(where: hasHolder) {
-            let dot = glyphs.useful
-            return Cell(glyph: dot, style: style)
+            return Cell(glyph: glyphs.boldDot, style: style)
         }
         return tally.isValueArriving ? Cell(glyph: "░", style: style) : lackingFill
     }
