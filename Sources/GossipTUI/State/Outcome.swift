@@ -47,23 +47,30 @@ package struct Outcome: Hashable, Sendable {
     }
 
     /// Creates the result so far of a simulated run. An unfinished run reports its progress rather
-    /// than a verdict, unless its faults or its load already rule the challenge out.
+    /// than a verdict, unless it has already failed, or its faults or load rule the challenge out.
     init(of snapshot: ClusterSnapshot, in challenge: BroadcastChallenge) {
         let result = challenge.result(of: [ChallengeEvidence(snapshot)])
-        // The gaps are the reasons why the run cannot be judged. A run that has failed has none.
-        let gaps = result.overallVerdict.gaps
-        let awaitsEnd = gaps.contains(.unfinished) && snapshot.phase != .finished
+        let verdict = result.overallVerdict
+
+        // A missed limit is one kind of failure. A gap is a reason why the run cannot be judged.
+        let hasFailed = !verdict.failures.isEmpty
+        let awaitsEnd = verdict.gaps.contains(.unfinished) && snapshot.phase != .finished
         let hasLimits = challenge.limits != nil
         let hasWrongLoad = hasLimits && !ChallengeLimits.areMeant(for: snapshot.scenario)
-        let isRuledOut = gaps.contains(.faults) || hasWrongLoad
+        let isRuledOut = verdict.gaps.contains(.faults) || hasWrongLoad
 
-        if isRuledOut || !awaitsEnd {
+        let isStillOpen = awaitsEnd && !hasFailed && !isRuledOut
+        guard isStillOpen else {
             self.init(result)
-        } else if !hasLimits {
+            return
+        }
+
+        if !hasLimits {
             self.init("\(challenge.name) RUNNING", "the final reads decide", .unmeasured)
-        } else if gaps.contains(.unmeasured) {
+        } else if verdict.gaps.contains(.unmeasured) {
             self.init(challenge.name, "not measured yet", .unmeasured)
         } else {
+            // The run has not failed, so the verdict has found no missed limit.
             self.init("\(challenge.name) OK SO FAR", "within the limits", .kept)
         }
     }

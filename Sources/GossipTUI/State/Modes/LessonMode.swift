@@ -8,22 +8,18 @@ import Lessons
 /// A lesson is a sequence of *steps*. A step is a chapter, or the puzzle that follows a chapter. In
 /// a puzzle, the user's actions on the cluster are *moves*, which are graded.
 ///
-/// A chapter plays a run of one or more clusters, and stops up to three times. `.forward` and
-/// `.back` move through its stages:
+/// A chapter plays a prepared run of one or more clusters. The run may stop for a question, and
+/// then plays on to reveal the answer. `LessonMode+Navigation.swift` moves between such stops and
+/// between steps, and leaves the lesson.
 ///
-///     watching ─▶ reading ─▶ asking ─▶ answering ─▶ answered
-///                 (text)    (question)              (answer)
-///
-/// The text is on the screen from the start. The run stops at `reading` so that the question does
-/// not replace a text that the user is still reading.
-///
-/// `self` is a copy of `state.run.mode`. A method changes the chapter by storing a new mode there,
-/// usually with `updateChapter`.
+/// `self` is a copy of `state.run.mode`. To change the chapter, `updateChapter` stores a new mode
+/// there.
 struct LessonMode: ModeBehavior, Hashable {
     /// The chapter on the screen, and the user's progress in it.
     @Indirect var chapterState: ChapterState
 
-    private var isPuzzle: Bool { chapterState.puzzle != nil }
+    /// True if the step on the screen is a puzzle.
+    var isPuzzle: Bool { chapterState.puzzle != nil }
 
     /// True if the chapter shows one cluster. Each of its `scenes` is a cluster with a name.
     private var hasOneCluster: Bool { chapterState.scenes.count == 1 }
@@ -48,8 +44,9 @@ struct LessonMode: ModeBehavior, Hashable {
         // A drag from node to node either drops a message between them, or changes their link.
         traits.drag = puzzle.dragDropsMessage ? .drop : .link
         traits.cutsAcrossLinks = puzzle.changes.contains(.links)
-        // The map marks the messages that the user's moves have dropped.
-        traits.drops = attempts.current.attempt.drops
+        // The map marks the messages that the user has dropped in this attempt at the puzzle.
+        let currentAttempt = attempts.current.attempt
+        traits.drops = currentAttempt.drops
         return traits
     }
 
@@ -60,8 +57,8 @@ struct LessonMode: ModeBehavior, Hashable {
         case .lesson(let action): return apply(action, in: &state)
         case .help(.toggle): return apply(.toggleHelp, in: &state)
         case .display(.nextLatencyScale):
-            // In a lesson, this switches the curves between the nodes that have the value and those
-            // that lack it.
+            // A lesson reuses this key to switch what its curves count: the nodes that have the
+            // value, or those that lack it.
             updateChapter(in: &state) { $0.chosenMeasure = chapterState.curveMeasure.other }
             return .done
         case .view(.toggleSpread) where state.run.views.showsSpread:
@@ -76,7 +73,6 @@ struct LessonMode: ModeBehavior, Hashable {
             return nil
         case .input(.runLine) where isTypingSeveralMoves(in: state):
             return .perform(.puzzle(.add(state.input.takeCommand())))
-        // A puzzle may allow a setting that the menu cannot step through. Its value is typed.
         case .menu(.change) where needsTypedValue(state.run.views.menuRow, in: state):
             return state.apply(.menu(.typeValue))
         case .run(.reset) where isPuzzle: return .perform(.puzzle(.reset))
@@ -95,14 +91,15 @@ struct LessonMode: ModeBehavior, Hashable {
         return line.text.contains(",")
     }
 
-    /// Returns true if a row of the menu is active, but has no list of values to step through.
+    /// Returns true if the user may change a row of the menu, but it has no list of values to
+    /// choose from.
     private func needsTypedValue(_ row: Parameter, in state: DashboardState) -> Bool {
         let hasValueList = !row.steps.isEmpty
         return !hasValueList && state.menu.inactiveReason(of: row) == nil
     }
 
     /// Replaces the mode in `state` with this mode, after a `change` to its chapter.
-    private func updateChapter(
+    func updateChapter(
         in state: inout DashboardState, _ change: (inout ChapterState) -> Void
     ) {
         var next = self
@@ -110,116 +107,7 @@ struct LessonMode: ModeBehavior, Hashable {
         state.run.mode = .lesson(next)
     }
 
-    // MARK: Moving through the lesson
-
-    /// Applies `action`; returns nil if it has the same meaning as outside a lesson.
-    private func apply(_ action: LessonAction, in state: inout DashboardState) -> ActionResult? {
-        switch action {
-        // The key that opens a lesson also leaves it.
-        case .openChapter(nil): return leave(in: &state)
-        case .openChapter(let index?):
-            return .perform(.openLesson(LessonStep(chapterState.step.lesson, index: index)))
-        case .openLesson, .openStep: return nil
-        case .returnToStep(let step): return .perform(.openLesson(step, atAnswer: true))
-        case .back: return goBack(in: &state)
-        case .forward: return goForward(in: &state)
-        case .showContents(let selection):
-            updateChapter(in: &state) { $0.contentsSelection = selection }
-        case .answer(let choice): updateChapter(in: &state) { $0.answer(choice) }
-        case .toggleMore: updateChapter(in: &state) { $0.showsMore.toggle() }
-        case .toggleHelp: updateChapter(in: &state) { $0.showsHelp.toggle() }
-        }
-        return .done
-    }
-
-    /// Returns to the chapter's previous stop, and rewinds the run to it.
-    private func goBack(in state: inout DashboardState) -> ActionResult {
-        guard let earlier = chapterState.stateAtPreviousStop else { return .done }
-
-        state.run.mode = .lesson(LessonMode(chapterState: earlier))
-        // End any pause by the user. `holdsClock` still keeps the run at the stop.
-        state.run.clock.playback = .playing
-
-        // Going from the question back to the text needs no rewind: both are at the same instant.
-        let needsRewind = state.run.cluster.now > earlier.nextStopTime
-        return needsRewind ? .perform(.seek(earlier.nextStopTime)) : .done
-    }
-
-    /// Goes to the next stop or, from the answer or a puzzle, to the lesson's next step.
-    private func goForward(in state: inout DashboardState) -> ActionResult {
-        if isPuzzle { return openNextStep() }
-
-        switch chapterState.stage(at: state.run.cluster.now) {
-        case .reading:
-            updateChapter(in: &state) { $0.hasReadIntroduction = true }
-            return .done
-        case .watching, .playingToAnswer:
-            // Fast-forward to the question or the answer, without a stop for the text.
-            updateChapter(in: &state) { $0.hasReadIntroduction = true }
-            return .perform(
-                .advance(Waypoint(limit: chapterState.nextStopTime, resumesPlayback: true)))
-        case .asking:
-            // The user skips the question.
-            updateChapter(in: &state) { chapter in
-                chapter.hasReadIntroduction = true
-                chapter.answer(nil)
-            }
-            return .done
-        case .answered: return openNextStep()
-        }
-    }
-
-    /// Asks the model to open the next chapter or puzzle; does nothing at the lesson's end.
-    private func openNextStep() -> ActionResult {
-        guard let next = chapterState.step.next else { return .done }
-        return .perform(.openLesson(next))
-    }
-
-    // MARK: Leaving
-
-    /// Hands the chapter's cluster over to the user in the playground, or races its clusters.
-    private func leave(in state: inout DashboardState) -> ActionResult {
-        if chapterState.scenes.count > 1 { return leaveForRace(in: &state) }
-
-        state.run.mode = .playground(PlaygroundMode())
-        // Forget a link of which the user has chosen only the first node.
-        state.run.selection.linkStart = nil
-        let key = state.keys.label(for: .lesson(.openChapter(nil)))
-        return .notice("Try anything. \(key) opens the lesson again.")
-    }
-
-    /// Races the chapter's clusters, or starts only the first if their sizes differ.
-    private func leaveForRace(in state: inout DashboardState) -> ActionResult {
-        let first = chapterState.scenes[0]
-        let haveSameSize = chapterState.scenes.allSatisfy {
-            $0.scenario.nodeCount == first.scenario.nodeCount
-        }
-        guard haveSameSize else {
-            // Reset the screen's state for the new run, which the effect starts.
-            state.run = state.run.forNewRun(first.scenario)
-            let notice = "A race needs clusters of one size, so this is '\(first.name)' alone."
-            return .perform(.start([first]), notice: notice)
-        }
-        return state.start(race: chapterState.scenes.map(\.scenario), names: clusterNames)
-    }
-
-    /// Leaves a puzzle to *shrink* its run, that is, to search for a minimal run that fails in the
-    /// same way. If the run cannot be shrunk, the puzzle stays, and the result says why.
-    private func leaveAndShrink(in state: inout DashboardState) -> ActionResult {
-        // Only the playground can shrink, so switch to it and try. The notice of leaving is unused.
-        let puzzleRun = state.run
-        _ = leave(in: &state)
-        let result = state.apply(.run(.shrink))
-        if case .playground(let playground) = state.run.mode, playground.shrinking.isSearching {
-            return result
-        }
-
-        // No search has begun, so return to the puzzle.
-        state.run = puzzleRun
-        return result
-    }
-
-    /// Returns to the run from before the lesson. In contrast, `leave` keeps the chapter's cluster.
+    /// Discards the chapter's run, and returns to the run from before the lesson.
     func close(in state: inout DashboardState) -> ActionResult { .perform(.popRun()) }
 
     // MARK: The menu, undo and the clock
@@ -236,10 +124,10 @@ struct LessonMode: ModeBehavior, Hashable {
         if case .openLesson = effect { false } else { true }
     }
 
-    /// Returns true at the chapter's stops, and while the list of courses is open.
+    /// Returns true at the chapter's stops, and while the contents, the list of lessons, are open.
     func holdsClock(at now: Instant) -> Bool {
-        let isCourseListOpen = chapterState.contentsSelection != nil
-        return isCourseListOpen || chapterState.stage(at: now).holdsClock
+        let showsContents = chapterState.contentsSelection != nil
+        return showsContents || chapterState.stage(at: now).holdsClock
     }
 
     func nextStop(in state: DashboardState) -> PlaybackStop? {

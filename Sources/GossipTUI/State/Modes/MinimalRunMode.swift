@@ -5,9 +5,10 @@ import Search
 /// The playback of a `MinimalRun`. That is the result of *shrinking*, the search for the smallest
 /// run that still fails as the user's run did.
 ///
-/// The run comes with `timelineEntries` of text that describe its events. Playback pauses
-/// briefly at each line, so that it can be read. The user's own run is kept, and `.popRun` returns
-/// to it.
+/// The run comes with `timelineEntries`: lines of text that describe its events. Playback pauses
+/// briefly at each line, so that it can be read.
+///
+/// The user's own run waits on the stack of previous runs, and `.popRun` returns to it.
 struct MinimalRunMode: ModeBehavior, Hashable {
     /// The longest playback time for the clients' operations, not counting pauses for reading.
     private static let maxPlaybackTime = TimeSpan.seconds(12)
@@ -15,7 +16,7 @@ struct MinimalRunMode: ModeBehavior, Hashable {
     private static let maxReadingTimePerLine = Duration.milliseconds(600)
     /// The longest time for the pauses of all lines together.
     private static let maxTotalReadingTime = Duration.seconds(10)
-    /// The simulated time before a line's event at which a skip ends and normal playback resumes.
+    /// The simulated time before the next line at which a skip ends and normal playback resumes.
     private static let leadTime = TimeSpan.milliseconds(20)
 
     /// The run that is played. In contrast, `state.run` is the state of the screen that shows it.
@@ -39,14 +40,14 @@ struct MinimalRunMode: ModeBehavior, Hashable {
 
     func close(in state: inout DashboardState) -> ActionResult { .perform(.popRun()) }
 
-    /// Returns true if undo should come back to this playback after `effect`. It should not if the
-    /// minimal run only starts again, so that undo still leads straight to the user's own run.
+    /// Returns true if this playback goes onto the stack of previous runs when `effect` replaces
+    /// it. A replay does not put it there, so that one `.popRun` still leads to the user's own run.
     func keepsRun(after effect: Effect) -> Bool {
         if case .showMinimalRun = effect { false } else { true }
     }
 
-    /// Switches to the playground, the main screen, when the user changes the cluster. The lines
-    /// would no longer describe what happens.
+    /// Responds to a command of the user that is about to change the cluster. The lines would no
+    /// longer describe what happens, so the mode switches to the playground, the main screen.
     func noteCommand(in state: inout DashboardState) {
         state.run.mode = .playground(PlaygroundMode(shrinking: .found(run)))
     }
@@ -57,33 +58,34 @@ struct MinimalRunMode: ModeBehavior, Hashable {
             .relabeling(.run(.shrink), "from the start")
     }
 
-    /// Playback pauses so that each line can be read, unless the user has raised the speed.
+    /// Returns the pause for reading the next line; nil if the user has raised the speed.
     func nextStop(in state: DashboardState) -> PlaybackStop? {
         let hasRaisedSpeed = state.run.clock.speed.thousandths > speed.thousandths
         if hasRaisedSpeed { return nil }
-        guard let nextLine = timeOfNextLine(in: state) else { return nil }
+        guard let nextLineTime = timeOfNextLine(in: state) else { return nil }
 
         let evenShare = Self.maxTotalReadingTime / max(1, run.timelineEntries.count)
         return PlaybackStop(
-            instant: nextLine, readingTime: min(Self.maxReadingTimePerLine, evenShare))
+            instant: nextLineTime, readingTime: min(Self.maxReadingTimePerLine, evenShare))
     }
 
-    /// After the clients have stopped, playback skips to the next line's event, or else to the end.
+    /// Returns the point to which playback skips ahead; nil to play on. Once the clients have
+    /// stopped, it skips to just before the next line, or to the end if no line is left.
     func shortcut(in state: DashboardState) -> Waypoint? {
         let haveClientsStopped = state.run.cluster.phase == .recovering
         guard state.run.clock.playback == .playing, haveClientsStopped else { return nil }
 
-        guard let nextLine = timeOfNextLine(in: state) else {
+        guard let nextLineTime = timeOfNextLine(in: state) else {
             return Waypoint(limit: .distantFuture, resumesPlayback: true)
         }
-        let endOfSkip = nextLine - Self.leadTime
+        let endOfSkip = nextLineTime - Self.leadTime
         guard endOfSkip > state.run.cluster.now else { return nil }
         return Waypoint(limit: endOfSkip, resumesPlayback: true)
     }
 
-    /// Returns the time by which the next line's event has happened; nil after the last event.
+    /// Returns the time at which playback reaches the next line; nil after the last line.
     private func timeOfNextLine(in state: DashboardState) -> Instant? {
-        run.nextStopTime(after: state.run.cluster.now)
+        run.timeOfNextLine(after: state.run.cluster.now)
     }
 }
 

@@ -73,8 +73,9 @@ extension RaceMode {
     private func exactNextValueTime(in cluster: ClusterState, at speed: Speed) -> Instant? {
         guard let heat = race.course.heats.last else {
             // The first value starts after a second of wall or simulated time, whichever is less.
-            let firstDelay = min(speed.simulatedSpan(of: .seconds(1)), .seconds(1))
-            return Instant.zero + firstDelay
+            let wallSecond = speed.simulatedSpan(of: .seconds(1))
+            let simulatedSecond = TimeSpan.seconds(1)
+            return Instant.zero + min(wallSecond, simulatedSecond)
         }
 
         let endOfRest = heat.latestArrivalTime + rest(at: speed)
@@ -92,8 +93,9 @@ extension RaceMode {
     /// reading the result at `speed`, up to a limit.
     private func rest(at speed: Speed) -> TimeSpan {
         // A chart of the value's progress takes longer to read than the maps alone.
-        if race.hasChart { return min(speed.simulatedSpan(of: .seconds(8)), .seconds(60)) }
-        return min(speed.simulatedSpan(of: .seconds(4)), .seconds(1))
+        let wallTimeToRead: TimeSpan = race.hasChart ? .seconds(8) : .seconds(4)
+        let maxSimulatedRest: TimeSpan = race.hasChart ? .seconds(60) : .seconds(1)
+        return min(speed.simulatedSpan(of: wallTimeToRead), maxSimulatedRest)
     }
 
     /// The simulated time for which the race waits for a node to accept the next value.
@@ -117,15 +119,18 @@ extension RaceMode {
 
     // MARK: The pause after a lap
 
-    /// Resumes playback if the user gives a command during the pause after a lap, so that the
-    /// command's effect can be seen.
+    /// Responds to a command of the user. A command ends the pause after a lap, so that its effect
+    /// can be seen.
     func noteCommand(in state: inout DashboardState) {
         let isPausedAfterLap = race.lapPauseTime == state.run.cluster.now
-        guard isPausedAfterLap else { return }
+        if isPausedAfterLap { resumeAfterLap(in: &state) }
+    }
 
+    private func resumeAfterLap(in state: inout DashboardState) {
         var next = self
         next.race.lapPauseTime = nil
-        // The command may be a broadcast, so count it as the request for the next value.
+        // The user's command may be a broadcast, so count it as the request for the next value. If
+        // it is not, the race starts that value itself after `acceptanceTimeout`.
         next.race.latestValueRequestTime = state.run.cluster.now
         state.run.mode = .race(next)
         state.run.clock.playback = .playing

@@ -60,6 +60,10 @@ struct RaceMode: ModeBehavior, Hashable {
         return .perform(.endRace, notice: "the race is over; \(race.names[0]) continues")
     }
 
+    /// Returns the reason why a race does not offer `feature`; nil if it does.
+    ///
+    /// `.clusterSettings` is the changing of a running cluster. `.protocolSettings` only means that
+    /// the protocol has settings that the dashboard controls, which is true in a race too.
     func refusal(of feature: Feature, keys: KeyMap) -> String? {
         let reason: String? =
             switch feature {
@@ -101,12 +105,13 @@ struct RaceMode: ModeBehavior, Hashable {
         return .done
     }
 
+    /// Starts the same race again with `seed`.
     private func again(seed: UInt64, in state: inout DashboardState) -> ActionResult {
         start(state.run.cluster.snapshots.map { $0.scenario.seeded(seed) }, race.names, in: &state)
     }
 
-    /// Starts another race of `scenarios`. A scenario whose clients are silent, or never stop, does
-    /// not suit a load test. It gets the first cluster's workload from the present load test.
+    /// Starts another race of `scenarios`. Their clients may be silent, like those on the screen,
+    /// so the workload of the present load test is passed on as a fallback for the next one.
     private func start(_ scenarios: [Scenario], _ names: [String], in state: inout DashboardState)
         -> ActionResult
     {

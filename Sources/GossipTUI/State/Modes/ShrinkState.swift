@@ -25,29 +25,33 @@ enum ShrinkState: Hashable {
     var isSearching: Bool { if case .searching = self { true } else { false } }
 }
 
-/// Playing the result of shrinking, a minimal run, on the screen. Its `timelineEntries` describe its events,
-/// and playback stops at each line.
+/// The timing for the playback of a minimal run, the result of shrinking. Its `timelineEntries` are
+/// lines of text that describe its events, and playback stops at each line.
 ///
-/// The lines print their times in whole milliseconds, so times less than a millisecond apart count
-/// as the same moment. A line whose event is at exactly 12 ms is shown as reached from 11.001 ms,
-/// and playback stops for it at 12.999 ms.
+/// A line prints its time in whole milliseconds: events at 12.0 ms and at 12.7 ms both read
+/// `0.012 s`. Playback therefore treats times less than a millisecond apart as one moment.
 extension MinimalRun {
-    /// The greatest distance between two times that count as the same moment.
+    /// The greatest distance between two times that count as one moment.
     private static let tolerance = TimeSpan.microseconds(999)
 
-    /// Returns the number of lines that the screen shows as reached at `now`.
+    /// Returns the number of lines that the screen shows as reached at `now`. These are the lines
+    /// up to the end of the present moment, so at 12.0 ms, both lines of `0.012 s` are reached.
     func reachedEntryCount(at now: Instant) -> Int {
+        let endOfPresentMoment = Self.endOfMoment(startingAt: now)
         let firstLineAhead = timelineEntries.firstIndex { line in
             // A line that summarizes others has no instant, and is reached with the line before it.
             guard let instant = line.instant else { return false }
-            return instant > now + Self.tolerance
+            return instant > endOfPresentMoment
         }
         return firstLineAhead ?? timelineEntries.count
     }
 
-    /// Returns the next time after `now` at which playback stops; nil if there is none.
-    func nextStopTime(after now: Instant) -> Instant? {
-        let stops = timelineEntries.compactMap(\.instant).map { $0 + Self.tolerance }
+    /// Returns the next time after `now` at which playback stops for a line; nil if there is none.
+    /// It stops at the end of the line's moment, when all events with its printed time are over.
+    func timeOfNextLine(after now: Instant) -> Instant? {
+        let stops = timelineEntries.compactMap(\.instant).map { Self.endOfMoment(startingAt: $0) }
         return stops.first { $0 > now }
     }
+
+    private static func endOfMoment(startingAt start: Instant) -> Instant { start + tolerance }
 }

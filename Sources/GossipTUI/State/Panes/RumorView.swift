@@ -20,23 +20,29 @@ struct RumorView {
         self.rumor = rumor
         self.snapshot = snapshot
 
-        // `count` gives the number of live nodes that hold a belief about the node.
+        // `rumor` records only the updates that nodes hear. An update `alive` is a refutation.
         let states = snapshot.nodeStates
-        let isRefuted =
-            states[rumor.node.index] != .down && rumor.liveBelieverCount(.alive, states) > 0
+        func hasAnyLiveNodeHeard(_ status: MemberStatus) -> Bool {
+            rumor.liveBelieverCount(status, states) > 0
+        }
+
+        let isRefuted = states[rumor.node.index] != .down && hasAnyLiveNodeHeard(.alive)
         if isRefuted {
             status = .alive
-        } else if rumor.liveBelieverCount(.dead, states) > 0 {
+        } else if hasAnyLiveNodeHeard(.dead) {
             status = .dead
-        } else if rumor.liveBelieverCount(.suspect, states) > 0 {
+        } else if hasAnyLiveNodeHeard(.suspect) {
             status = .suspect
         } else {
             status = nil
         }
     }
 
-    private var name: String { snapshot.names[rumor.node] }
-    private var isDown: Bool { snapshot.nodeStates[rumor.node.index] == .down }
+    /// The node that the rumour is about.
+    var subject: NodeID { rumor.node }
+
+    private var subjectName: String { snapshot.names[subject] }
+    private var isSubjectDown: Bool { snapshot.nodeStates[subject.index] == .down }
 
     /// The live nodes that believe `status`, with the times at which they heard it, earliest first.
     private var informed: [ValueArrivals.Arrival] {
@@ -48,28 +54,30 @@ struct RumorView {
         }.sorted { $0.at < $1.at }
     }
 
-    /// The number of live nodes other than the node in question.
-    private var otherLiveCount: Int { snapshot.liveCount - (isDown ? 0 : 1) }
+    /// The number of live nodes other than the subject.
+    private var otherLiveCount: Int { snapshot.liveCount - (isSubjectDown ? 0 : 1) }
 
     /// Returns the sentence below the map. With `hasTime`, it states the `detectionTime` once that
     /// is known.
     func caption(hasTime: Bool) -> StyledText {
         let share = StyledText.metric("\(informed.count.grouped) of \(otherLiveCount.grouped)")
-        let isPaused = snapshot.nodeStates[rumor.node.index] == .paused
+        let isPaused = snapshot.nodeStates[subject.index] == .paused
         let correction = isPaused ? "It is only paused." : "It is alive."
 
         switch status {
         case nil:
             // Before the first suspicion, there is a rumour only if the node has crashed or paused.
-            return .metric(name) + .label(" is \(isDown ? "down" : "paused"). Nobody has noticed.")
+            let outage = isSubjectDown ? "down" : "paused"
+            return .metric(subjectName) + .label(" is \(outage). Nobody has noticed.")
         case .suspect:
-            let truth = isDown ? "" : " \(correction)"
-            return share + .label(" nodes suspect ") + .metric(name) + .label(".\(truth)")
-        case .dead where isDown:
+            let truth = isSubjectDown ? "" : " \(correction)"
+            return share + .label(" nodes suspect ") + .metric(subjectName) + .label(".\(truth)")
+        case .dead where isSubjectDown:
             guard hasTime, let time = detectionTime?.inSeconds.fixed(1) else {
-                return share + .label(" nodes know that ") + .metric(name) + .label(" is dead.")
+                return share + .label(" nodes know that ") + .metric(subjectName)
+                    + .label(" is dead.")
             }
-            return .label("All know that ") + .metric(name) + .label(" is dead after ")
+            return .label("All know that ") + .metric(subjectName) + .label(" is dead after ")
                 + .metric("\(time) s") + .label(".")
         case .dead:
             // The node is not down, so the verdict is false. If other live nodes share its fate,
@@ -77,12 +85,13 @@ struct RumorView {
             let falselyDeadCount = snapshot.declaredDeadCount
             if falselyDeadCount > 1 {
                 return StyledText("\(falselyDeadCount.grouped) live nodes are declared dead", .fail)
-                    + .label(": ") + .metric(name) + .label(" by ") + share + .label(".")
+                    + .label(": ") + .metric(subjectName) + .label(" by ") + share + .label(".")
             }
-            return share + .label(" nodes have declared ") + .metric(name) + .label(" dead. ")
+            return share + .label(" nodes have declared ") + .metric(subjectName)
+                + .label(" dead. ")
                 + StyledText(correction, .fail)
         case .alive:
-            return .metric(name) + .label(" refuted it: ") + share
+            return .metric(subjectName) + .label(" refuted it: ") + share
                 + .label(" nodes see it as alive again.")
         }
     }
@@ -91,7 +100,7 @@ struct RumorView {
     /// a node that did not fail.
     private var detectionTime: TimeSpan? {
         let informed = informed
-        guard status == .dead, isDown, informed.count >= otherLiveCount else { return nil }
+        guard status == .dead, isSubjectDown, informed.count >= otherLiveCount else { return nil }
         return informed.last.map { $0.at - failureTime }
     }
 
@@ -105,7 +114,7 @@ struct RumorView {
         var notes = ["Shown once all nodes have declared a failed node dead."]
         if let firstSuspicion = rumor.firstSuspectedAt, firstSuspicion > failureTime {
             let delay = firstSuspicion - failureTime
-            notes.append("first suspicion of \(name) after \(delay.inSeconds.fixed(1)) s")
+            notes.append("first suspicion of \(subjectName) after \(delay.inSeconds.fixed(1)) s")
         }
         return ProtocolState.Headline("time to detection", notes: notes)
     }

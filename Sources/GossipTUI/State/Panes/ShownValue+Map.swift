@@ -31,19 +31,19 @@ extension ShownValue {
 
         // With rivals, each map fits its colours to the arrivals of all clusters, so that a time
         // has the same colour in all maps.
-        let allArrivals = hasRivals ? arrivalsByCluster.compactMap(\.self) : []
+        let arrivalsSharingScale = hasRivals ? arrivalsByCluster.compactMap(\.self) : []
 
         return zip(cluster.snapshots, arrivalsByCluster).map { snapshot, arrivals in
             guard let arrivals else { return nil }
 
             // An arrival by anti-entropy is marked as a repair only if the protocol normally
-            // forwards values. A protocol with a `goal` computes a result instead.
+            // forwards values. One with a `goal`, such as computing an average, forwards none.
             let broadcastProtocol = snapshot.scenario.broadcastProtocol
             let rule = broadcastProtocol.rule
             let forwardsValues = !rule.sendsNothing && rule.traits.goal == nil
             return ArrivalMap(
                 arrivals, nodeCount: snapshot.neighbors.count, initialSpan: initialSpan,
-                sharingScaleWith: allArrivals, marksRepairs: forwardsValues,
+                sharingScaleWith: arrivalsSharingScale, marksRepairs: forwardsValues,
                 repairName: broadcastProtocol.repair?.name)
         }
     }
@@ -58,7 +58,8 @@ extension ShownValue {
             let timeByHops = snapshot.expectedTimeToLastNode(from: arrivals?.origin)
             guard hasRivals else { return timeByHops }
 
-            // A cluster that gossips in slow rounds should not recolour the maps of the others.
+            // Rounds of gossip may take far longer than the hops. Allow for them from the start,
+            // because the maps share one span, and a later doubling would recolour them all.
             return max(timeByHops, snapshot.scenario.estimatedGossipTime)
         }
 

@@ -9,7 +9,7 @@ import Engine
 /// - The *shown* value is on the map. The dashboard chooses it, unless the user has *selected* one.
 /// - The `finishedValue` has reached every node. While the shown value is still spreading, panes
 ///   that need a result use this earlier value.
-/// - The `explainedValue` is the value whose hops to its last node are listed.
+/// - The `explainedValue` is in the path pane, which shows the hops to the value's last node.
 struct ShownValue {
     let cluster: ClusterState
     let selection: Selection
@@ -25,11 +25,11 @@ struct ShownValue {
 
     /// Returns the spread of the shown value in a cluster; nil if there is no such value. A
     /// selected value that no node has accepted has no holders.
-    func spread(in cluster: ClusterSnapshot) -> ValueSpread? {
-        if let spread = cluster.spread(of: value) { return spread }
+    func spread(in clusterSnapshot: ClusterSnapshot) -> ValueSpread? {
+        if let spread = clusterSnapshot.spread(of: value) { return spread }
         guard isSelectedByUser, let value else { return nil }
         return ValueSpread(
-            value: value, origin: selection.node, acceptedAt: cluster.now,
+            value: value, origin: selection.node, acceptedAt: clusterSnapshot.now,
             holders: NodeSet())
     }
 
@@ -53,7 +53,8 @@ struct ShownValue {
     /// Chooses the newest of the recent values up to `shown` that has reached every node.
     ///
     /// The choice skips values that began under earlier settings: after a change from the grid to
-    /// the heap, their results would be those of the grid. It allows the user's own selection.
+    /// the heap, their results would be those of the grid. A value that the user has selected
+    /// counts even if it began earlier.
     private func latestFinishedValue(upTo shown: ValueID) -> ValueID? {
         let liveCount = snapshot.liveCount
         let latest = snapshot.recentValues.last { spread in
@@ -64,12 +65,11 @@ struct ShownValue {
         return latest?.value
     }
 
-    /// The value whose hops to its last node are listed; nil if there is none to explain yet.
+    /// The value that the path pane explains; nil if there is none to explain yet.
     ///
-    /// If the user has selected a value, or if values come one at a time, the list goes with the
-    /// map, and explains the `finishedValue`. Under load, where many values overlap, it explains
-    /// the slowest value. It also does so if there is no `finishedValue`, as when playback is too
-    /// fast for the map to show a value.
+    /// It is the `finishedValue` if the user has selected a value, or if values come one at a time.
+    /// It is the slowest value under load, where many values overlap, and whenever there is no
+    /// `finishedValue`, as when playback is too fast for the map to show a value.
     var explainedValue: ValueID? {
         let followsSingleValues = isSelectedByUser || !snapshot.scenario.workload.mayOverlapValues
         if followsSingleValues, let finishedValue { return finishedValue }

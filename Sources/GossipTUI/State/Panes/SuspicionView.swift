@@ -3,7 +3,10 @@ import Engine
 import Text
 
 /// Shows the failure detector on the map: the status of each node, a probe that is failing, and a
-/// sentence about the latest suspicion.
+/// sentence about the latest rumour.
+///
+/// A *rumour* is the news about one node as it spreads. It begins when that node crashes or pauses,
+/// even before anyone notices, or else when the node is wrongly suspected.
 ///
 /// Each node has its own list, which gives every other node a status: alive, suspect or dead.
 /// `matrix` has those lists as its rows. The map usually shows their union: the worst status that
@@ -11,7 +14,7 @@ import Text
 struct SuspicionView {
     let matrix: MembershipMatrix
     @Indirect var snapshot: ClusterSnapshot
-    /// The latest suspicion; nil if none is recent.
+    /// The latest rumour; nil if none is recent.
     let rumor: RumorView?
     let selectedNode: NodeID
 
@@ -49,7 +52,7 @@ struct SuspicionView {
     /// the rumour is about or, failing that, the probe with the earliest deadline.
     private var probe: MembershipMatrix.IndirectProbe? {
         if let observer { return matrix.probes.first { $0.source == observer } }
-        return matrix.probes.first { $0.target == rumor?.rumor.node } ?? matrix.probes.first
+        return matrix.probes.first { $0.target == rumor?.subject } ?? matrix.probes.first
     }
 
     /// Makes the map in `pane` show the statuses in place of a value. Pass false for `givesResult`
@@ -130,15 +133,15 @@ extension SuspicionView {
 
     /// Returns true if the map should show the cluster's `demonstration` instead: a value that was
     /// broadcast to show the effect of the user's latest command. That value takes precedence for a
-    /// while, unless the suspicion is newer.
+    /// while, unless the rumour is newer.
     private static func demonstrationTakesPrecedence(
         over rumor: FailureRumor?, in cluster: ClusterState
     ) -> Bool {
         guard let valueStart = cluster.demonstration?.start else { return false }
 
-        // Until a node is suspected, the time of its failure counts.
-        let suspicionStart = rumor?.firstSuspectedAt ?? rumor?.start ?? .zero
+        // Date the rumour by the first suspicion or, until there is one, by the crash or pause.
+        let rumorTime = rumor?.firstSuspectedAt ?? rumor?.start ?? .zero
         let isRecent = cluster.snapshot.now < valueStart + demonstrationTime
-        return isRecent && valueStart > suspicionStart
+        return isRecent && valueStart > rumorTime
     }
 }

@@ -17,11 +17,16 @@ struct ValuePath: Hashable {
         /// The number of messages with the same values that the sender queued just before this one.
         let earlierCopyCount: Int
         /// The fault that explains the wait before the hop; nil if none does.
-        var fault: FaultLog.Period?
-        /// The node that `fault` crashed, paused or cut off; nil for a cut that only blocked the
-        /// link. It has no meaning while `fault` is nil.
-        var faultyNode: NodeID?
-        /// True if `fault` is a crash, and the receiver had already got the value once before.
+        var fault: Fault?
+    }
+
+    /// A crash, a pause or a cut that delayed a hop.
+    struct Fault: Hashable {
+        /// The fault's kind (its `obstacle`), start and end.
+        let period: FaultLog.Period
+        /// The node that was crashed, paused or cut off; nil for a cut that only blocked the link.
+        let node: NodeID?
+        /// True if the fault is a crash, and the receiver had already got the value once before.
         var isRecovery = false
     }
 
@@ -81,9 +86,9 @@ extension ValuePath.Hop {
             (allArrivals.acceptedAt...arrival.at).contains($0.end)
         }
 
-        findFault(delaying: arrival, receiverOutage: outage, in: run)
-        if fault?.obstacle == .crash {
-            isRecovery = allArrivals.arrivals.contains { earlier in
+        fault = findFault(delaying: arrival, receiverOutage: outage, in: run)
+        if fault?.period.obstacle == .crash {
+            fault?.isRecovery = allArrivals.arrivals.contains { earlier in
                 earlier.node == arrival.node && earlier.at < arrival.at
             }
         }
@@ -97,25 +102,20 @@ extension ValuePath.Hop {
         }
     }
 
-    /// Sets `fault` and `faultyNode` to the explanation for a late `arrival`, if there is one.
-    private mutating func findFault(
+    /// Returns the fault that explains a late `arrival`; nil if there is none.
+    private func findFault(
         delaying arrival: ValueArrivals.Arrival, receiverOutage: FaultLog.Period?,
         in run: WatchedRun
-    ) {
+    ) -> ValuePath.Fault? {
         // The first choice is a fault that blocked the hop while the value waited at the sender.
         let sentAt = arrival.sentAt ?? arrival.at
-        let waitAtSender = (sentAt - max(.zero, times[.waiting]))...sentAt
-        if let blockage = run.faultLog.blockage(from: source, to: destination, during: waitAtSender)
-        {
-            fault = blockage.period
-            faultyNode = blockage.node
-            return
-        }
+        let waitAtSender = (sentAt - times[.waiting])...sentAt
+        let blockage = run.faultLog.blockage(from: source, to: destination, during: waitAtSender)
+        if let blockage { return ValuePath.Fault(period: blockage.period, node: blockage.node) }
 
         // Even a short crash can lose the receiver's values, and the messages on their way to it.
         // So if a repair had to bring the value, the crash is the explanation.
-        let isRepairAfterCrash = receiverOutage?.obstacle == .crash && !isPushed
-        fault = isRepairAfterCrash ? receiverOutage : nil
-        faultyNode = destination
+        guard let receiverOutage, receiverOutage.obstacle == .crash, !isPushed else { return nil }
+        return ValuePath.Fault(period: receiverOutage, node: destination)
     }
 }

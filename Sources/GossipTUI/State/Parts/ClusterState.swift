@@ -61,8 +61,8 @@ struct ClusterState: Hashable {
 
     /// The number of values at which the run stops: 1.9 million with 25 nodes.
     ///
-    /// An endless run cannot discard old values instead, because a restarted node that had lost
-    /// them would look complete.
+    /// The run cannot save memory by discarding old values: a node that had lost them in a crash
+    /// would then seem to lack no value.
     var maxValues: Int {
         Self.maxBytes / WatchedRun.bytesPerValue(nodeCount: snapshot.neighbors.count)
     }
@@ -118,16 +118,22 @@ struct ClusterState: Hashable {
     }
 
     /// True if the statistics count per value and per delivery to a node, as studies of large
-    /// values do. Otherwise they count per client operation, as the test harness Maelstrom does.
+    /// values and of GossipSub do. Otherwise they count per client operation, as the test harness
+    /// Maelstrom does.
     var measuresDeliveries: Bool {
-        let scenario = snapshot.scenario
         // A Maelstrom challenge limits the messages per client operation, so it needs that count.
-        guard isSimulated, !ChallengeLimits.areMeant(for: scenario) else { return false }
+        guard isSimulated, !hasChallengeSetup else { return false }
 
-        // Three kinds of run count per delivery: those whose senders take time for each value,
-        // whose values are far enough apart to watch, or whose protocol repairs recent values.
-        return showsHopTimes || scenario.workload.hasSlowFixedInterval
-            || scenario.broadcastProtocol.partialRepair?.scope == .recentValues
+        let hasTimeToWatchEachValue = snapshot.scenario.workload.hasSlowFixedInterval
+        return showsHopTimes || hasTimeToWatchEachValue || repairsLikeGossipSub
+    }
+
+    /// True if the cluster and its load are those of the Maelstrom challenges that have limits.
+    private var hasChallengeSetup: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
+
+    /// True if the protocol fetches recent values that a node has missed, as GossipSub does.
+    private var repairsLikeGossipSub: Bool {
+        snapshot.scenario.broadcastProtocol.partialRepair?.scope == .recentValues
     }
 
     /// The settings of the clusters' protocol files with their present values, such as `fanout=3`.

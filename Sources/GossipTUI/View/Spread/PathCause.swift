@@ -201,20 +201,20 @@ struct PathCause {
     /// Returns a clause about the fault that held up `hop`; nil if there was none, or if it is
     /// still in effect, and so has no end to name.
     private func endedFault(before hop: ValuePath.Hop) -> String? {
-        guard let fault = hop.fault, fault.end != .distantFuture else { return nil }
+        guard let fault = hop.fault, fault.period.end != .distantFuture else { return nil }
         let source = name(hop.source)
         let destination = name(hop.destination)
-        let until = "until \(fault.end.timestamp) s"
+        let until = "until \(fault.period.end.timestamp) s"
 
-        let wasOnlyLinkCut = hop.faultyNode == nil
+        let wasOnlyLinkCut = fault.node == nil
         if wasOnlyLinkCut { return "\(source) could not reach \(destination) \(until)" }
 
         // One of the two nodes was crashed, paused or cut off.
-        let state = "was \(fault.obstacle.adjective) \(until)"
-        guard hop.faultyNode == hop.destination else { return "\(source) \(state)" }
+        let state = "was \(fault.period.obstacle.adjective) \(until)"
+        guard fault.node == hop.destination else { return "\(source) \(state)" }
 
         // In a recovery, the receiver gets a value again that it had before its crash.
-        let loss = hop.isRecovery ? " lost the value in a crash," : ""
+        let loss = fault.isRecovery ? " lost the value in a crash," : ""
         return "\(destination)\(loss) \(state), and then got it from \(source)"
     }
 }
