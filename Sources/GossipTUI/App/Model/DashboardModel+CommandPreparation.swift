@@ -110,7 +110,7 @@ extension DashboardModel {
         guard let drained = drainedCopy ?? DrainedClusters(clusters) else { return }
 
         clusters = drained.clusters
-        if drained.isFork { preparation.isFork = true }
+        if drained.hasDiscardedFuture { preparation.isFork = true }
         preparation.pendingCommands = drained.commandsRestoring(
             workload, after: preparation.pendingCommands)
     }

@@ -4,7 +4,9 @@ import Engine
 /// Keeping the screen in step with *real nodes*: programs under test, which run in place of
 /// simulated nodes.
 ///
-/// *Paced* nodes run at the speed of the screen. Other real nodes run in real time.
+/// The tester may control the programs' clocks. The nodes are then *paced*: they slow down and
+/// pause with playback. Other real nodes run in real time. A *mistake* is wrong behaviour that the
+/// tester has found in a node.
 extension DashboardModel {
     /// Sets the speed of paced nodes, and fetches the new events of real nodes. Call it once for
     /// each frame.
@@ -16,10 +18,15 @@ extension DashboardModel {
         let screenClock = state.run.clock
         let playsAtLeastRealTime =
             screenClock.playback == .playing && screenClock.speed.isAtLeastRealTime
-        let keepsUp = isPaced || playsAtLeastRealTime
-        let mistakes = clusters.first.fetchRealNodeEvents(isFollowing: keepsUp)
+        let screenKeepsUp = isPaced || playsAtLeastRealTime
+        let mistakes = clusters.first.fetchRealNodeEvents(isFollowing: screenKeepsUp)
 
-        if switchToRerunIfDue() { return }
+        // A finished run is repeated if its verdict is in doubt. For example, the control of the
+        // clocks (through `ptrace`) can itself make a correct program fail.
+        if let (rerun, notice) = clusters.first.restartNodesIfVerdictIsInDoubt() {
+            show(rerun, notice: notice)
+            return
+        }
         respond(toMistakes: mistakes)
         if !isPaced { limitSpeedToRealTime() }
     }
@@ -27,19 +34,15 @@ extension DashboardModel {
     /// Passes the playback speed on to the nodes, except during a step or a seek, which has none.
     private mutating func setSpeedOfPacedNodes() {
         guard let speed = state.run.speedOfNodes else { return }
-        clusters.first.realCluster?.run(
-            atThousandths: speed, stopAtMistake: state.run.clock.stopsAtMistake)
+        clusters.first.realCluster?.setSpeed(
+            thousandthsOfRealTime: speed, stopAtMistake: state.run.clock.stopsAtMistake)
     }
 
-    /// Starts the programs again and shows their new run, if the finished run cannot be judged, as
-    /// when the control of their clocks may have made them fail. Returns true if it has done so.
-    private mutating func switchToRerunIfDue() -> Bool {
-        guard let (rerun, notice) = clusters.first.nodes?.repeated() else { return false }
-
+    /// Replaces the run on the screen with `rerun`. The `notice` tells the user why.
+    private mutating func show(_ rerun: any RealRun, notice: String) {
         clusters = Clusters(ClusterRun(rerun))
         state.run = state.run.forNewRun(rerun.recording.scenario)
         announce(.long(notice))
-        return true
     }
 
     /// Announces the first of the nodes' new `mistakes`, unless the pane with the verdict is on the
@@ -48,7 +51,7 @@ extension DashboardModel {
         var showsVerdictPane: Bool { ScreenLayout(state).hasFrame(for: .challenge) }
         let mistake = mistakes.isEmpty || showsVerdictPane ? nil : mistakes.first
 
-        let hasStopped = clusters.first.nodes?.hasStopped ?? false
+        let hasStopped = clusters.first.hasJustStoppedAtMistake
         if hasStopped { state.run.clock.playback = .paused }
 
         let advice = hasStopped ? RealNodes.adviceAfterStop(state.keys) : nil

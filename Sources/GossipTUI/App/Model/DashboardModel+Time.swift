@@ -17,7 +17,8 @@ extension DashboardModel {
     private static let lessonPollInterval = Duration.milliseconds(500)
     /// The polling interval for protocol files. A save should show within half a second.
     private static let protocolPollInterval = Duration.milliseconds(150)
-    /// The polling interval for the search for a minimal run. It is long, to leave that the CPU.
+    /// The polling interval for the *shrinker*, which searches for a minimal failing run. It is
+    /// long, so that drawing takes little CPU time from the search.
     private static let shrinkerPollInterval = Duration.milliseconds(200)
     /// The duration of the animation after a change of topology.
     private static let transitionDuration = Duration.milliseconds(700)
@@ -62,15 +63,15 @@ extension DashboardModel {
     // MARK: The animation of the map
 
     /// Starts or continues the animation that moves nodes to their places in a new topology.
-    /// `previous` and `nodeCount` describe the map before this turn.
-    mutating func animateLayout(from previous: Overlay, nodeCount: Int) {
+    /// `previous` and `previousNodeCount` describe the map before this turn.
+    mutating func animateLayout(from previous: Overlay, nodeCount previousNodeCount: Int) {
         let snapshot = state.run.cluster.snapshot
         // A topology is a base, such as a grid, and the user's edits. Only a new base moves nodes.
-        // Testing `hasChanged` first saves building the bases in each frame.
+        // Building a base takes time, so the bases are compared only if the topology has changed.
         let hasChanged = snapshot.drawnOverlay != previous
         let movesNodes =
             hasChanged && snapshot.drawnOverlay.base != previous.base
-            && snapshot.scenario.nodeCount == nodeCount
+            && snapshot.scenario.nodeCount == previousNodeCount
 
         if movesNodes {
             transitionStart = wallClock.now
@@ -90,16 +91,28 @@ extension DashboardModel {
     /// True while simulations run that are not on the map.
     var hasBackgroundRuns: Bool { paretoRuns != nil || shrinker != nil || raceUnderLoadTest != nil }
 
+    /// True if the user is waiting for the simulation of the clusters on the screen.
+    private var isWaitingForClusters: Bool {
+        guard state.run.isClockRunning else { return false }
+
+        switch state.run.clock.playback {
+        case .paused:
+            return false
+        case .playing:
+            // `actualSpeed` is set only while the simulation is slower than the chosen speed.
+            return state.run.clock.actualSpeed != nil
+        case .runningTo:
+            // A step or a seek is simulated as fast as possible, and the user waits for its end.
+            return true
+        }
+    }
+
     /// Tells the user how to get an optimized build, once they have waited long enough for
     /// simulations. `elapsed` is the wall time of simulating since the last call.
     mutating func adviseOnSpeed(after elapsed: Duration) {
         guard let optimizedBuildAdvice else { return }
 
-        // `actualSpeed` is nil while the simulation keeps up.
-        let isPlayingTooSlowly = state.run.clock.actualSpeed != nil
-        let isStepping = state.run.clock.playback != .playing
-        let isBehind = state.run.isClockRunning && (isPlayingTooSlowly || isStepping)
-        if isBehind || hasBackgroundRuns {
+        if isWaitingForClusters || hasBackgroundRuns {
             speedAdviceTimer.noteWaiting(for: elapsed)
         } else {
             speedAdviceTimer.noteKeepingUp(for: elapsed)
@@ -114,9 +127,9 @@ extension DashboardModel {
 
     /// Advances an autoplaying lesson when its reading time is over.
     mutating func advanceAutoplay(at now: ContinuousClock.Instant) {
-        // After turning a page, poll again, which starts the timer of the new page. If the run has
-        // ended, there would be no further frame to start it.
-        while pollPageTimer(at: now) {
+        // This is a loop so that the timer of the next page starts at once. If the run has ended,
+        // there would be no further frame to start it.
+        while pollPageTimer(wallTime: now) {
             // After the answer, `forward` would open the puzzle that follows the chapter. Autoplay
             // goes to the next chapter instead.
             let chapter = state.run.mode.chapter
@@ -126,10 +139,10 @@ extension DashboardModel {
     }
 
     /// Starts the timer if the lesson shows a new page. Returns true if the page's time is over.
-    private mutating func pollPageTimer(at now: ContinuousClock.Instant) -> Bool {
-        let clusterTime = state.run.cluster.snapshot.now
+    private mutating func pollPageTimer(wallTime: ContinuousClock.Instant) -> Bool {
+        let simulatedTime = state.run.cluster.snapshot.now
         return autoplay?.pollPageTimer(
-            state.run.mode.chapter, wallTime: now, simulatedTime: clusterTime) ?? false
+            state.run.mode.chapter, wallTime: wallTime, simulatedTime: simulatedTime) ?? false
     }
 
     // MARK: The load test of a race

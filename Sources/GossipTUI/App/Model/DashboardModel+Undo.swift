@@ -14,7 +14,8 @@ extension DashboardModel {
             return "to discard all changes, type \(context.typedCommand("reset"))"
         }
 
-        // Two keys step through a list of topologies. Prefer the key if it has the same effect.
+        // A key selects the previous topology in a list, which includes the user's own graph. Name
+        // that key if it has the same effect as the command.
         let usersGraph = state.run.exploration.topologies.extraTopologyInCycle
         let previousInList = scenario.topology(offset: -1, own: usersGraph)
         if command == .change(.overlay(previousInList)) {
@@ -38,11 +39,10 @@ extension DashboardModel {
             case .change(let change):
                 let before = scenario
                 change.apply(to: &scenario)
-                // The dashboard adjusts the clients' pace by itself after a new batch interval. A
-                // pace has no inverse, so the undo of the interval remains.
-                if let inverse = Self.inverse(from: scenario, backTo: before) {
-                    undo = .change(inverse)
-                }
+                // A change that cannot be undone keeps the previous undo. For example, the
+                // dashboard itself follows a new batch interval with such a change, to the clients'
+                // schedule. The user's new interval is then still the change to undo.
+                if let changeBack = scenario.change(toReach: before) { undo = .change(changeBack) }
             // A fault of links is undone by healing them. Other faults have no undo.
             case .strike(let fault): undo = fault.links.map(LiveCommand.healLinks)
             // A partition names no links to heal, and the other commands end a fault.
@@ -53,10 +53,12 @@ extension DashboardModel {
         }
         return undo.map { ($0, scenario) }
     }
+}
 
-    /// Returns the change that restores the one setting in which `after` differs from `before`; nil
-    /// if there is no such change.
-    private static func inverse(from after: Scenario, backTo before: Scenario) -> LiveChange? {
-        before.liveChanges(from: after)?.first
+extension Scenario {
+    /// Returns the change that turns this scenario into `target`, which differs in at most one
+    /// setting. Returns nil if the two are equal, or if that would need a restart.
+    fileprivate func change(toReach target: Scenario) -> LiveChange? {
+        target.liveChanges(from: self)?.first
     }
 }

@@ -7,7 +7,8 @@ import Search
 
 /// The dashboard's state and its clusters: everything that reacts to keys and to time.
 ///
-/// The main loop, `Dashboard`, drives it in *turns*. A turn is one call of `update`:
+/// The main loop, `Dashboard`, drives it in *turns*. A turn is one call of `update`, in
+/// DashboardModel+Turn.swift:
 ///
 ///     DashboardInput -> press the keys -> reload saved files -> run the clusters
 ///                    -> copy the moment shown into `state` -> Report
@@ -39,10 +40,6 @@ struct DashboardModel: Sendable {
         /// The shell command that opens the puzzle with this solution.
         let command: String
     }
-
-    /// The wall time per frame for the *control run*. After a change of settings, that hidden run
-    /// simulates the same values with the old settings, so that the screen can compare the two.
-    private static let controlBudget = Duration.milliseconds(20)
 
     // MARK: The runs and the screen
 
@@ -95,9 +92,9 @@ struct DashboardModel: Sendable {
     /// The version of the lesson's file that failed to reload, and is not read again; nil if there
     /// is none.
     var rejectedLessonVersion: FileVersions?
-    /// True if the chapter on the screen has yet to be run, which `openDeferredChapter` does.
+    /// True if the screen shows the text of a chapter whose simulations have yet to be run.
     var hasDeferredChapter = false
-    /// The attempt with which that chapter begins, if it is a puzzle.
+    /// The user's moves with which that chapter begins, if it is a puzzle.
     @Indirect var deferredAttempt: Attempt?
     /// The best solutions of the puzzles that were played in this session.
     var solutions: [PuzzleSolution] = []
@@ -111,8 +108,8 @@ struct DashboardModel: Sendable {
 
     // MARK: Work on other threads
 
-    /// Lets a key cancel slow work: a replay with a new protocol file, or the runs of a lesson. It
-    /// is nil outside a `ModelThread`, and such work then always runs to its end.
+    /// Lets a key interrupt slow work: a replay with a new protocol file, or the runs of a lesson.
+    /// It is nil outside a `ModelThread`, and such work then always runs to its end.
     var interruption: Interruption?
     /// The runs of the Pareto search, which looks for the settings with the best trade-off between
     /// cost and latency; nil if there is no search.
@@ -125,7 +122,7 @@ struct DashboardModel: Sendable {
     /// A new snapshot of the first cluster. Unlike the snapshot in `state`, it includes the changes
     /// since the last `updateState`.
     var freshSnapshot: ClusterSnapshot {
-        // It is not drawn, so it needs no extra values to fill the columns of a screen.
+        // It is not drawn, so the minimum number of recent values is enough.
         clusters.first.snapshot(recentValueCount: 0)
     }
 
@@ -164,133 +161,5 @@ struct DashboardModel: Sendable {
     /// Shows the notice of an effect or an event. Nil leaves the present notice as it is.
     mutating func announce(_ notice: Notice?) {
         if let notice { state.notice.show(notice, at: wallClock.now) }
-    }
-
-    // MARK: A turn
-
-    /// Reacts to the keys and to the time since the last turn.
-    mutating func update(_ input: DashboardInput) -> Report {
-        let begin = wallClock.now
-        let previous = PreviousFrame(
-            isMoving: state.run.isClockRunning, hasBackgroundRuns: hasBackgroundRuns,
-            overlay: state.run.cluster.snapshot.drawnOverlay,
-            nodeCount: state.run.cluster.snapshot.scenario.nodeCount)
-
-        take(input)
-        if !hasQuit {
-            openDeferredChapter()
-            reloadLesson()
-            reloadProtocols()
-            passTime(input.elapsed, wasMoving: previous.isMoving)
-            prepareFrame(after: previous, elapsed: input.elapsed)
-        }
-
-        return Report(
-            state: state, deadline: nextTurnTime(since: begin), copiedText: copiedText,
-            hasQuit: hasQuit, protocolFileSession: protocolFileSession)
-    }
-
-    /// The facts from before a turn that are needed after its keys have changed the state.
-    private struct PreviousFrame {
-        let isMoving: Bool
-        let hasBackgroundRuns: Bool
-        let overlay: Overlay
-        let nodeCount: Int
-    }
-
-    /// Applies the size of the terminal and the keys, and ends a notice whose time is over.
-    private mutating func take(_ input: DashboardInput) {
-        copiedText = nil
-        if let (columns, rows) = input.size {
-            state.display.columns = columns
-            state.display.rows = rows
-        }
-        if let text = input.noticeText { announce(Notice(text)) }
-
-        recentScreens = input.recentScreens ?? RecentScreens()
-        pressKeys(input.keys)
-        recentScreens = RecentScreens()
-
-        state.notice.expire(at: wallClock.now)
-    }
-
-    /// Presses `keys`, until one of them quits.
-    private mutating func pressKeys(_ keys: [Key]) {
-        guard !keys.isEmpty else { return }
-
-        let wasCancelledBeforeKeys = showsCancelledChapter
-        for key in keys where !hasQuit { press(key) }
-
-        // A key may cancel the slow runs of a chapter, and arrives here in the next turn. If it has
-        // not left the chapter after all, the chapter must be run again.
-        if wasCancelledBeforeKeys, showsCancelledChapter { hasDeferredChapter = true }
-    }
-
-    /// True if the screen shows a chapter whose runs were cancelled before they had results.
-    private var showsCancelledChapter: Bool { state.run.mode.chapter?.isInterrupted ?? false }
-
-    /// Lets the clusters run for the `elapsed` wall time. That time passed before this turn's keys,
-    /// so it is not played if one of those keys has only just resumed playback.
-    private mutating func passTime(_ elapsed: Duration, wasMoving: Bool) {
-        // Real nodes may move the clusters' time on, which counts towards the measured speed.
-        let startTime = clusters.now
-        synchronizeRealNodes()
-        if wasMoving && state.run.isClockRunning { advancePlayback(by: elapsed, since: startTime) }
-
-        // At the end of the intro, the default cluster starts by itself.
-        if case .intro = state.run.mode, clusters.now >= Intro.end {
-            perform(.run(.startPlayground))
-            state.notice.prolong(at: wallClock.now)
-        }
-        continueLoadTest()
-    }
-
-    /// Takes a snapshot, and adds what the screen shows beside it.
-    private mutating func prepareFrame(after previous: PreviousFrame, elapsed: Duration) {
-        updateState(runningControlFor: Self.controlBudget)
-        showNextWarning()
-        state.run.clock.pacing = pacing.status(of: state.run, at: wallClock.now)
-        advanceAutoplay(at: wallClock.now)
-
-        animateLayout(from: previous.overlay, nodeCount: previous.nodeCount)
-        prepareLayouts()
-
-        let wasSimulating = previous.isMoving || previous.hasBackgroundRuns
-        adviseOnSpeed(after: wasSimulating ? elapsed : .zero)
-    }
-
-    // MARK: Updating the state
-
-    /// Updates the state from the clusters and the background searches.
-    ///
-    /// `budget` is the wall time for which the control run may continue. The default is zero, so
-    /// that a key never waits for the control run. Nil means no limit.
-    mutating func updateState(runningControlFor budget: Duration? = .zero) {
-        // The budget counts from the first call of `hasTimeLeft`, so that taking the snapshot does
-        // not use it up. With a budget of zero, even that first call returns false.
-        var firstCallTime: ContinuousClock.Instant?
-        let hasTimeLeft: () -> Bool = { [wallClock] in
-            guard let budget else { return true }
-            let now = wallClock.now
-            let start = firstCallTime ?? now
-            firstCallTime = start
-            return now - start < budget
-        }
-        state.updateState(from: &clusters, runningControlWhile: hasTimeLeft)
-
-        pacing.plan(for: state)
-        markChapterDoneIfAnswered()
-        state.run.cluster.hasPreviousRun = !runStack.isEmpty
-        pollParetoSearch()
-        pollShrinker()
-    }
-
-    /// Starts or stops the Pareto search to match the state, and collects its results.
-    private mutating func pollParetoSearch() {
-        if state.paretoSearch.isSearching && paretoRuns == nil {
-            paretoRuns = BackgroundRuns(state.paretoSearch.remainingRuns)
-        }
-        state.paretoSearch.add(paretoRuns?.takeFinished() ?? [])
-        if !state.paretoSearch.isSearching { paretoRuns = nil }
     }
 }

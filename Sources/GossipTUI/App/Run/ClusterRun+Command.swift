@@ -34,7 +34,7 @@ extension ClusterRun {
     /// alternative is to send a file along.
     private static let maxLengthWithGraph = 3_000
 
-    /// Returns the session with the `challenge` in which the dashboard judges it.
+    /// Returns the session, marked with the `challenge` whose rules judge it; nil for no challenge.
     func session(in challenge: BroadcastChallenge?) -> Session {
         var session = session
         session.challenge = challenge
@@ -54,16 +54,17 @@ extension ClusterRun {
     private func commandOfAnyLength(in challenge: BroadcastChallenge?) -> String? {
         // Options give only times, so they cannot describe an end between simultaneous events.
         guard !endsWithinInstant else { return nil }
-        return session(in: challenge).arguments.map(Self.command)
+        guard let arguments = session(in: challenge).arguments else { return nil }
+        return Self.command(arguments)
     }
 
     /// True if the run ends while events of the same instant are pending, as after single steps.
     private var endsWithinInstant: Bool {
-        // Go to the end in a copy, and see whether finishing that instant processes more events.
         var copy = history
-        copy.seek(to: .distantFuture)
-        copy.advance(to: copy.end.instant)
-        return copy.end != history.end
+        copy.seekToRecordedEnd()
+        copy.processPendingEventsAtEnd()
+        let hasProcessedMoreEvents = copy.end != history.end
+        return hasProcessedMoreEvents
     }
 
     /// Returns the command that reproduces the run. If there is no short command, writes the
@@ -76,6 +77,7 @@ extension ClusterRun {
         if let command = shortCommand(in: challenge) { return SharedCommand(command) }
 
         do {
+            // A protocol that the user has written in Python is passed as a file of its own.
             let protocolOption = scenario.protocolFile.map { ["--protocol", $0.path] } ?? []
             let sessionPath = try save(session(in: challenge))
             let arguments = ["--scenario", sessionPath] + protocolOption
@@ -111,4 +113,12 @@ extension ClusterRun {
         let program = Environment.value(of: "GOSSIP_TUI_COMMAND") ?? "gossip-tui"
         return ([program] + arguments).shellCommand
     }
+}
+
+extension RunHistory {
+    /// Shows the latest recorded moment. A seek never goes beyond that.
+    fileprivate mutating func seekToRecordedEnd() { seek(to: .distantFuture) }
+
+    /// Extends the recorded run by the events that are due at the instant of its end.
+    fileprivate mutating func processPendingEventsAtEnd() { advance(to: end.instant) }
 }

@@ -52,14 +52,16 @@ extension ClusterRun {
         details.nodeReport = run.report(of: node)
     }
 
-    /// Adds the progress of the value that the screen follows, and the time of the next value.
+    /// Adds the progress of the value that the map shows, and the time of the next value.
     private func addShownValue(
         to details: inout RunDetails, for state: DashboardState, in layout: ScreenLayout
     ) {
-        details.shownValueArrivals = state.run.selection.value.flatMap(arrivals)
+        let valueOnMap = state.run.selection.value
+        details.shownValueArrivals = valueOnMap.flatMap(arrivals)
         if layout.isVisible(.statistics) {
-            details.arrivalsOfLastCompleteValue = state.run.shownValue.finishedValue.flatMap(
-                arrivals)
+            // The value on the map if it has reached every node, or else an earlier value.
+            let lastCompleteValue = state.run.shownValue.finishedValue
+            details.arrivalsOfLastCompleteValue = lastCompleteValue.flatMap(arrivals)
         }
         if layout.isVisible(.path) { details.path = path(for: state.run) }
         details.nextValueTime = history.run.nextValueTime
@@ -101,7 +103,7 @@ extension ClusterRun {
     /// Returns the path for the path pane: the hops by which a value has reached a node. It is the
     /// first of these that exists, where 1 and 2 apply only if the user has chosen a node:
     ///
-    /// 1. The path of the selected value to that node.
+    /// 1. The path of the value on the map to that node.
     /// 2. The path of the *explained* value, which the headline is about, to that node.
     /// 3. The path of the explained value to the last node that it has reached.
     private func path(for state: RunState) -> ValuePath? {
@@ -118,10 +120,11 @@ extension ClusterRun {
         return path(of: explained, to: nil)
     }
 
-    /// Returns the arrival with which a value got across a healed cut; nil if there is none.
+    /// Returns the arrival with which a value got across a *cut*, a set of blocked links, after it
+    /// had healed; nil if there is none.
     func arrivalAcrossCut(in value: ValueArrivals) -> ValueArrivals.Arrival? {
         // Find the latest cut that healed while the value was spreading.
-        let lastArrivalTime = value.arrivals[value.arrivals.count - 1].at
+        guard let lastArrivalTime = value.arrivals.last?.at else { return nil }
         let cuts = history.run.faultLog.cuts
         guard let cut = cuts.last(where: { $0.period.end <= lastArrivalTime }),
             cut.period.end > value.acceptedAt
@@ -129,8 +132,8 @@ extension ClusterRun {
 
         // Find the first arrival since then that a fault has held up, and that used a cut link.
         return value.arrivals.first { arrival in
-            // An arrival from a client has no source.
-            let sender = arrival.source ?? arrival.node
+            // An arrival from a client has no source, and has used no link.
+            guard let sender = arrival.source else { return false }
             return arrival.at >= cut.period.end && value.lateNodes.contains(arrival.node)
                 && cut.links.contains(from: sender, to: arrival.node)
         }

@@ -8,21 +8,16 @@ import Lessons
 /// earlier than the end after a rewind. `history.run` is the cluster at the moment shown, and
 /// `history.live` is the cluster at the end.
 ///
-/// Each of the other parts has one job, and is given the history when it needs it.
-///
 /// A *protocol file* is a protocol written in Python, whose mistakes can stop the run. When the
 /// user saves a new version of that file, the run is replayed with it.
 struct ClusterRun: Sendable {
-    /// The number of recent values that a snapshot lists, however narrow the screen is.
-    private static let minRecentValueCount = 64
-
-    private(set) var history: RunHistory
+    var history: RunHistory
     /// The real nodes, which are programs under test; nil for a simulated cluster. They are *paced*
     /// if they pause and step with the screen, and otherwise run in real time.
     @Indirect var realCluster: RealCluster?
     /// The commands of a lesson, or of a *race*, where clusters spread values side by side.
     private var script = ScriptedCommands()
-    /// Playing and stepping.
+    /// Moves `history` by steps, forward and back.
     private var stepper = Stepper()
     /// The run before the user rewound and changed it, and the commands of a run that has failed.
     private(set) var branches = Branches()
@@ -35,7 +30,7 @@ struct ClusterRun: Sendable {
     private var isScene: Bool { !script.cues.isEmpty }
 
     /// The settings with which the run began. Commands may have changed them since.
-    private var initialScenario: Scenario { history.run.scenario }
+    var initialScenario: Scenario { history.run.scenario }
 
     /// True if the scenario calls for a broadcast at its start.
     private var opensWithBroadcast: Bool { initialScenario.firstBroadcast != nil }
@@ -72,25 +67,27 @@ struct ClusterRun: Sendable {
         realCluster = RealCluster(nodes)
     }
 
-    /// Returns a new run of `scenario`. A scene keeps its cues if at most the seed differs. If the
-    /// topology, the batches or the use of TCP (which adds latency) differ, the new run is compared
-    /// with this one.
-    func restarted(as scenario: Scenario) -> ClusterRun {
-        if let realCluster { return ClusterRun(realCluster.nodes.restarted(as: scenario)) }
+    /// Returns a new run of `newScenario`.
+    func restarted(as newScenario: Scenario) -> ClusterRun {
+        if let realCluster { return ClusterRun(realCluster.nodes.restarted(as: newScenario)) }
 
-        // The seed is not a difference to compare.
-        let previous = self.scenario.seeded(scenario.seed)
-        if isScene, previous == scenario {
-            return ClusterRun(Chapter.Scene(name: "", scenario: scenario, cues: script.cues))
+        // Give the old scenario the new seed, so that the two comparisons below ignore the seed.
+        let oldScenario = scenario.seeded(newScenario.seed)
+
+        // A scene keeps its cues if its settings stay the same.
+        if isScene, oldScenario == newScenario {
+            return ClusterRun(Chapter.Scene(name: "", scenario: newScenario, cues: script.cues))
         }
 
-        var next = ClusterRun(scenario)
-        let difference = ScenarioDifference(from: previous, to: scenario)
+        // The screen compares the new run with the old one if the topology, the batches or the use
+        // of TCP (which adds latency) differ.
+        var newRun = ClusterRun(newScenario)
+        let difference = ScenarioDifference(from: oldScenario, to: newScenario)
         let changesTCP = difference.scenarios.differs { $0.network.opensConnections }
         if difference.changesTopology || difference.changesBatches || changesTCP {
-            next.comparisonRunner.facts.predecessor = previous
+            newRun.comparisonRunner.facts.predecessor = oldScenario
         }
-        return next
+        return newRun
     }
 
     /// Moves the first value of a run that has just started to `origin`. Returns false if the run
@@ -119,54 +116,12 @@ struct ClusterRun: Sendable {
     /// The mistake in that file that has stopped the run at the moment shown; nil if none has.
     var protocolFailure: ProtocolFailure? { history.run.protocolFailure }
 
-    /// Returns the state at the moment shown. It lists the newest values, up to the larger of
-    /// `columns` and `minRecentValueCount`, and also has `value` if that is older.
-    func snapshot(recentValueCount columns: Int, including value: ValueID? = nil) -> ClusterSnapshot
-    {
-        var snapshot = history.run.snapshot(newest: max(Self.minRecentValueCount, columns))
-        if let value, let oldestRecent = snapshot.recentValues.first,
-            value.index < oldestRecent.value.index
-        {
-            snapshot.followedOlderValue =
-                history.run.spreads(of: value.index..<value.index + 1).first
-        }
-
-        // A mistake in a protocol file puts the run into the phase `finished`. Hide that, or the
-        // screen would present the statistics as final results.
-        if protocolFailure != nil { snapshot.phase = .operating }
-
-        // The stable latency is the time after which no read misses a value. Real nodes report it
-        // once, for their whole run, so it fits only statistics of the whole run.
-        let coversWholeRun = isOver && snapshot.statistics.since == .zero
-        if coversWholeRun, let latencies = realCluster?.nodes.stableLatencies {
-            snapshot.statistics.stable = latencies
-        }
-        return snapshot
-    }
-
     /// Compares the run before and after `change`, working while `shouldContinue` returns true.
     mutating func measureChange(
         _ change: LatestChange?, at snapshot: ClusterSnapshot, while shouldContinue: () -> Bool
     ) -> Comparison? {
         comparisonRunner.measure(change, in: history, at: snapshot, while: shouldContinue)
     }
-
-    // MARK: The whole run
-
-    /// The session, from which the whole run can be repeated.
-    var session: Session {
-        var session = Session(
-            scenario: initialScenario, entries: history.entries, end: history.end,
-            digest: history.live.digest)
-        session.comparisonFacts = comparisonRunner.facts
-        return session
-    }
-
-    /// The report on everything seen so far.
-    var report: RunReport { history.live.finalReport }
-
-    /// The statistics of the run, divided at each change of settings or load, oldest first.
-    var stretches: [WatchedRun.Stretch] { history.live.stretches }
 
     // MARK: Time
 
@@ -181,22 +136,23 @@ struct ClusterRun: Sendable {
     mutating func advance(to waypoint: Waypoint, while shouldContinue: (_ now: Instant) -> Bool)
         -> StepStatus
     {
-        var progress = stepper.advance(
+        let progress = stepper.advance(
             &history, to: waypoint, following: script, while: shouldContinue)
 
-        // If the recording ends before the limit, paced nodes run the rest with `runRealNodes`.
-        if progress == .reachedLimit, hasPacedNodes, now < waypoint.limit { progress = .underWay }
+        // `reachedLimit` is also the result at the end of a recording. If that comes before the
+        // time limit, the step goes on: paced nodes run the remainder in `runRealNodes`.
+        let hasRecordingEndedEarly = progress == .reachedLimit && now < waypoint.limit
+        if hasRecordingEndedEarly, hasPacedNodes { return .underWay }
         return progress.status(for: waypoint)
     }
 
-    /// Continues a step beyond the end of the recording, by making paced real nodes run. Do not
-    /// call it for a simulated cluster.
+    /// Continues a step beyond the end of the recording, by making paced real nodes run.
     mutating func runRealNodes(to waypoint: Waypoint) -> StepStatus {
         // A *wave* is the messages of one hop, which arrive at nearly the same time. After the
         // first of them, the nodes run on so that the others arrive too.
         let restOfWave = history.waveDuration
         guard let progress = realCluster?.run(to: waypoint, timeAfterMilestone: restOfWave) else {
-            return .underWay
+            preconditionFailure("A simulated cluster has no real nodes to run.")
         }
 
         // Record the step, so that a step back can return to its start.
@@ -260,56 +216,6 @@ struct ClusterRun: Sendable {
     mutating func startRaceValue(at node: NodeID) {
         script.raceTimes.insert(now)
         history.apply(.broadcast(at: node))
-    }
-
-    // MARK: Commands to a message
-
-    /// Applies a command to a message, such as dropping it. If the message is no longer in flight,
-    /// the run goes back to its sending, and the command replaces the rest of the run from there.
-    /// Returns false if there is no moment to go back to, because the message arrived at time zero.
-    mutating func alter(_ command: MessageCommand) -> Bool {
-        // Process the events that are due now, so that the message's fate is up to date.
-        advance(to: now)
-
-        if let number = command.number, let record = history.run.message(number: number) {
-            let canStillArrive = record.fate == .inFlight && history.run.phase != .finished
-            if !canStillArrive { return alterInPast(record, with: command) }
-        }
-        apply(.message(command))
-        return true
-    }
-
-    /// Goes back to the sending of the message in `record`, and applies `command` there. Returns
-    /// false if the message was sent and arrived at time zero.
-    private mutating func alterInPast(_ record: MessageRecord, with command: MessageCommand) -> Bool
-    {
-        let sentAt = record.sentAt
-        let isInFlightAfterSending = record.endedAt != sentAt
-        if isInFlightAfterSending {
-            branch(at: sentAt, with: command, thenAdvanceTo: sentAt)
-            return true
-        }
-
-        // A message without latency is never seen in flight, so the command must come a microsecond
-        // before it is sent.
-        guard sentAt > .zero else { return false }
-        let commandsAtSending = history.entries.filter { $0.moment.instant == sentAt }
-        branch(at: sentAt - .microseconds(1), with: command, thenAdvanceTo: sentAt)
-
-        // Branching has discarded those commands, but they may have caused the message. Repeat
-        // them, and process the events that they cause at the same instant.
-        for entry in commandsAtSending { history.apply(entry.liveCommand) }
-        history.advance(to: sentAt)
-        return true
-    }
-
-    /// Goes back to `instant`, replaces the rest of the run with `command`, and runs to `end`.
-    private mutating func branch(
-        at instant: Instant, with command: MessageCommand, thenAdvanceTo end: Instant
-    ) {
-        seek(to: instant)
-        apply(.message(command))
-        history.advance(to: end)
     }
 
     // MARK: Replaying

@@ -18,8 +18,8 @@ extension Clusters {
     struct DrainResult {
         /// True if the clients were stopped with `rate 0`.
         var hasStoppedClients = false
-        /// True if that command came at a past moment, and so has replaced the rest of the run.
-        var isFork = false
+        /// True if the user had rewound, so that `rate 0` has discarded the rest of the run.
+        var hasDiscardedFuture = false
 
         /// The result of a drain that has needed no command.
         static let withoutCommands = DrainResult()
@@ -37,6 +37,10 @@ extension Clusters {
     private static let shortestDrainStep = TimeSpan.milliseconds(1)
     private static let longestDrainStep = TimeSpan.milliseconds(50)
 
+    /// The state of the first cluster, which decides when a drain is over. The other clusters of a
+    /// race just run along with it.
+    private var snapshotOfFirst: ClusterSnapshot { first.snapshot(recentValueCount: 0) }
+
     /// Runs until no value is spreading under the present settings.
     ///
     /// Returns nil if the cluster cannot be drained: if values are spreading in too large a
@@ -45,7 +49,7 @@ extension Clusters {
         // Process the events that are due at this very instant, which may start one more value.
         processDueEvents()
 
-        let snapshot = first.snapshot(recentValueCount: 0)
+        let snapshot = snapshotOfFirst
         let workload = snapshot.scenario.workload
         if hasNothingToDrain(snapshot) { return .withoutCommands }
 
@@ -55,8 +59,8 @@ extension Clusters {
         }
 
         let pausesAfterEachValue = workload.pauseAfterSpread != nil
-        let needsStopping = workload.rate > 0 && !pausesAfterEachValue
-        guard needsStopping else {
+        let clientsKeepSending = workload.rate > 0 && !pausesAfterEachValue
+        guard clientsKeepSending else {
             return waitForValues(stepLimit: Self.maxDrainSteps) ? .withoutCommands : nil
         }
         if advanceToGap(in: workload) { return .withoutCommands }
@@ -65,10 +69,14 @@ extension Clusters {
 
     /// Stops the clients, and runs until no value is spreading. Returns nil if that fails.
     private mutating func stopClientsAndWait() -> DrainResult? {
-        let isFork = apply(.change(.rate(0)))
+        let hasDiscardedFuture = stopClients()
         guard waitForValues(stepLimit: Self.maxDrainSteps) else { return nil }
-        return DrainResult(hasStoppedClients: true, isFork: isFork)
+        return DrainResult(hasStoppedClients: true, hasDiscardedFuture: hasDiscardedFuture)
     }
+
+    /// Gives the command `rate 0`. Returns true if the user had rewound, so that the command has
+    /// discarded the rest of the run.
+    private mutating func stopClients() -> Bool { apply(.change(.rate(0))) }
 
     /// Returns true if the cluster is idle, or if its protocol works towards another goal than
     /// spreading values.
@@ -103,7 +111,7 @@ extension Clusters {
         for _ in 0..<stepLimit {
             if isOver { break }
             advance(to: now + step)
-            let snapshot = first.snapshot(recentValueCount: 0)
+            let snapshot = snapshotOfFirst
             if snapshot.hasSpreadingValue || awaitsRequest(in: snapshot) { continue }
             return !isOver && !snapshot.waitsForPausedNode
         }

@@ -3,7 +3,8 @@ import Engine
 import Formats
 import Lessons
 
-/// The cluster on the screen, or the clusters of a race, kept at the same simulated time.
+/// The cluster on the screen, or the clusters of a *race*, which spread the same values side by
+/// side, and are kept at the same simulated time.
 ///
 /// `DashboardModel` moves time and applies commands through this type, so that all clusters get
 /// them together. If one cluster ends early, the others continue. If a protocol file (a protocol
@@ -15,9 +16,9 @@ struct Clusters: Sendable {
     private(set) var rivals: [ClusterRun]
     /// The load test of the clusters of a race; nil until its statistics are shown.
     var loadTest: RaceLoadTest?
-    /// The moment to which the latest `replay` would have returned, had the protocol file not
-    /// failed earlier; otherwise nil. The next replay tries to reach that moment again.
-    private var unreachedMoment: Instant?
+    /// The moment that the latest `replay` aimed for, if a protocol file failed before it;
+    /// otherwise nil. The next replay aims for that moment again.
+    var unreachedMoment: Instant?
 
     init(_ first: ClusterRun, against rivals: [ClusterRun] = []) {
         self.first = first
@@ -75,9 +76,7 @@ struct Clusters: Sendable {
             rivals.insert(leader, at: index)
         }
 
-        // The screen shows a failure anyway, so it needs no notice about a missed milestone.
-        if protocolFailure != nil { return .succeeded }
-        return status
+        return protocolFailure == nil ? status : .endedWithoutNotice
     }
 
     /// Advances `leader` towards `waypoint`, and the `others` to the same time.
@@ -95,7 +94,7 @@ struct Clusters: Sendable {
     }
 
     /// Calls `change` for each cluster, in the order of `all`.
-    private mutating func changeAll(_ change: (inout ClusterRun) -> Void) {
+    mutating func changeAll(_ change: (inout ClusterRun) -> Void) {
         change(&first)
         for index in rivals.indices { change(&rivals[index]) }
     }
@@ -126,18 +125,18 @@ struct Clusters: Sendable {
     // MARK: Commands
 
     /// Applies a command to all clusters, translated for each rival by `forRival`. Returns true if
-    /// it was applied in the past, which replaces the rest of the run.
+    /// the user had rewound, so that the command has replaced the rest of the run.
     mutating func apply(_ command: LiveCommand) -> Bool {
         let scenarioBefore = first.scenario
         unreachedMoment = nil
-        let isFork = first.apply(command)
+        let hasReplacedRun = first.apply(command)
         for index in rivals.indices {
             let translated = command.forRival(with: rivals[index].scenario, beside: scenarioBefore)
             rivals[index].apply(translated)
         }
 
         discardReplacedRunsInRace()
-        return isFork
+        return hasReplacedRun
     }
 
     /// Processes all events that are due now, such as the arrival of a request.
@@ -153,60 +152,28 @@ struct Clusters: Sendable {
 
         // Go to the latest recorded moment, in case the user has rewound. A seek stops there.
         first.seek(to: .distantFuture)
-
-        // The clients of a race are set to send each value after the previous one has spread. For
-        // such clients the rate is only a switch: 0 during the race, and any other number for on.
-        let rateForOn = Scenario.opening.workload.rate
-        first.apply(.change(.rate(rateForOn)))
+        switchClientsOn()
     }
 
-    // MARK: Replaying
-
-    /// Repeats runs with new versions of their protocol files, and returns to the same moment, or
-    /// to an earlier failure. Ends early if `isCancelled` returns true.
-    ///
-    /// `files` has an entry for each cluster, in the order of `all`. A cluster is not repeated if
-    /// its entry is nil, or is the version that it already runs.
-    mutating func replay(with files: [ProtocolFile?], unless isCancelled: () -> Bool) {
-        // If a failure has kept the previous replay from its moment, aim for that moment again.
-        var wanted = now
-        if protocolFailure != nil, let unreachedMoment { wanted = max(wanted, unreachedMoment) }
-
-        let failureTimes = replayEach(with: files, unless: isCancelled)
-        guard !isCancelled() else { return }
-
-        if let failureTime = failureTimes.min(), failureTime < wanted {
-            seek(to: failureTime)
-            unreachedMoment = wanted
-        } else {
-            seek(to: wanted)
-            unreachedMoment = nil
-        }
-        loadTest = nil
-        discardReplacedRunsInRace()
+    /// Switches on the clients, which are off during a race: `startRaceValue` starts its values.
+    private mutating func switchClientsOn() {
+        // These clients send each value when the previous one has spread. They ignore the rate,
+        // except that 0 means off, so the default rate serves as well as any other.
+        let anyPositiveRate = Scenario.opening.workload.rate
+        first.apply(.change(.rate(anyPositiveRate)))
     }
 
-    /// Repeats each run that has a new version in `files`. Returns the times of their failures.
-    private mutating func replayEach(with files: [ProtocolFile?], unless isCancelled: () -> Bool)
-        -> [Instant]
-    {
-        var failureTimes: [Instant] = []
-        var remainingFiles = files[...]
-        changeAll { run in
-            guard let entry = remainingFiles.popFirst() else { return }
-            guard let file = entry, file != run.protocolFile else { return }
-
-            run.replay(with: file, unless: isCancelled)
-            if run.protocolFailure != nil { failureTimes.append(run.now) }
-        }
-        return failureTimes
-    }
-
-    /// Discards the runs that a command in the past or a replay has replaced, if this is a race.
-    /// Its charts show the rivals instead.
-    private mutating func discardReplacedRunsInRace() {
+    /// Discards the runs that a command or a replay has replaced, if this is a race. The charts
+    /// compare a single cluster with its replaced run, but a cluster in a race with its rivals.
+    mutating func discardReplacedRunsInRace() {
         if !rivals.isEmpty { changeAll { $0.discardEarlierRun() } }
     }
+}
+
+extension StepStatus {
+    /// The status of a step that a failing protocol file has ended. The screen shows that failure
+    /// by itself, and `missedMilestone` would add a needless notice such as "no … before the end".
+    fileprivate static let endedWithoutNotice = StepStatus.succeeded
 }
 
 extension LiveCommand {

@@ -17,8 +17,8 @@ struct DrainedClusters {
     @Indirect private(set) var clusters: Clusters
     /// True if the clients were stopped, and need commands to continue.
     private let hasStoppedClients: Bool
-    /// True if the clients were stopped at a past moment, which has replaced the rest of the run.
-    let isFork: Bool
+    /// True if the user had rewound, so that `rate 0` has discarded the rest of the run.
+    let hasDiscardedFuture: Bool
 
     /// Nil if `original` cannot be drained.
     init?(_ original: Clusters) {
@@ -26,7 +26,7 @@ struct DrainedClusters {
         guard let result = copy.drain() else { return nil }
         clusters = copy
         hasStoppedClients = result.hasStoppedClients
-        isFork = result.isFork
+        hasDiscardedFuture = result.hasDiscardedFuture
     }
 
     /// Returns the user's `commands`, followed by those that restart the clients if they were
@@ -51,15 +51,17 @@ extension RunHistory {
     /// repeated, or the clients would stay silent.
     ///
     ///     ────┬────────────┬─────────────┬────▶ simulated time
-    ///       rate 0    moment shown    topology heap, rate 100
+    ///      `rate 0`   moment shown    `topology heap`  (the user's change)
+    ///                                 `rate 100`       (restarts the clients)
     var upcomingClientRestarts: [LiveCommand] {
         let hasStoppedClients = appliedEntries.last?.liveCommand == .change(.rate(0))
         let later = entries.dropFirst(appliedEntries.count)
         guard hasStoppedClients, let next = later.first else { return [] }
 
-        // A drain ends with its change first. If a new load comes first, the clients were simply
-        // stopped and started again, and this is no drain.
-        guard !next.liveCommand.changesLoad else { return [] }
+        // In a drain, the command after `rate 0` is the user's change of topology or batching. If
+        // it sets the load instead, the clients were simply stopped and started again.
+        let isPlainRestart = next.liveCommand.changesLoad
+        if isPlainRestart { return [] }
 
         let nextCommands = later.prefix { $0.moment.instant == next.moment.instant }
         return nextCommands.map(\.liveCommand).filter(\.changesLoad)

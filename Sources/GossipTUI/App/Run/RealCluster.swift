@@ -17,32 +17,34 @@ struct RealCluster: Sendable {
 
     init(_ nodes: any RealRun) { self.nodes = nodes }
 
-    /// Sets the speed of the nodes, in thousandths of real time. 0 pauses them.
-    mutating func run(atThousandths speed: Int, stopAtMistake: Bool) {
+    /// Sets the speed of the nodes. A speed of 0 pauses them.
+    mutating func setSpeed(thousandthsOfRealTime speed: Int, stopAtMistake: Bool) {
         stepTarget = nil
         nodes.run(atThousandths: speed, stopAtMistake: stopAtMistake)
     }
 
-    /// Makes the nodes take a step to `waypoint`: to its time limit or, if its milestone event
-    /// comes first, until `rest` after that event.
+    /// Makes the nodes take a *step*: they run until the time limit of `waypoint`. If the event
+    /// that is its *milestone* comes first, they stop `timeAfterMilestone` after that event.
     ///
     /// The first call begins the step, and later calls with the same waypoint poll it.
-    mutating func run(to waypoint: Waypoint, timeAfterMilestone rest: TimeSpan) -> StepProgress {
-        guard waypoint == stepTarget else {
-            beginStep(to: waypoint, rest: rest)
-            return .underWay
-        }
+    mutating func run(to waypoint: Waypoint, timeAfterMilestone: TimeSpan) -> StepProgress {
+        let hasBegun = waypoint == stepTarget
+        if hasBegun { return stepProgress }
 
-        // The nodes have no outcome until the step is over.
-        guard let hasFoundMilestone = nodes.hasReachedStep else { return .underWay }
-        return hasFoundMilestone ? .foundMilestone : .reachedLimit
-    }
-
-    private mutating func beginStep(to waypoint: Waypoint, rest: TimeSpan) {
         stepTarget = waypoint
         let hasValues = nodes.recording.hasValues
-        nodes.beginStep(until: waypoint.limit, rest: rest) { event in
+        nodes.beginStep(until: waypoint.limit, rest: timeAfterMilestone) { event in
             waypoint.milestone?.isReached(by: event, hasValues: hasValues) ?? false
+        }
+        return .underWay
+    }
+
+    /// The progress of the step that the nodes were last asked to take.
+    private var stepProgress: StepProgress {
+        switch nodes.hasReachedStep {
+        case nil: .underWay
+        case true?: .foundMilestone
+        case false?: .reachedLimit
         }
     }
 
@@ -69,6 +71,7 @@ struct RealCluster: Sendable {
     }
 }
 
+/// Access to the real nodes of a run, if it has any.
 extension ClusterRun {
     /// The real nodes that are shown; nil for a simulated cluster.
     var nodes: (any RealRun)? { realCluster?.nodes }
@@ -86,17 +89,27 @@ extension ClusterRun {
     /// True if the screen shows the latest moment of paced nodes.
     var isFollowingPacedNodes: Bool { hasPacedNodes && history.isLive }
 
+    /// True if the latest fetch of events found that the nodes had just paused at a mistake.
+    var hasJustStoppedAtMistake: Bool { nodes?.hasStopped ?? false }
+
     /// True if the nodes are a program that the user can rebuild and restart.
     var canRebuildNodes: Bool { nodes?.canBeRebuilt ?? false }
 
     /// The folder of a run of real nodes; nil for a simulated cluster.
     var resultsFolder: String? { nodes?.store }
 
-    /// True if this session has started real nodes, and does not just replay their log.
+    /// True if this session has started real nodes, and does not just replay their log. Those
+    /// are exactly the nodes that can be rebuilt.
     var hasStartedRealNodes: Bool { canRebuildNodes }
 
     /// True if real nodes are running, or have a folder of results.
     var hasRealNodesOrResults: Bool { resultsFolder != nil || hasRunningNodes }
+
+    /// Starts the programs again if the verdict on their finished run cannot be trusted. Returns
+    /// the new run and a notice that says why; nil if nothing was started.
+    func restartNodesIfVerdictIsInDoubt() -> (run: any RealRun, notice: String)? {
+        nodes?.repeated()
+    }
 
     /// Returns the facts about real nodes for the screen; nil for a simulated cluster.
     func realNodeFacts(for state: DashboardState) -> RealNodes? {
