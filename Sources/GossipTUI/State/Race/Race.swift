@@ -30,8 +30,19 @@ struct Race: Hashable {
     /// The quantity that the chart of a value's progress plots over time.
     var curveMeasure = CurveChart.Measure.reached
 
+    /// The settings of each cluster, which are those of its load test.
+    var scenarios: [Scenario] { loadTestScenarios }
+
     /// True if some cluster spreads values only in rounds of gossip, and not by forwarding them.
-    var hasGossip: Bool { loadTestScenarios.contains { $0.estimatedGossipTime > .zero } }
+    var hasGossip: Bool { scenarios.contains { $0.estimatedGossipTime > .zero } }
+
+    /// Returns the mode of gossip of the cluster at `index`; nil unless gossip alone spreads its
+    /// values, or if the race lacks its scenarios.
+    func gossipOnlyMode(of index: Int) -> AntiEntropy.Mode? {
+        guard scenarios.count == names.count else { return nil }
+        let spreading = scenarios[index].broadcastProtocol
+        return spreading.rule.sendsNothing ? spreading.antiEntropy?.mode : nil
+    }
 
     /// True if the screen has a chart of the value's progress, where it fits. With gossip, the maps
     /// explain little. With three clusters, the chart takes the place of a fourth map.

@@ -37,8 +37,9 @@ struct PartitionSides {
     private static let maxListColumns = 10
 
     /// Groups the nodes. `map` is the frame of the map; nil if the map is not on the screen.
-    /// `origin` is the node at which the value in question was broadcast.
-    init(_ snapshot: ClusterSnapshot, map: Rect?, origin: NodeID) {
+    /// `origin` is the node at which the value in question was broadcast. With two sides, `both`
+    /// does not depend on it.
+    init(_ snapshot: ClusterSnapshot, map: Rect?, origin: NodeID = NodeID(0)) {
         let sideOfNode = snapshot.sides
         let sideOfOrigin = sideOfNode[origin.index]
         sideCount = (sideOfNode.max() ?? 0) + 1

@@ -39,7 +39,7 @@ extension ScreenLayout {
         }
 
         // The uplink stands above the values, or else at the top.
-        let rows = isRequestedByUser ? UplinkPane.rows.most : UplinkPane.rows.usual
+        let rows = isRequestedByUser ? UplinkPane.rowsAsMainPane : UplinkPane.usualRows
         var panes = panesWithoutUplink(height: height - rows - 1)
         panes.insert((.uplink, rows), at: panes.firstIndex { $0.pane == .values } ?? 0)
         return panes

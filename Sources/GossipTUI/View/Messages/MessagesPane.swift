@@ -91,12 +91,11 @@ struct MessagesPane: Pane {
 
         // The chart may be wider than the pane. Drawing it on a canvas of its own clips it.
         var picture = Canvas(columns: area.columns, rows: parts.names.rows + maxArrowCount)
-        var chart = SequenceChart(
-            records, idleCandidates: lifelines, snapshot: cluster.snapshot,
-            glyphs: preferences.glyphs,
-            columns: area.columns
-        )
-        if case .value(let value) = window.filter { chart.filterValue = value }
+        var filterValue: ValueID?
+        if case .value(let value) = window.filter { filterValue = value }
+        let chart = SequenceChart(
+            records, idleCandidates: lifelines, filterValue: filterValue,
+            snapshot: cluster.snapshot, glyphs: preferences.glyphs, columns: area.columns)
         chart.draw(on: &picture, nameRows: parts.names.rows, selection: selected?.eventNumber)
         canvas.draw(picture, column: area.column, row: area.row)
     }

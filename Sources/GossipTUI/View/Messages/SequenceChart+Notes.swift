@@ -9,20 +9,22 @@ extension SequenceChart {
     /// The width that a label may take even if the route then no longer fits.
     private static let guaranteedLabelColumns = 12
 
-    /// Returns the route, the label and the status, or as many of them as fit. `forecast` is the
-    /// snapshot's entry for a message in flight. `slowLatency` is nil unless the message is slow.
+    /// Returns the route, the label and the status, or as many of them as fit.
+    ///
+    /// `forecast` says when and whether a message in flight will arrive. `slowLatency` is the
+    /// latency of a slow message, and nil for any other.
     func note(
         on record: MessageRecord, _ forecast: InFlightMessage?, slowLatency: TimeSpan?,
         within columns: Int
     ) -> String {
         // The remarks name anything unusual, such as `lost` or `delayed`.
-        var statusWords = record.remarks
+        var statusParts = record.remarks
         if record.fate == .inFlight {
-            statusWords.append(outlook(of: record, forecast))
+            statusParts.append(outlook(of: record, forecast))
         } else if let slowLatency {
-            statusWords.append("\(slowLatency.wholeMilliseconds) ms")
+            statusParts.append("\(slowLatency.wholeMilliseconds) ms")
         }
-        let status = statusWords.joined(separator: ", ")
+        let status = statusParts.joined(separator: ", ")
 
         let route =
             diagram.name(of: record.sender) + glyphs.arrow + diagram.name(of: record.receiver)
@@ -39,14 +41,15 @@ extension SequenceChart {
             [shortRoute, labelIfNeeded, status],
         ]
 
-        // Next, one of the two is left out, usually the route. But abbreviated names make the
-        // lifelines hard to identify, so then the route stays, unless the status is unusual.
-        let prefersRouteToStatus = !abbreviations.isEmpty && record.remarks.isEmpty
-        if prefersRouteToStatus { forms.append([shortRoute, label]) }
+        // The next forms have either the route or the status. The route comes first if it is needed
+        // to identify the lifelines, and the status has nothing unusual to report.
+        let areLifelinesAbbreviated = !abbreviations.isEmpty
+        let isStatusUnusual = !record.remarks.isEmpty
+        if areLifelinesAbbreviated && !isStatusUnusual { forms.append([shortRoute, label]) }
         forms.append([label, status])
 
-        // The last resorts have at most one fact: the start of the status, or else the label.
-        let mainFact = statusWords.first ?? label
+        // The last resorts have at most one fact besides the route.
+        let mainFact = statusParts.first ?? label
         forms += [[shortRoute, mainFact], [mainFact], [route]]
 
         for parts in forms {
@@ -78,11 +81,13 @@ extension SequenceChart {
         }
     }
 
-    /// Returns true if the label tells nothing new: the message belongs to a computation, such as
-    /// that of an average, whose messages are all alike, or the label only names `filterValue`.
+    /// Returns true if the label tells nothing new.
     private func isObvious(_ label: String, of record: MessageRecord) -> Bool {
         let rule = snapshot.scenario.broadcastProtocol.rule
+        // The messages of a computation, such as that of an average, are all alike.
         if record.content.purpose(under: rule) == .computation { return true }
+
+        // In a diagram that is filtered to value 3, the label `{3}` goes without saying.
         guard let filterValue else { return false }
         return label == "{\(filterValue)}"
     }

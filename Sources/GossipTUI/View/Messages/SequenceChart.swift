@@ -17,9 +17,6 @@ import Text
 /// This file places the lifelines and draws the rows. The names above the lifelines, the notes and
 /// the latencies each have an extension.
 struct SequenceChart {
-    /// The value to whose messages the diagram is limited; nil for other filters.
-    var filterValue: ValueID?
-
     /// The messages and the participants: the clients, the nodes and any services.
     let diagram: SequenceDiagram
     let snapshot: ClusterSnapshot
@@ -28,6 +25,8 @@ struct SequenceChart {
     let spacing: Int
     /// The abbreviations of the names that are too long for their lifelines, by the full name.
     let abbreviations: [String: String]
+    /// The value by which the messages were filtered, if any. The notes need not repeat it.
+    let filterValue: ValueID?
     private let timeColumns: Int
     private let firstLifelineColumn: Int
 
@@ -38,20 +37,21 @@ struct SequenceChart {
     /// The least width of *wide* notes, which take a third of the chart if that is more.
     private static let minWideNoteColumns = 36
 
-    /// The least `spacing` that must be possible for idle participants to get lifelines.
+    /// The least `spacing` of a chart that also shows participants without messages.
     private static let minSpacingWithIdle = 2
-    /// The `spacing` that takes priority over wide notes.
+    /// The least `spacing` beside wide notes. To reach it, the notes become narrower.
     private static let preferredSpacing = 4
     private static let maxSpacing = 24
     /// The greatest width of the label on an arrow.
     private static let maxLabelColumns = 40
 
-    /// Creates the chart of `records`. `lifelines` may add *idle* participants, which send and
-    /// receive none of the records. They are drawn only if there is room.
+    /// Creates the chart of `records`. The `idleCandidates` get lifelines even if they are *idle*
+    /// (they send and receive none of the records), provided that there is room for all of them.
     init(
-        _ records: [MessageRecord], idleCandidates lifelines: [SequenceDiagram.Participant],
-        snapshot: ClusterSnapshot, glyphs: GlyphSet, columns: Int
+        _ records: [MessageRecord], idleCandidates: [SequenceDiagram.Participant],
+        filterValue: ValueID?, snapshot: ClusterSnapshot, glyphs: GlyphSet, columns: Int
     ) {
+        self.filterValue = filterValue
         self.snapshot = snapshot
         self.glyphs = glyphs
         timeColumns = records.last?.sentAt.timestamp.columns ?? 0
@@ -63,7 +63,7 @@ struct SequenceChart {
         let roomWithNarrowNotes = columns - firstLifelineColumn - Self.minNoteColumns - Self.margin
 
         let withIdle = SequenceDiagram(
-            title: "", records, names: snapshot.names, including: lifelines)
+            title: "", records, names: snapshot.names, including: idleCandidates)
         let hasRoomForIdle =
             Self.minSpacingWithIdle * (withIdle.participants.count - 1) <= roomWithNarrowNotes
         diagram =
@@ -104,6 +104,7 @@ struct SequenceChart {
         let selected = diagram.records.first { $0.eventNumber == selection }
         drawNames(on: &canvas, rows: nameRows, selected: selected)
 
+        // A forecast says when a message in flight will arrive, and of what use it will be.
         let forecasts = Forecasts(for: diagram.records, in: snapshot)
         let latencies = latencies(with: forecasts)
         let noteColumn = column(ofLifeline: diagram.participants.count - 1) + Self.margin
@@ -199,8 +200,7 @@ struct SequenceChart {
 
     // MARK: Forecasts
 
-    /// The *forecasts* for the chart's messages in flight: their entries in the snapshot, which say
-    /// when each will arrive, and of what use it will be.
+    /// The snapshot's entries for those of the chart's messages that are in flight.
     private struct Forecasts {
         private var byNumber: [Int: InFlightMessage] = [:]
 

@@ -22,7 +22,8 @@ enum NodesView: DashboardView {
                 return
             }
 
-            // Keys count as logs until an operation on a register or a list has succeeded.
+            // `answers` does not name the workload, so infer it from what the replies have shown.
+            // `operations` counts only those on registers and lists.
             if !answers.haveKeys {
                 self = .nothing
             } else if answers.operations.count > 0 {
@@ -37,7 +38,7 @@ enum NodesView: DashboardView {
 
     /// The recipe for each pane. If there is no membership matrix, the selected node replaces it.
     static let panes = [
-        PaneFactory(.values, smallScreenLabel: valuesName) { valuesPane(of: $0, in: $1) },
+        PaneFactory(.values, smallScreenLabel: valuesPaneLabel) { valuesPane(of: $0, in: $1) },
         PaneFactory(.node) { state, _ in nodePane(of: state) },
         PaneFactory(.membership) { state, _ in membershipPane(of: state) ?? nodePane(of: state) },
         PaneFactory(.load) { state, _ in
@@ -55,7 +56,7 @@ enum NodesView: DashboardView {
         let load = PaneClaim(.load, rows: 5, weight: 2)
         let matrix = PaneClaim(.membership, rows: content.hasMembership ? 9 : 0, weight: 4)
         let uplink = PaneClaim(
-            .uplink, rows: content.hasUplinks ? UplinkPane.rows.usual : 0, weight: 2)
+            .uplink, rows: content.hasUplinks ? UplinkPane.usualRows : 0, weight: 2)
         let smallMap = PaneClaim.map
 
         // The left column has the most important pane, and the next column has the others. The
@@ -83,8 +84,8 @@ enum NodesView: DashboardView {
         return FooterKeys(actions: [.view(.next)] + FooterKeys.faults + last)
     }
 
-    /// Returns the name of the pane that replaces the value sets; nil if none does.
-    private static func valuesName(in cluster: ClusterState) -> String? {
+    /// Returns the label of the pane `.values`; nil if it shows values, as its name says.
+    private static func valuesPaneLabel(in cluster: ClusterState) -> String? {
         switch StoredData(in: cluster.snapshot) {
         case .values: nil
         case .registers: "registers"
@@ -97,9 +98,9 @@ enum NodesView: DashboardView {
     private static func valuesPane(of state: DashboardState, in layout: ScreenLayout) -> any Pane {
         switch StoredData(in: state.run.cluster.snapshot) {
         case .values:
-            // Beside a map that shows the failure detector, the membership matrix takes priority.
-            let mapShowsDetector = state.run.views.current == .map && state.run.suspicionView != nil
-            if mapShowsDetector, let pane = membershipPane(of: state) { return pane }
+            // If the map shows which nodes are suspected, the member lists replace the values.
+            let mapShowsSuspects = state.run.views.current == .map && state.run.suspicionView != nil
+            if mapShowsSuspects, let pane = membershipPane(of: state) { return pane }
             return valueSetsPane(of: state, in: layout)
         case .registers(let operations):
             return RegistersPane(
@@ -127,9 +128,8 @@ enum NodesView: DashboardView {
             automaticValue: valueChosenAutomatically,
             area: layout.frame(of: .values).map(PaneFrame.contentArea))
         if !snapshot.blockedLinks.isEmpty {
-            // The pane groups the values by the sides of a partition. It makes no use of `origin`.
-            let anyNode = NodeID(0)
-            pane.sides = PartitionSides(snapshot, map: layout.mapFrame, origin: anyNode)
+            // In a partition, the pane groups the values by the side that holds them.
+            pane.sides = PartitionSides(snapshot, map: layout.mapFrame)
         }
         return pane
     }
@@ -146,11 +146,7 @@ enum NodesView: DashboardView {
 extension ScreenLayout.Content {
     /// True if the nodes store values or keys. Otherwise the pane `.values` would only repeat the
     /// selected node.
-    fileprivate var hasValuesOrKeys: Bool {
-        // Every workload has either broadcast values or a pane that counts the replies to clients.
-        let broadcastsValues = replyPaneRows == nil
-        return broadcastsValues || hasKeyedData
-    }
+    fileprivate var hasValuesOrKeys: Bool { broadcastsValues || hasKeyedData }
 }
 
 extension ViewKind {

@@ -5,8 +5,11 @@ import Formats
 import Text
 
 /// The queue of the selected node's *uplink*: its outgoing connection, in which messages wait under
-/// a bandwidth limit. A *copy* is a message with values, and it is useless if its receiver has
-/// them from elsewhere.
+/// a bandwidth limit.
+///
+/// A node passes a value on by sending a *copy* to each of several peers. A copy is *useless* if
+/// the peer gets the value from another node first. The peer may say so with an IDONTWANT message,
+/// but in the picture, that of n19 came too late to stop the copy.
 ///
 /// The pane lists the copies of the present *busy period*, a time without a break in sending. An
 /// idle uplink keeps showing its latest period. `UplinkCopyList` writes the line of each copy.
@@ -25,14 +28,13 @@ struct UplinkPane: Pane {
     let uplink: Uplink?
     let node: NodeID
     @Indirect var snapshot: ClusterSnapshot
-    /// The last line, which names the keys that step from one copy to the next; nil while those
-    /// keys step by something else.
+    /// The last line, which names the keys that step from copy to copy; nil if no keys do that.
     var hint: StyledText?
 
-    /// The heights that layouts aim at: `most` if the user has made this the main pane beside the
-    /// map, and otherwise `usual`. `usual` holds the copies to a usual mesh, and `most` those to a
-    /// large mesh, with the `hint`.
-    static let rows = (usual: 11, most: 15)
+    /// The usual height: two lines of summary, and room for nine copies.
+    static let usualRows = 11
+    /// The height if the user has asked for this pane: room for twelve copies and the `hint`.
+    static let rowsAsMainPane = 15
     /// The least height at which the `hint` gets a row.
     private static let minRowsForHint = 7
 
@@ -40,7 +42,7 @@ struct UplinkPane: Pane {
 
     func title(within columns: Int) -> String {
         let name = "uplink ── \(snapshot.names[node])"
-        // The title is about one node, so it drops the words that say that each node has the limit.
+        // The title is about one node, so it needs no "per node" after the bandwidth.
         let limits = snapshot.scenario.network.bandwidthPhrase?.replacing(" per node", with: "")
         let long = limits.map { "\(name), \($0)" } ?? name
         return long.columns <= columns ? long : name
@@ -88,7 +90,7 @@ struct UplinkPane: Pane {
         return .label(uplink.copies.isEmpty ? "idle" : "idle since \(uplink.end.timestamp) s")
     }
 
-    /// Returns the size of the busy period in ever shorter forms; empty if it has no copies.
+    /// Returns ever shorter forms of `5 copies in 103 ms, 2 useless`; none if there are no copies.
     private func totals(of uplink: Uplink) -> [StyledText] {
         guard !uplink.copies.isEmpty else { return [] }
         let count = uplink.earlierCount + uplink.copies.count + uplink.laterCount

@@ -18,34 +18,38 @@ extension ClusterSnapshot {
         counts.add(min(total, usefulCount), to: .useful)
         let rest = total - counts.total
 
-        // The rest is divided among the other outcomes, in their proportions in all the traffic.
-        // Only messages that have ended count, or the parts would change from frame to frame.
-        let others = MessageOutcome.allCases.filter { $0 != .useful && endedCount(of: $0) > 0 }
-        if !others.isEmpty {
-            let shares = others.map(endedCount).apportioning(rest)
-            for (outcome, share) in zip(others, shares) { counts.add(share, to: outcome) }
-            return counts
+        // Count only messages that have arrived or were lost. With those in flight, the parts would
+        // change from frame to frame.
+        let otherOutcomes = MessageOutcome.allCases.filter {
+            $0 != .useful && endedCount(of: $0) > 0
         }
-
-        // No message has ended with another outcome yet, so the rest is in flight. Being an
-        // estimate, it is limited to the messages that really are.
-        let inFlightCount = statistics.traffic.outcomes[.undelivered] * scale
-        counts.add(min(rest, inFlightCount), to: .undelivered)
+        if otherOutcomes.isEmpty {
+            // Every message so far was useful or is still in flight, so the rest is in flight. The
+            // estimate for one value must not exceed the real number for all values together.
+            counts.add(min(rest, inFlightCount * scale), to: .undelivered)
+        } else {
+            // Divide the rest among the other outcomes, in their proportions in all the traffic.
+            let shares = otherOutcomes.map(endedCount).apportioning(rest)
+            for (outcome, share) in zip(otherOutcomes, shares) { counts.add(share, to: outcome) }
+        }
         return counts
     }
 
-    /// Returns the number of messages with this outcome that have arrived or were lost.
+    /// The number of undelivered messages that are not lost.
+    private var inFlightCount: Int {
+        statistics.traffic.outcomes[.undelivered] - endedCount(of: .undelivered)
+    }
+
+    /// Returns the number of messages with this outcome that have *ended*: arrived or been lost.
     private func endedCount(of outcome: MessageOutcome) -> Int {
         let count = statistics.traffic.outcomes[outcome]
         guard outcome == .undelivered else { return count }
-        // Of the undelivered messages, only the dropped ones have ended.
-        return min(count, statistics.traffic.droppedCount)
+        let lostCount = statistics.traffic.droppedCount
+        return min(count, lostCount)
     }
 
-    /// The redundant copies per node and value: `4.87 duplicates per node`.
-    ///
-    /// A new value has caused few duplicates yet, and would pull the mean down. So if values are
-    /// sent one at a time, only older values count, which have *settled*: finished spreading.
+    /// The redundant copies per node and value: `4.87 duplicates per node`. Where it can, the
+    /// metric leaves out values that are still spreading, which would pull the mean down.
     var duplicatesText: StyledText { duplicatesText(by: .settledDuplicates) }
 
     /// Returns the value of `metric`, a measure of duplicates, followed by the metric's title.

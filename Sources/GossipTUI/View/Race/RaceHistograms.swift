@@ -32,22 +32,25 @@ struct RaceHistograms {
         let indent = hasDividers ? 0 : Self.prefix.columns
         let columns = lanes.map(\.histogram.columns).reduce(.max, min) - indent
         let chart = TallyChart(
-            samples: lanes.indices.map { side in heats.compactMap { sample(of: $0.runs[side]) } },
+            samples: lanes.indices.map { cluster in
+                heats.compactMap { sample(of: $0.runs[cluster]) }
+            },
             timeAxis: axis, columns: columns)
-        // The chart highlights the current value, once that is scored.
-        var newest: RaceCourse.Heat?
-        if let current = race.course.heats.last, current.isScored { newest = current }
+        // The chart highlights the latest heat, once that is scored.
+        var highlightedHeat: RaceCourse.Heat?
+        if let current = race.course.heats.last, current.isScored { highlightedHeat = current }
 
-        for (side, lane) in lanes.enumerated() {
-            let summary = summary(of: side, in: heats)
+        for (cluster, lane) in lanes.enumerated() {
+            let summary = summary(ofCluster: cluster, in: heats)
             if let divider = lane.divider {
                 drawDivider(
                     valueCount: heats.count, summary: summary.text, on: &canvas, in: divider)
             } else {
                 canvas.writeLine(Self.prefix, in: lane.histogram)
             }
+            let highlightedSample = highlightedHeat.flatMap { sample(of: $0.runs[cluster]) }
             chart.draw(
-                side, newest: newest.flatMap { sample(of: $0.runs[side]) }, on: &canvas,
+                cluster, newest: highlightedSample, on: &canvas,
                 in: lane.histogram.droppingColumns(indent).leftColumns(columns))
             if !hasDividers { write(summary, besideBarsIn: lane.histogram, on: &canvas) }
         }
@@ -77,7 +80,7 @@ struct RaceHistograms {
     /// give 100, 200 and 300 ms. Zero if any time can occur, as with gossip or with hops that vary.
     private var timeStep: TimeSpan {
         if race.hasGossip { return .zero }
-        return race.loadTestScenarios.map(\.constantHopTimeOrZero).min() ?? .zero
+        return race.scenarios.map(\.constantHopTimeOrZero).min() ?? .zero
     }
 
     /// Converts rounds for `TallyChart`, which takes only times: a round becomes a millisecond.
@@ -102,11 +105,10 @@ struct RaceHistograms {
         }
     }
 
-    /// Returns the summary of the cluster with the index `side`.
-    private func summary(of side: Int, in heats: [RaceCourse.Heat]) -> Summary {
+    private func summary(ofCluster index: Int, in heats: [RaceCourse.Heat]) -> Summary {
         // `slowestRun` is nil before the first scored heat, and if some value has missed a node.
-        if let slowest = race.course.slowestRun(of: side)?.result { return .slowest(slowest) }
-        let count = heats.count { $0.runs[side].time == nil }
+        if let slowest = race.course.slowestRun(of: index)?.result { return .slowest(slowest) }
+        let count = heats.count { $0.runs[index].time == nil }
         return count > 0 ? .incomplete(count: count) : .notYetKnown
     }
 
@@ -114,7 +116,7 @@ struct RaceHistograms {
     private func write(_ summary: Summary, besideBarsIn area: Rect, on canvas: inout Canvas) {
         // The text begins and ends with a blank, so it may reach into the margin at each side.
         let text = summary.text
-        let withMargins = area.inset(columns: -1)
+        let withMargins = area.widened(by: 1)
 
         // Prefer an end of the top row that no bar reaches. At the left end, the text shares a
         // blank with the prefix: `all max 500 ms`.

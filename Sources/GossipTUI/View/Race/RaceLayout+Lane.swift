@@ -40,17 +40,24 @@ extension RaceLayout {
         private enum Form {
             case tall, medium, low, veryLow
 
+            private static let minRowsForTall = 25
+            private static let minRowsForMedium = 11
+            /// The upper edge (1), a picture large enough to show links (6), the progress (1) and
+            /// the histogram (2).
+            private static let minRowsForLow = 1 + 6 + 1 + 2
+            /// The least width at which the upper edge holds both the title and the progress.
+            private static let minColumnsForVeryLow = 40
+
             init(rows: Int, columns: Int) {
-                // A picture of fewer than six rows loses its links. Below 10 rows, a lane gains a
-                // row for it by moving the progress into the upper edge, if that is wide enough.
-                if rows < 10, columns >= 40 {
-                    self = .veryLow
-                } else if rows < 11 {
-                    self = .low
-                } else if rows < 25 {
-                    self = .medium
-                } else {
+                if rows >= Self.minRowsForTall {
                     self = .tall
+                } else if rows >= Self.minRowsForMedium {
+                    self = .medium
+                } else if rows >= Self.minRowsForLow {
+                    self = .low
+                } else {
+                    let fitsProgressInEdge = columns >= Self.minColumnsForVeryLow
+                    self = fitsProgressInEdge ? .veryLow : .low
                 }
             }
         }
@@ -83,9 +90,9 @@ extension RaceLayout {
             case .tall:
                 title = edge
                 progress = body.bottomRows(1).inset(columns: 1)
-                let lineAboveProgress = progress.line(-1)
-                legend = .belowPicture(lineAboveProgress)
-                picture = body.topRows(lineAboveProgress.row - body.row)
+                let legendAndProgress = body.bottomRows(2).inset(columns: 1)
+                legend = .belowPicture(legendAndProgress.line(0))
+                picture = body.topRows(legendAndProgress.row - body.row)
             case .medium, .low:
                 title = edge
                 progress = body.bottomRows(1).inset(columns: 1)
@@ -94,7 +101,7 @@ extension RaceLayout {
             case .veryLow:
                 title = edge.leftColumns(edge.columns - Self.progressColumnsInEdge)
                 progress = edge.droppingColumns(title.columns)
-                let edgeAndHistogramRows = 1 + 2
+                let edgeAndHistogramRows = 1 + histogram.rows
                 picture = body.topRows(plannedRows - edgeAndHistogramRows)
                 // The edge is full, so there is a legend only if the frame is taller than planned.
                 legend = .belowPicture(body.droppingRows(picture.rows).inset(columns: 1))

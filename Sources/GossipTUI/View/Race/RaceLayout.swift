@@ -1,8 +1,11 @@
 import Drawing
 import Engine
 
-/// The layout of `RaceScreen`: a frame for each cluster, called its *lane*, perhaps a chart of the
-/// nodes reached, and the sentences below them.
+/// The layout of `RaceScreen`: a frame for each cluster, perhaps a chart of the nodes reached, and
+/// the sentences below them.
+///
+/// A cluster's frame is its *lane*, which holds a picture above a histogram. The picture is the
+/// cluster's map or, if the user asks for it, a *spread*: the tree along which the value travelled.
 ///
 /// ```
 ///   two        three           four           with gossip in rounds
@@ -26,11 +29,10 @@ struct RaceLayout {
     private static let minRowsForOthers = 17
     /// The least height at which the sentences get three rows instead of two.
     private static let minRowsForLongSentences = 30
-    /// The least width of a lane for spreads side by side. A *spread* is the tree along which the
-    /// value travelled, which the user may ask for in place of the map.
+    /// The least width of a lane for spreads side by side.
     private static let minSpreadColumns = 26
-    /// A lane with a spread sizes its histogram as if it had at most this height, which leaves the
-    /// spread more rows.
+    /// The lane height beyond which the histogram below a spread stops growing, so that further
+    /// rows go to the spread.
     private static let maxPlannedRowsWithSpread = 20
 
     var pictureAreas: [Rect] { lanes.map(\.picture) }
@@ -77,16 +79,16 @@ struct RaceLayout {
 
     /// Returns the frames of two clusters, which are usually the halves of `area`.
     ///
-    /// The exception is a small heap against a small grid on a narrow screen. Half of the screen is
-    /// too narrow for the names of the heap's leaves, and more than the grid needs, so the heap
-    /// gets the wider frame. Large clusters show no names, and keep equal areas to be compared.
+    /// The exception is a small heap (a tree) against a small grid, on a narrow screen. There the
+    /// heap gets the wider frame, which it needs for the names of its leaves. Large clusters show
+    /// no names, and keep equal areas to be compared.
     private static func duelFrames(of race: Race, in area: Rect) -> [Rect] {
         // The widths that the two maps need.
         let heapColumns = 46
         let gridColumns = 34
 
-        let overlays = race.loadTestScenarios.map(\.overlay)
-        let isSmall = race.loadTestScenarios.allSatisfy {
+        let overlays = race.scenarios.map(\.overlay)
+        let isSmall = race.scenarios.allSatisfy {
             $0.nodeCount < ClusterSnapshot.smallestLargeTree
         }
         let isGridAgainstHeap = Set(overlays) == [.grid, .heap]
@@ -105,6 +107,9 @@ extension Rect {
         let upperRows = (rows + 1) / 2
         return topRows(upperRows).halves + droppingRows(upperRows).halves
     }
+
+    /// Returns the rectangle with `margin` more columns at the left and at the right.
+    func widened(by margin: Int) -> Rect { inset(columns: -margin) }
 
     /// Returns the rectangle in `count` parts, side by side.
     func parts(count: Int) -> [Rect] {

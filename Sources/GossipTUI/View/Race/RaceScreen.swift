@@ -139,8 +139,8 @@ struct RaceScreen {
         }
 
         for (side, area) in layout.lanes.map(\.progress).enumerated() {
-            // Erase the previous text. The negative inset adds a column on each side.
-            canvas.fill(area.inset(columns: -1), with: .blank)
+            // Erase the previous text.
+            canvas.fill(area.widened(by: 1), with: .blank)
             canvas.writeLine(lane(side).progress(within: area.columns), in: area)
         }
     }
@@ -154,18 +154,23 @@ struct RaceScreen {
         var pane = MapView.plainMap(of: state, side: side)
         pane.selectedNode = state.run.selection.highlightedNode
 
-        // A protocol with a *goal* computes a result, such as an average, and may colour its nodes
-        // by their estimates. In a race with a protocol that only spreads values, those colours
-        // would hide which nodes the value has reached.
-        let someOnlySpreadValues = cluster.snapshots.contains {
-            $0.scenario.broadcastProtocol.traits.goal == nil
-        }
-        let isBuiltIn = !pane.snapshot.runsProtocolFile
-        if someOnlySpreadValues, isBuiltIn {
-            // Remove the colours, except those that are about a single value.
-            pane.snapshot.protocolState.markings.removeAll { $0.hasColors && $0.value == nil }
+        // A protocol file, the user's own protocol, keeps the colours of the marks that it sets.
+        if pane.snapshot.runsProtocolFile { return pane }
+
+        // A built-in protocol that computes an average colours its nodes by their estimates. In a
+        // race to spread a value, those colours would hide which nodes the value has reached.
+        if someClusterOnlySpreadsValues {
+            pane.snapshot.protocolState.markings.removeAll { marking in
+                let isAboutBroadcastValue = marking.value != nil
+                return marking.hasColors && !isAboutBroadcastValue
+            }
         }
         return pane
+    }
+
+    /// True if some cluster's protocol has no *goal*: a result to compute, such as an average.
+    private var someClusterOnlySpreadsValues: Bool {
+        cluster.snapshots.contains { $0.scenario.broadcastProtocol.traits.goal == nil }
     }
 
     // MARK: Small screens

@@ -17,11 +17,11 @@ struct RaceStandings {
     private let winCounts: [Int]
     private let tieCount: Int
     /// True if some cluster has lost values, and gossip may deliver them.
-    private let needsRepair: Bool
+    private let needsGossip: Bool
 
     init(race: Race, in cluster: ClusterState) {
         let outcomes = race.course.outcomes(at: cluster.now)
-        needsRepair = cluster.snapshots.contains { $0.needsGossip }
+        needsGossip = cluster.snapshots.contains { $0.needsGossip }
         self.race = race
         names = race.names.map(\.quotedIfSeveralWords)
         winCounts = names.indices.map { side in outcomes.count { $0 == .first(side) } }
@@ -44,11 +44,11 @@ struct RaceStandings {
 
     /// The wordings of the text, from which the screen takes the first that fits.
     var wordings: [String] {
-        // Advice on a repair follows only a sentence about lost or unscored values.
+        // The advice to switch on gossip follows only a sentence about lost or unscored values.
         let reportsTrouble = unscoredCount > 0 || hasLosses
-        let advice = needsRepair && reportsTrouble ? RaceCommentary.repairAdvice : ""
+        let advice = needsGossip && reportsTrouble ? RaceCommentary.repairAdvice : ""
 
-        // Shorter wordings drop sentences from the end.
+        // The abridgments are ever shorter wordings, which drop sentences from the end.
         let wordings = [
             winsSentence, slowestSentence, lossesSentence, unscoredSentence, advice, reasonSentence,
         ].abridgments
@@ -124,20 +124,20 @@ struct RaceStandings {
         let leader = sides[0]
         let runnerUp = sides[1]
         let hasClearLeader = winCounts[leader] > winCounts[runnerUp]
-        let areScenariosKnown = race.loadTestScenarios.count == names.count
-        guard hasClearLeader, areScenariosKnown, !hasLosses else { return "" }
+        guard hasClearLeader, !hasLosses else { return "" }
 
-        /// Returns the mode of gossip, such as `push`; nil unless gossip alone spreads the values.
-        func gossipMode(of side: Int) -> String? {
-            BareWord.gossipOnlyModeName(of: race.loadTestScenarios[side])
+        guard let runnerUpMode = race.gossipOnlyMode(of: runnerUp) else { return "" }
+        guard let leaderMode = race.gossipOnlyMode(of: leader) else {
+            return "Gossip waits for the next round at every hop."
         }
-        switch (gossipMode(of: leader), gossipMode(of: runnerUp)) {
-        // The runner-up relies on gossip alone, and the leader does not.
-        case (nil, .some): return "Gossip waits for the next round at every hop."
-        case ("pull", "push"): return "Push must hit the last nodes by chance; with pull they ask."
-        case ("push-pull", "push"), ("push-pull", "pull"):
+
+        // Both spread values by gossip alone.
+        if leaderMode == .pull, runnerUpMode == .push {
+            return "Push must hit the last nodes by chance; with pull they ask."
+        }
+        if leaderMode == .pushPull, runnerUpMode == .push || runnerUpMode == .pull {
             return "With push-pull, every exchange works in both directions."
-        default: return ""
         }
+        return ""
     }
 }

@@ -35,13 +35,16 @@ struct ClusterLegend {
             "nodes that got the followed value on time, and late because of a fault")
         add(StyledText(" n3 ", .tile), "a node that lacks the followed value")
         add(.label("{0-2 5}"), "a node's values: 0, 1, 2 and 5")
+        // In place of its set, a node shows `all`, or `-8` if eight values are missing.
         add(.label("all -8"), "if sets do not fit: it has all values, or lacks 8")
+        // In the pane of value sets, `…48` is short for a range such as `20-48`.
         add(.label("…48"), "in the value sets: a row of several values, up to 48")
         add(.faint("+3 ++"), "without colours: the time of arrival, or late")
 
         // Real nodes are the user's own programs, which run in place of simulated nodes.
         let hasRealNodes = cluster.realNodes != nil
         if hasRealNodes {
+            // A real node *shows* a value by returning it to a client's read.
             add(
                 StyledText("░n1░", .informed),
                 "a node that got the value, but has not shown it yet")
@@ -87,8 +90,8 @@ struct ClusterLegend {
         }
     }
 
-    /// Adds the marks that the protocol itself gives to nodes, if it has a mesh or draws its links
-    /// as a star around one node.
+    /// Adds the symbols that mark special nodes: the silent nodes of a mesh, or the hubs of a star.
+    /// Other protocols mark nodes by colour, which the legend of the map itself explains.
     private mutating func addProtocolMarks() {
         let protocolState = cluster.snapshot.protocolState
         let hasStar = protocolState.center != nil
@@ -115,6 +118,7 @@ struct ClusterLegend {
         add(
             StyledText(symbols.trailSample, .useful),
             "the trail of a message that was too quick to see")
+        // On the screen, "gossip" means anti-entropy, the periodic exchange that repairs losses.
         add(StyledText(symbols.offLinkTrailSample, .repair), "the trail of gossip")
 
         add(.label("[3] 3"), "a batch of three values")

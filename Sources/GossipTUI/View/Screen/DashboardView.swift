@@ -4,7 +4,8 @@ import Drawing
 /// footer. The user switches between the views in the row below the panes.
 ///
 /// A view is a type without instances, has a folder of its own, and is listed in `ViewKind.views`
-/// below. The dashboard's state holds only the names of views and panes: `ViewKind` and `PaneKind`.
+/// below. The dashboard's state refers to views and panes by name: `ViewKind` and `PaneKind` are
+/// structs that wrap such a name.
 protocol DashboardView: Sendable {
     /// The name of the view.
     static var kind: ViewKind { get }
@@ -38,7 +39,7 @@ extension DashboardView {
     static func respond(to action: Action, in state: inout DashboardState) -> ActionResult? { nil }
 }
 
-/// A function that creates one pane of a view from the dashboard's state, with the pane's name.
+/// The recipe for one pane of a view, which creates the pane from the dashboard's state.
 struct PaneFactory: Sendable {
     let kind: PaneKind
     /// Returns the label for a small screen, on which the pane is reduced to one line of summary;
@@ -49,11 +50,11 @@ struct PaneFactory: Sendable {
 
     init(
         _ kind: PaneKind,
-        smallScreenLabel name: @escaping @Sendable (ClusterState) -> String? = { _ in nil },
+        smallScreenLabel: @escaping @Sendable (ClusterState) -> String? = { _ in nil },
         pane: @escaping @Sendable (DashboardState, ScreenLayout) -> any Pane
     ) {
         self.kind = kind
-        self.smallScreenLabel = name
+        self.smallScreenLabel = smallScreenLabel
         self.pane = pane
     }
 }
@@ -87,13 +88,15 @@ extension ViewKind: CaseIterable, RawRepresentable {
 
     /// Creates the name that the user has typed; nil unless it is one of `typeableKinds`.
     init?(rawValue: String) {
-        self.init(named: rawValue)
-        guard Self.typeableKinds.contains(self) else { return nil }
+        guard let kind = Self.typeableKinds.first(where: { $0.rawValue == rawValue }) else {
+            return nil
+        }
+        self = kind
     }
 }
 
 extension PaneKind {
-    /// The factory for the pane of this name; that of the view's main pane if the view has none.
+    /// The factory for the pane of this name. For an unknown name, it is that of the main pane.
     var factory: PaneFactory {
         let factories = view.definition.panes
         return factories.first { $0.kind == self } ?? factories[0]

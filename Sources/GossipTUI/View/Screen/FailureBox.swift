@@ -4,7 +4,7 @@ import Formats
 import Text
 
 /// The box that reports a mistake in a protocol file, the user's own protocol in Python: either a
-/// mistake that has stopped the run, or a save that cannot be loaded.
+/// mistake that has stopped the run, or one in a newly saved version that cannot be loaded.
 ///
 /// ```
 /// ╭ retry.py:21 ─────────────────────────────────────────╮
@@ -34,8 +34,8 @@ struct FailureBox {
     /// The style of the border and the problem, usually red.
     private static let alarmStyle = Style.cut
 
-    /// Creates the box; nil if there is no mistake. If the run has failed and a save was rejected,
-    /// the box reports the save, which is newer.
+    /// Creates the box; nil if there is no mistake. If the run has failed and a newly saved version
+    /// of the file was rejected as well, the box reports the rejection, which is newer.
     init?(_ state: DashboardState) {
         let status = state.run.cluster.fileStatus
         guard let failure = status.rejectedSave ?? status.failure else { return nil }
@@ -149,10 +149,14 @@ struct FailureBox {
         let neededRows =
             lines(columns: topPane.columns - Self.borderColumns).count + Self.borderRows
 
-        // The box ends above the first edge that leaves it enough rows.
-        let lowerEdges = frames.map { $0.endRow - 1 }
-        let rowBelowBox = lowerEdges.first { $0 >= topPane.row + neededRows } ?? (body.endRow - 1)
-        return body.droppingColumns(topPane.column).topRows(rowBelowBox - body.row)
+        // The box starts at the top of the body, and ends just above the lower edge of a pane. In
+        // the picture, the first such edge is in row 4, so the box has 4 rows.
+        let possibleHeights = frames.map { frame in
+            let lowerEdgeRow = frame.endRow - 1
+            return lowerEdgeRow - body.row
+        }
+        let rows = possibleHeights.first { $0 >= neededRows } ?? (body.rows - 1)
+        return body.droppingColumns(topPane.column).topRows(rows)
     }
 
     /// Returns `rows` at the bottom of the body, or at its top if the code has failed in the run

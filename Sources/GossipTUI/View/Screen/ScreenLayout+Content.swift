@@ -69,6 +69,9 @@ extension ScreenLayout {
         var hasTradeOff = false
         var surroundings = Surroundings.main
         var bodyKind = BodyKind.view
+
+        /// True if clients broadcast values. Any other run has the pane that counts replies.
+        var broadcastsValues: Bool { replyPaneRows == nil }
     }
 
     /// The `verdictRows` for real nodes, without and with a counterexample: the evidence of a
