@@ -7,7 +7,8 @@
 ///
 /// Two kinds of times always stay as measured:
 ///
-/// * Those of a *challenge*, a standard test whose limits on latency include the jitter.
+/// * Those of a run with the cluster and load of a *challenge*, a standard test whose limits on
+///   latency include the jitter.
 /// * Those of a long path on which the value may have waited, such as for a repair. The tolerance
 ///   grows with each hop, so on a long path it could hide the wait.
 extension ClusterSnapshot {
@@ -20,31 +21,32 @@ extension ClusterSnapshot {
         -> TimeSpan
     {
         let settings = settings ?? scenario
-        if isChallenge(settings) { return measured }
-
         let nominal = settings.timeWithoutJitter(measured)
+
+        // The number of hops is unknown here, so judge the length of the path by its time.
         let maxShortPathTime = settings.network.latency.mean * Int64(Self.maxShortPathHops)
-        let isLongPath = nominal > maxShortPathTime
-        if isLongPath, mayHaveWaited(under: settings) { return measured }
-        return nominal
+        let seemsLong = nominal > maxShortPathTime
+        return keepsMeasuredTime(isLongPath: seemsLong, under: settings) ? measured : nominal
     }
 
     /// Returns the time until the latest arrival of a value, as the screen shows it.
     package func nominalDuration(of path: ValueArrivals) -> TimeSpan {
-        // `roundedToWholeHops` guesses the number of hops from the time. On a long path, the jitter can
-        // add up to a whole hop and spoil that guess, so round to the path's true number of hops.
-        let isLongPath = path.lastHopCount > Self.maxShortPathHops
-        if isLongPath, !mayHaveWaited(under: scenario), !isChallenge(scenario) {
+        // On a long path, the jitter can add up to a whole hop, so the time does not tell the
+        // number of hops. Round to the number that the path has recorded.
+        let hasManyHops = path.lastHopCount > Self.maxShortPathHops
+        if hasManyHops, !keepsMeasuredTime(isLongPath: true, under: scenario) {
             return path.nominalDuration(in: scenario)
         }
 
+        // Otherwise, show it like any other latency, rounded or as measured.
         let lastArrival = path.arrivals[path.arrivals.count - 1]
         return roundedToWholeHops(lastArrival.at - path.acceptedAt)
     }
 
-    /// Returns true if `settings` have the cluster and the load of a challenge.
-    private func isChallenge(_ settings: Scenario) -> Bool {
-        ChallengeLimits.areMeant(for: settings)
+    /// Returns true in a challenge, and for a long path on which the value may have waited.
+    private func keepsMeasuredTime(isLongPath: Bool, under settings: Scenario) -> Bool {
+        let isChallenge = ChallengeLimits.areMeant(for: settings)
+        return isChallenge || (isLongPath && mayHaveWaited(under: settings))
     }
 
     /// Returns true if a value may have waited on its way: for a fault to end, or for the protocol

@@ -10,6 +10,12 @@
 package struct ChallengeRules: Sendable {
     package typealias Gap = ChallengeVerdict.Gap
 
+    /// The result of comparing a run's metrics with the limits.
+    private struct Findings {
+        var failures: [ChallengeVerdict.Failure] = []
+        var gaps: [Gap] = []
+    }
+
     /// The shortest time for which a partition must separate nodes to test them. A run without such
     /// a partition may be valid, but is not judged in a challenge that requires partitions.
     package static let minSeparation = TimeSpan.seconds(1)
@@ -28,59 +34,56 @@ package struct ChallengeRules: Sendable {
     /// gap, or else passed.
     package func verdict(on run: ChallengeEvidence) -> ChallengeVerdict {
         let setupGaps: [Gap] = gapsInClusterAndLoad(of: run.scenario) + gapsInFaults(of: run)
+        let changeGaps: [Gap] = run.disturbances.hasChanges ? [.settingsChanged] : []
         let timeGaps = gapsInTime(of: run.scenario)
 
-        var failures = run.failures
-        var gaps = setupGaps
-        if run.disturbances.hasChanges { gaps.append(.settingsChanged) }
-        gaps += timeGaps
-
-        // The limits mean nothing for another setup: another size or load, faults, or other options
-        // in a test of real nodes. A run that is merely unfinished or too short can miss them.
-        let hasRequiredSetup = setupGaps.isEmpty && run.gaps.allSatisfy { $0 == .unfinished }
-        if let limits, hasRequiredSetup {
-            let findings = check(limits, in: run, hasRequiredTimes: timeGaps.isEmpty)
-            failures += findings.failures
-            gaps += findings.gaps
+        // The limits mean nothing for another setup. Other gaps do not excuse a run: one that is
+        // unfinished or too short still fails if it exceeds a limit. After a change of settings,
+        // `run` offers no metric that mixes the old and the new settings.
+        var limitFindings = Findings()
+        if let limits, setupGaps.isEmpty, !run.hasOtherOptions {
+            limitFindings = check(limits, in: run, hasRequiredTimes: timeGaps.isEmpty)
         }
-        gaps += run.gaps
 
+        let failures = run.failures + limitFindings.failures
+        let gaps = Array([setupGaps, changeGaps, timeGaps, limitFindings.gaps, run.gaps].joined())
         if !failures.isEmpty {
             return .notPassed(failures, doubt: gaps.first(where: \.isBusyMachine))
         }
         return gaps.isEmpty ? .passed : .notJudged(gaps)
     }
 
-    /// Compares the metrics of `run` with `limits`. A missed limit is a failure, unless a busy
+    /// Compares the metrics of `run` with `limits`. An exceeded limit is a failure, unless a busy
     /// machine may have caused it.
     private func check(_ limits: ChallengeLimits, in run: ChallengeEvidence, hasRequiredTimes: Bool)
-        -> (failures: [ChallengeVerdict.Failure], gaps: [Gap])
+        -> Findings
     {
-        // The final cost in messages per operation needs the required times: periodic messages go
-        // on after the clients stop, and weigh more in a shorter run. An unfinished run is judged
-        // by its cost so far.
-        let isCostComparable = hasRequiredTimes || run.gaps.contains(.unfinished)
+        // Periodic messages go on in the quiet time at the end of a run, and weigh more in a
+        // shorter run. So the final messages per operation are comparable only with the required
+        // times. An unfinished run has not completed that quiet time, and is judged as it stands.
+        let isCostComparable = hasRequiredTimes || run.isUnfinished
         func comparableValue(of metric: Metric) -> Double? {
             isCostComparable || metric.isTime ? run.metricValue(metric) : nil
         }
         let excesses = limits.excesses(measuring: comparableValue)
         let certainExcesses = excesses.filter { !run.busyMachineMayExplain($0) }
+        var findings = Findings(failures: certainExcesses.map { .excess($0) })
 
-        var gaps: [Gap] = []
+        // On a busy machine, real nodes run late. That can cause an excess, or hide one.
         if let lateness = run.lateness {
             let excused = excesses.filter { !certainExcesses.contains($0) }
             let doubtful = doubtfulMetrics(
                 under: limits, lateness: lateness, measuring: comparableValue)
             if !excused.isEmpty {
-                gaps.append(.busyMachine(lateness, excused))
+                findings.gaps.append(.busyMachine(lateness, excused))
             } else if !doubtful.isEmpty {
-                gaps.append(.doubtfulPass(lateness, doubtful))
+                findings.gaps.append(.doubtfulPass(lateness, doubtful))
             }
         }
 
         let lacksMetric = limits.bounds.contains { run.metricValue($0.metric) == nil }
-        if lacksMetric { gaps.append(.unmeasured) }
-        return (certainExcesses.map { .excess($0) }, gaps)
+        if lacksMetric { findings.gaps.append(.unmeasured) }
+        return findings
     }
 
     /// Returns the metrics that have kept their limits, but perhaps only thanks to `lateness`, the
@@ -92,12 +95,21 @@ package struct ChallengeRules: Sendable {
         under limits: ChallengeLimits, lateness: MachineLateness,
         measuring value: (Metric) -> Double?
     ) -> [Metric] {
-        let missed = limits.excesses(measuring: value).map(\.metric)
+        let exceeded = limits.excesses(measuring: value).map(\.metric)
         let worstCase = limits.excesses(measuring: { metric in
             value(metric).map { $0 + lateness.possibleUnderstatement.amount(of: metric) }
         })
-        return worstCase.map(\.metric).filter { !missed.contains($0) }
+        return worstCase.map(\.metric).filter { !exceeded.contains($0) }
     }
+}
+
+/// The two kinds of `gaps` that the evidence brings along, because its scenario does not show them.
+extension ChallengeEvidence {
+    /// True if the run has not reached its end.
+    fileprivate var isUnfinished: Bool { gaps.contains(.unfinished) }
+
+    /// True if a test of real nodes was started with other options than the challenge's.
+    fileprivate var hasOtherOptions: Bool { gaps.contains { $0 != .unfinished } }
 }
 
 extension ChallengeLimits {

@@ -1,6 +1,6 @@
 /// Measures the effect of a setting that the user has changed, by simulating the same broadcasts
 /// with and without the change. The values from before the change would not be a fair comparison,
-/// because they also differ in their origins, load and gossip.
+/// because they also differ in their origins, load and random peers.
 ///
 /// The *live run*, which the user watches, is only read. Two copies of it, the *sides*, continue
 /// from before the change with the same requests and faults. The *changed* side gets the new
@@ -11,9 +11,10 @@
 /// checkpoint before it, and replay it. So the result depends only on the commands up to the moment
 /// shown, and the experiment remains usable after any seek or command.
 ///
-/// `PairedRun` simulates the sides, and collects *groups* of values that began together. It omits
-/// values that meet a passing fault, such as a partition. It keeps those that a loss rate or a dead
-/// node delays, or it would hide the failures of the more fragile setting.
+/// `PairedRun` simulates the sides, and collects their finished values in *groups*. A group has the
+/// values that were requested within a short span of its first, usually one burst of the clients.
+/// It is omitted if it meets a passing fault, such as a partition. It is kept if a loss rate or a
+/// dead node delays it, or the comparison would hide the failures of the more fragile setting.
 ///
 /// This type adds up the groups:
 ///
@@ -30,20 +31,18 @@ package struct ControlledExperiment: Sendable {
         var groupCount = 0
         /// The time of the last delivery in these groups, in the live run.
         var lastDelivery = Instant.zero
-
-        /// Returns false after a rewind to before the last delivery, and for an empty tally, which
-        /// may have been made before the number of its first value was known.
-        func isReusable(at now: Instant) -> Bool { lastDelivery <= now && groupCount > 0 }
     }
 
     /// The largest cluster for an experiment. Merely copying a larger one would stall the screen.
     private static let maxNodeCount = 20_000
 
+    /// The runs of the two sides.
     private(set) var runs: PairedRun
     /// Earlier states of `runs`.
     private var checkpoints = ExperimentCheckpoints()
     /// The user's commands up to the moment shown, which `runs` replays.
     private var commands: [RunHistory.Entry]
+    /// The latest sum of finished groups; nil if it had no group.
     private var tally: Tally?
 
     /// Returns true if the values of `run` can be repeated without the `change`.
@@ -110,8 +109,10 @@ package struct ControlledExperiment: Sendable {
     /// `moment`.
     private func needsSteps(forValuesUpTo moment: Instant) -> Bool {
         guard !runs.isHalted else { return false }
-        return runs.appliedCommandCount < commands.count || runs.collectedUntil <= moment
+        return hasCommandsToReplay || runs.collectedUntil <= moment
     }
+
+    private var hasCommandsToReplay: Bool { runs.appliedCommandCount < commands.count }
 
     private var needsStepsForForecast: Bool { !runs.isHalted && !runs.costForecast.isComplete }
 
@@ -124,7 +125,8 @@ package struct ControlledExperiment: Sendable {
     private mutating func finishedGroups(in run: WatchedRun) -> Tally {
         let now = run.now
 
-        if tally?.isReusable(at: now) == false { tally = nil }
+        // After a rewind, the tally may include deliveries that have not happened yet.
+        if let lastDelivery = tally?.lastDelivery, lastDelivery > now { tally = nil }
         var sum = tally.take() ?? Tally(result: emptyResult(in: run))
 
         for group in runs.valueGroups[sum.groupCount...] {
@@ -133,33 +135,41 @@ package struct ControlledExperiment: Sendable {
             sum.groupCount += 1
             sum.lastDelivery = max(sum.lastDelivery, group.lastDeliveryTime)
         }
-        tally = sum
+        if sum.groupCount > 0 { tally = sum }
         return sum
     }
 
-    /// Returns a result without values. Its value numbers start at that of the first compared
-    /// value, or at 0 until that value has begun.
+    /// Returns a result to which no group has been added yet.
     private func emptyResult(in run: WatchedRun) -> ControlledResult {
-        var firstValue = 0
-        if let first = runs.valueGroups.first, first.start <= run.now {
-            firstValue = first.records.changed[0].value.index
-        }
+        let firstValue = firstComparedValue(begunBy: run.now)?.index ?? 0
         return ControlledResult(of: change, in: run.currentScenario, firstValue: firstValue)
     }
 
+    /// Returns the oldest value of the first group; nil if the user has not seen it begin by `now`.
+    private func firstComparedValue(begunBy now: Instant) -> ValueID? {
+        guard let first = runs.valueGroups.first, first.start <= now else { return nil }
+        return first.records.changed[0].value
+    }
+
+    // MARK: Costs
+
     /// Returns the messages of the forecast, or of the groups on the screen if those are more; nil
-    /// until the forecast is complete.
+    /// until the forecast is ready.
     private func costs(shownGroupCount: Int) -> Pair<SpreadingCost>? {
-        // While commands are still to be replayed, even a complete forecast may be stale.
-        let isUpToDate = !needsSteps(forValuesUpTo: change.start)
-        guard isUpToDate, !needsStepsForForecast else { return nil }
+        let groupCount = max(shownGroupCount, runs.costForecast.groupCount)
+        guard isForecastReady, groupCount > 0 else { return nil }
 
-        let count = max(shownGroupCount, runs.costForecast.groupCount)
-        guard count > 0 else { return nil }
-        let totals = runs.valueGroups[count - 1].cumulativeCosts
-
-        // The totals leave out the first groups of a fast stream, while its traffic builds up.
+        // Under a rapid load, the totals skip the first groups as a warm-up, and so may be empty.
+        let totals = runs.valueGroups[groupCount - 1].cumulativeCosts
         return totals.changed.valueCount > 0 ? totals : nil
+    }
+
+    /// True if further steps would not alter the forecast.
+    private var isForecastReady: Bool {
+        if runs.isHalted { return true }
+        if hasCommandsToReplay { return false }  // they may add values
+        let hasPassedChange = runs.collectedUntil > change.start
+        return hasPassedChange && runs.costForecast.isComplete
     }
 
     // MARK: New commands

@@ -1,24 +1,20 @@
-/// The result of a `ControlledExperiment` as of one moment, which the dashboard draws as a
-/// comparison: the latencies and costs of the same values with and without a change of settings.
+/// The latencies and costs of the same values with and without a change of settings, which the
+/// dashboard draws as a comparison.
 ///
-/// The *baseline* side has the old setting. The *changed* side has the new setting, and is a copy
-/// of the *live run* that the user watches. Both are simulated ahead of the clock, but the changed
-/// side shows only the deliveries that the user has seen.
+/// A `ControlledExperiment` simulates the values on two *sides*:
 ///
-/// A value is left out if it meets a fault while it spreads, such as a partition or a crash. Nodes
-/// that were already down when it began do not exclude it.
+///     baseline    has the old setting
+///     changed     has the new setting, and so repeats the *live run* that the user watches
 ///
-/// A side *gives up* a value that no longer reaches new nodes, although some live nodes lack it.
+/// The simulation is ahead of the live run, so it already has the final `ValueRecord` of each value
+/// that is added here. A result shows those records as of one moment of the live run.
 package struct ControlledResult: Hashable, Sendable {
     /// The figures of one side.
     package struct SideResult: Hashable, Sendable {
         /// The settings and the latencies.
         package fileprivate(set) var period: RunPeriod
-        /// The deliveries that have not happened:
-        ///
-        ///     pending    the value is still spreading
-        ///     blocked    it was given up, but might move again
-        ///     missing    it was given up, and cannot move again
+        /// The deliveries that have not happened, because a value is still spreading, has stalled
+        /// or has stopped.
         package fileprivate(set) var backlog = Backlog()
         /// True if some value that has made its last delivery reached a node by way of
         /// anti-entropy, rather than by the protocol's own forwarding alone.
@@ -34,13 +30,14 @@ package struct ControlledResult: Hashable, Sendable {
     package private(set) var origins = NodeSet()
     /// True if a node was already down when some compared value began, on both sides alike.
     package private(set) var hasDownNodes = false
-    /// The values that the changed side has given up, perhaps ahead of the clock.
-    private var givenUp: [ValueRecord] = []
+    /// The changed side's records that end with the value stalled or stopped, short of some nodes.
+    private var incompleteRecords: [ValueRecord] = []
 
-    /// The messages on each side, which may include those of values that the clock has not reached
+    /// The messages on each side, which may include those of values that the live run has not begun
     /// yet; nil until they are counted, or if the caller has not asked for them.
     package internal(set) var costs: Pair<SpreadingCost>?
-    /// True if a value was left out, because it has met a fault.
+    /// True if a value was omitted from the comparison, because it met a fault such as a partition
+    /// or a crash. A node that was already down when the value began is no such fault.
     package internal(set) var hasOmittedValues = false
     /// True if later values will not be compared, for example because the experiment has reached
     /// its limit of values.
@@ -63,17 +60,16 @@ package struct ControlledResult: Hashable, Sendable {
 
     /// Returns true if the changed side no longer agrees with the `live` run.
     ///
-    /// A record is final once its value has been given up. But the value may yet move on, for
-    /// example when the user switches anti-entropy on, or when a protocol file sends it after a
-    /// long time. The result would then call deliveries missing that the user has seen.
+    /// The experiment stops following a value that has stalled or stopped. In the live run, that
+    /// value may spread again, for example when the user switches anti-entropy on. The result would
+    /// then lack deliveries that the user has seen.
     package func isOutdated(by live: ClusterSnapshot) -> Bool {
         let states = live.valueStates
         let now = live.now
-        return givenUp.contains { $0.isOutdated(by: states, at: now) }
+        return incompleteRecords.contains { $0.isOutdated(by: states, at: now) }
     }
 
-    /// Adds the values of `group` that have begun by `now`. The baseline gets all their
-    /// deliveries, and the changed side those that the live run has had by `now`.
+    /// Adds the values of `group` that have begun by `now`.
     mutating func add(_ group: PairedRun.ValueGroup, at now: Instant) {
         let nodeCount = sides.changed.period.scenario.nodeCount
         for (baseline, changed) in zip(group.records.baseline, group.records.changed)
@@ -82,8 +78,10 @@ package struct ControlledResult: Hashable, Sendable {
             origins.insert(changed.origin)
             let liveNodeCount = changed.receiverCount + 1  // the receivers and the origin
             if liveNodeCount < nodeCount { hasDownNodes = true }
-            if changed.givenUpAt != nil { givenUp.append(changed) }
+            if changed.givenUpAt != nil { incompleteRecords.append(changed) }
 
+            // The changed side keeps pace with the live run. Nobody watches the baseline spread, so
+            // it is shown whole at once.
             sides.baseline.add(baseline, until: .distantFuture)
             sides.changed.add(changed, until: now)
         }
@@ -105,7 +103,7 @@ extension ControlledResult.SideResult {
         let start = record.acceptedAt ?? record.requestedAt
         let latencies = record.latencies.filter { start + $0 <= now }
         for latency in latencies { period.recordDeliveries(1, after: latency) }
-        backlog.addPending(record.receiverCount - latencies.count)
+        backlog.addSpreadingValue(lackingCount: record.receiverCount - latencies.count)
     }
 
     private mutating func addFinished(_ record: ValueRecord) {
@@ -115,35 +113,45 @@ extension ControlledResult.SideResult {
         let lackingCount = record.receiverCount - record.latencies.count
         switch record.outcome {
         case .complete: addCompletion(of: record)
-        case .stopped: backlog.addMissing(lackingCount)
-        // Of these three, a compared value can only be `stalled`.
-        case .stalled, .spreading, .disturbed: backlog.addBlocked(lackingCount)
+        case .stopped: backlog.addStoppedValue(lackingCount: lackingCount)
+        // A record that is still `spreading`, or was `disturbed` by a fault, never gets here.
+        case .stalled, .spreading, .disturbed: backlog.addStalledValue(lackingCount: lackingCount)
         }
     }
 
     /// Records that a value, whose deliveries are in `period` already, has reached all live nodes.
     private mutating func addCompletion(of record: ValueRecord) {
-        // An empty list, unlike nil, counts the value as timely: unaffected by faults.
-        period.record(
-            RunPeriod.Completion(value: record.value, latency: record.latencies.last ?? .zero),
-            stableLatency: record.stableLatency, timelyLatencies: [])
+        let completion = RunPeriod.Completion(
+            value: record.value, latency: record.latencies.last ?? .zero)
+        period.recordTimely(completion, stableLatency: record.stableLatency)
 
         let isSlowestSoFar = period.slowest?.value == record.value
         if isSlowestSoFar { isSlowestByAntiEntropy = record.isLastByAntiEntropy }
     }
 }
 
-/// Each method adds one value that `count` nodes lack to the part of the backlog in its name.
+extension RunPeriod {
+    /// Records a complete value as *timely*: no fault has delayed it. Its single deliveries are
+    /// recorded separately, so none is passed here.
+    fileprivate mutating func recordTimely(_ completion: Completion, stableLatency: TimeSpan) {
+        record(completion, stableLatency: stableLatency, timelyLatencies: [])
+    }
+}
+
+/// Each method adds one value that `count` nodes lack.
 extension Backlog {
-    fileprivate mutating func addPending(_ count: Int) {
+    /// Adds a value that is on its way. The backlog counts its deliveries as `pending`.
+    fileprivate mutating func addSpreadingValue(lackingCount count: Int) {
         add(lackingCount: count, delayedCount: 0, detourCount: 0, hasStopped: false)
     }
 
-    fileprivate mutating func addBlocked(_ count: Int) {
+    /// Adds a value that has not moved for a long time. Its deliveries count as `blocked`.
+    fileprivate mutating func addStalledValue(lackingCount count: Int) {
         add(lackingCount: count, delayedCount: count, detourCount: 0, hasStopped: false)
     }
 
-    fileprivate mutating func addMissing(_ count: Int) {
+    /// Adds a value that nothing is passing on any more. Its deliveries count as `missing`.
+    fileprivate mutating func addStoppedValue(lackingCount count: Int) {
         add(lackingCount: count, delayedCount: count, detourCount: 0, hasStopped: true)
     }
 }

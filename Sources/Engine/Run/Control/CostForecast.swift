@@ -2,7 +2,7 @@
 /// the costs of two settings.
 ///
 /// The few values that the user has seen since the change would give an erratic count. So
-/// `PairedRun` simulates ahead of the user's clock, and groups the finished values into samples.
+/// `PairedRun` simulates ahead of the user's clock, and collects the finished values in groups.
 /// The *forecast* is the first `groupCount` of them. It grows until it has enough values, or until
 /// it has used up its allowance of *work*, the events and messages that were simulated.
 struct CostForecast: Sendable {
@@ -10,7 +10,7 @@ struct CostForecast: Sendable {
     private static let maxValueCount = 250
     private static let workAllowance = 40_000
 
-    /// The number of samples in the forecast, counted from the first.
+    /// The number of groups in the forecast, counted from the first.
     var groupCount = 0
     /// True if `groupCount` stays as it is, unless the user gives further commands.
     var isComplete = false
@@ -18,10 +18,10 @@ struct CostForecast: Sendable {
     private var workAtRenewal = 0
 
     /// Grants the whole allowance again, because the work so far may have gone into values that do
-    /// not count. The forecast keeps its samples. `work` is the total so far.
+    /// not count. The forecast keeps its groups. `work` is the total so far.
     mutating func renewWorkAllowance(workSoFar work: Int) { workAtRenewal = work }
 
-    /// Returns true if another sample fits, after `valueCount` values and a total of `work`.
+    /// Returns true if another group fits, after `valueCount` values and a total of `work`.
     func hasRoom(afterValues valueCount: Int, work: Int) -> Bool {
         valueCount < Self.maxValueCount && work - workAtRenewal < Self.workAllowance
     }

@@ -1,4 +1,4 @@
-/// The figures of one side by which `PairedRun` bounds its work, and groups values into *samples*:
+/// The figures of one side by which `PairedRun` bounds its work, and divides values into *groups*:
 /// values that began together, and enter the comparison together.
 ///
 /// They are `mutating` only because an unoptimized build would otherwise copy the cluster.
@@ -8,20 +8,20 @@ extension ExperimentSide {
         mutating get { cluster.simulation.eventCount + cluster.simulation.messageCount }
     }
 
-    /// Returns the time within which values must begin to be in the same sample. That is usually
+    /// Returns the time within which values must begin to be in the same group. That is usually
     /// the length of a *burst*, the values that clients send together to give nodes a batch.
     ///
-    /// Under a heavy load, the first sample is longer. A comparison of only a few values would name
+    /// Under a heavy load, the first group is longer. A comparison of only a few values would name
     /// a different winner from frame to frame.
-    mutating func valueGroupSpan(isFirstGroup isFirstSample: Bool) -> TimeSpan {
+    mutating func valueGroupSpan(isFirstGroup: Bool) -> TimeSpan {
         let workload = cluster.simulation.currentScenario.workload
         let burstLength = ValuePacer.burst.gap * Int64(Workload.burstSize)
 
-        // Under load, values overlap: they come either at random times (`sendsAtRandomTimes`), or in a
-        // stream with a short fixed interval.
+        // Under load, values overlap: they come either at random times, or in a stream with a short
+        // fixed interval.
         let heavyValuesPerSecond = 10.0
         let isHeavyLoad = workload.mayOverlapValues && workload.valueRate >= heavyValuesPerSecond
-        guard isFirstSample, isHeavyLoad else { return burstLength }
+        guard isFirstGroup, isHeavyLoad else { return burstLength }
 
         // Concurrent clients take turns, so it takes longer until values have begun at all nodes.
         return workload.sendsAtRandomTimes ? .milliseconds(500) : .milliseconds(200)

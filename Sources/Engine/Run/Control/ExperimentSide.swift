@@ -1,8 +1,8 @@
 /// One side of a `ControlledExperiment`, with or without the changed setting: a cluster that nobody
 /// watches, and a `ValueRecord` for each of its values.
 ///
-/// `PairedRun` advances each side with `run`, closes the records of values that no longer spread
-/// with `giveUpIdleValues`, and removes records with `takeRecords` once `haveOldestValuesSettled` is true.
+/// `PairedRun` advances each side with `run`, and closes the records of values that no longer
+/// spread with `giveUpIdleValues`. Once `haveOldestValuesSettled`, it calls `takeRecords`.
 ///
 /// A value that meets a *fault* is marked as disturbed and left out of the comparison. Faults are
 /// cuts, pauses and the like, and the user's commands for single messages, such as "drop the next
@@ -43,7 +43,7 @@ struct ExperimentSide: Sendable {
     private init(_ cluster: SimulatedCluster, checker: SetFullChecker) {
         self.cluster = cluster
         recorder = ValueRecorder(after: checker, in: cluster.phase)
-        let isProtocolFile = cluster.current.broadcastProtocol.traits.file != nil
+        let isProtocolFile = cluster.simulation.currentScenario.broadcastProtocol.traits.file != nil
         eventLimit = isProtocolFile ? Self.eventLimits.protocolFile : Self.eventLimits.builtIn
         updateConditions()
     }
@@ -64,7 +64,7 @@ struct ExperimentSide: Sendable {
 
         readTrace()
         let haveFaultsChanged = cluster.simulation.workCounts.faultChangeCount != faultCountBefore
-        // A command such as "drop" ends without changing the count, so look again during any fault.
+        // A command such as "drop" ends without a new `faultChangeCount`, so look during any fault.
         if haveFaultsChanged || recorder.conditions.hasFault { updateConditions() }
 
         if mustPause { return false }
@@ -97,11 +97,14 @@ struct ExperimentSide: Sendable {
         let forwardsValues = !broadcastProtocol.rule.sendsNothing
         let antiEntropyBesideForwarding = forwardsValues ? broadcastProtocol.antiEntropy : nil
 
+        // In a *stream*, the clients send values at a short fixed interval.
+        let isStream = cluster.simulation.currentScenario.workload.isRapidlyPaced
+
         recorder.conditions = ValueRecorder.Conditions(
             nodeStates: cluster.simulation.outages.states,
             hasFault: hasFaultOtherThanKill || hasMessageCommand,
             antiEntropy: antiEntropyBesideForwarding,
-            isStream: cluster.simulation.currentScenario.workload.isRapidlyPaced)
+            isStream: isStream)
     }
 
     // MARK: Closing records
@@ -135,7 +138,8 @@ struct ExperimentSide: Sendable {
 
     /// Returns the state of each value of `records`, such as in flight or blocked.
     private mutating func surveyStates(of records: [ValueRecord]) -> ValueStates {
-        // Only the log of past faults needs the exact `acceptedAt`, and that log is empty here.
+        // `requestedAt` stands in for `acceptedAt`. The survey needs the exact time only to look up
+        // past faults, and we give it an empty `FaultLog`.
         let spreads = records.map {
             ValueSpread(
                 value: $0.value, origin: $0.origin, acceptedAt: $0.requestedAt,

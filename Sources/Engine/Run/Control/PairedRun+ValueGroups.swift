@@ -6,12 +6,11 @@
 /// are final on both sides, they are removed and become a `ValueGroup`. If one of them has met a
 /// fault, they are omitted instead.
 ///
-/// The first groups form the `costForecast`, from which the screen predicts the messages per value
-/// under each setting. The forecast has *room* for another group until it has enough values, or has
-/// used up its *allowance* of `work`: simulated events and messages.
+/// Some members that only read are `mutating`, or an unoptimized build would copy the clusters.
 extension PairedRun {
-    /// Values that began together, with their final records on both sides. If nodes batch, clients
-    /// send values in bursts. A group enters a comparison as a whole, so that no burst is split.
+    /// Values that were requested in quick succession, with their final records on both sides. If
+    /// nodes batch, clients send values in bursts. A group enters a comparison as a whole, so that
+    /// no burst is split.
     struct ValueGroup: Sendable {
         /// The records on each side; never empty, and oldest first.
         let records: Pair<[ValueRecord]>
@@ -32,14 +31,8 @@ extension PairedRun {
         baseline.giveUpIdleValues(at: now)
         while !isHalted, takeOldestGroup(at: now) {}
 
-        // The forecast is complete once it has no room, or there are no more values to wait for.
-        if let oldestOpenRecord = changed.recorder.records.first {
-            collectedUntil = oldestOpenRecord.requestedAt
-            costForecast.isComplete = !hasRoomInForecast
-        } else {
-            collectedUntil = now
-            costForecast.isComplete = !hasRoomInForecast || !expectsRequests
-        }
+        collectedUntil = changed.recorder.records.first?.requestedAt ?? now
+        costForecast.isComplete = !canForecastGrow
     }
 
     /// Turns the oldest records into a group, or omits them. Returns false if they may yet change.
@@ -76,17 +69,15 @@ extension PairedRun {
 
     /// Appends a group, and counts it towards the costs, the forecast and the limit of values.
     private mutating func addGroup(of records: Pair<[ValueRecord]>, beginningAt start: Instant) {
-        // The warm-up counts neither towards the costs nor against the forecast's allowance.
+        let isWarmUp = isInWarmUp(start)
+        extendForecastToNextGroup(isWarmUp: isWarmUp)
+
         var costs = valueGroups.last?.cumulativeCosts ?? Pair { _ in SpreadingCost() }
-        if isInWarmUp(start) {
-            costForecast.renewWorkAllowance(workSoFar: work)
-        } else {
+        if !isWarmUp {
             for record in records.baseline { costs.baseline.add(record.cost) }
             for record in records.changed { costs.changed.add(record.cost) }
         }
 
-        // If there is any room, the forecast extends to the whole of this group.
-        if hasRoomInForecast { costForecast.groupCount = valueGroups.count + 1 }
         valueGroups.append(ValueGroup(records: records, cumulativeCosts: costs))
         valueCount += records.changed.count
         isHalted = valueCount >= Self.limit.valueCount
@@ -102,28 +93,49 @@ extension PairedRun {
         return firstRecords.contains { record in record.lastDeliveryAt > start }
     }
 
-    /// True if the forecast has room for more values and more work.
-    private var hasRoomInForecast: Bool {
-        mutating get {
-            let countedValues = valueGroups.last?.cumulativeCosts.changed.valueCount ?? 0
-            return costForecast.hasRoom(afterValues: countedValues, work: work)
-        }
-    }
-
     /// True if requests are still to come that would add to the groups or to their costs.
     private var expectsRequests: Bool {
         mutating get {
             let phase = changed.cluster.simulation.phase
 
-            // A run ends with *final reads*, which each side makes on its own. With requests at
-            // random times, the screen may show the messages per operation, which counts those
-            // reads.
-            if changed.cluster.simulation.currentScenario.workload.sendsAtRandomTimes {
+            // With requests at random times, the screen may show the messages per operation. The
+            // operations include the reads with which each side ends its run, so wait for both.
+            let awaitsFinalReads =
+                changed.cluster.simulation.currentScenario.workload.sendsAtRandomTimes
+            if awaitsFinalReads {
                 return phase != .finished || baseline.cluster.simulation.phase != .finished
             }
 
             // The baseline copies all other requests from the changed side.
             return phase == .operating && changed.cluster.simulation.nextOperationTime != nil
+        }
+    }
+
+    // MARK: The forecast
+
+    // The screen predicts the messages per value from the first groups, the *forecast*. It has
+    // *room* for another group until it has enough values, or simulating them has taken more `work`
+    // (events and messages) than it is allowed.
+
+    /// Includes the group that is about to be appended in the forecast, if there is room.
+    private mutating func extendForecastToNextGroup(isWarmUp: Bool) {
+        // The costs of the warm-up are not counted, so neither is the work that it has taken.
+        if isWarmUp { costForecast.renewWorkAllowance(workSoFar: work) }
+        if hasRoomInForecast { costForecast.groupCount = valueGroups.count + 1 }
+    }
+
+    /// True if the forecast has room, and further values may come to fill it.
+    private var canForecastGrow: Bool {
+        mutating get {
+            let hasUncollectedValues = !changed.recorder.records.isEmpty
+            return hasRoomInForecast && (hasUncollectedValues || expectsRequests)
+        }
+    }
+
+    private var hasRoomInForecast: Bool {
+        mutating get {
+            let countedValues = valueGroups.last?.cumulativeCosts.changed.valueCount ?? 0
+            return costForecast.hasRoom(afterValues: countedValues, work: work)
         }
     }
 }

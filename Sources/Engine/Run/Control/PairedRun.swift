@@ -11,7 +11,7 @@
 ///      collectedUntil  baseline's now  changed's now   horizon
 ///
 /// * The `valueGroups` have all values that began before `collectedUntil`, except those that were
-///   omitted. The screen can therefore show any earlier moment.
+///   omitted. So a result for any moment before it needs no further simulation.
 /// * The baseline never passes the changed side, or it would miss a request.
 /// * Neither side passes `horizon`, so a command after `horizon` leaves the whole pair valid. That
 ///   is why a copy of the pair can serve as a checkpoint.
@@ -19,7 +19,7 @@
 /// A value is *omitted* from the groups if it meets a fault, such as a partition, because its
 /// latency then says little about the setting.
 ///
-/// This file advances the two sides. `PairedRun+ValueGroups.swift` collects their finished values.
+/// This file advances the two sides. Its extensions apply the commands and collect the groups.
 struct PairedRun: Sendable {
     /// The simulated time between two looks for finished values.
     private static let slice = TimeSpan.milliseconds(100)
@@ -36,17 +36,18 @@ struct PairedRun: Sendable {
     /// The end of the present slice. Nothing later has been simulated.
     private(set) var horizon: Instant
 
-    /// The finished values that have met no fault, oldest first.
+    /// The finished values that have met no fault, oldest first. Values that were requested in
+    /// quick succession share a group.
     var valueGroups: [ValueGroup] = []
     /// The number of values in `valueGroups`.
     var valueCount = 0
     /// The start of the first value that was omitted from `valueGroups`; nil if none was.
     var firstOmissionTime: Instant?
     /// The time before which every value is in a group or omitted. It is the start of the oldest
-    /// value that is still open or, without such a value, the end of the latest slice.
+    /// value that is neither or, without such a value, the end of the latest slice.
     var collectedUntil = Instant.zero
-    /// The choice of the first groups, from which the screen predicts the messages per value. It
-    /// grows until it has enough values, or has used up its own, smaller allowance of `work`.
+    /// The extent of the *forecast*: the first groups, over which the messages per value are
+    /// averaged.
     var costForecast = CostForecast()
 
     /// True if the sides will go no further: they have reached the `limit`, or a protocol file (a
@@ -68,7 +69,7 @@ struct PairedRun: Sendable {
         if isNewRun {
             // Some settings cannot change during a run. Changing one has started a new run, without
             // a command, so `scenario` has the new setting and the baseline must undo it.
-            baseline = ExperimentSide(change.difference(in: scenario).scenarios.baseline)
+            baseline = ExperimentSide(change.baselineScenario(for: scenario))
             changed = ExperimentSide(scenario)
             appliedCommandCount = 0
         } else if canCopyNodes, let watched = checkpoint.run.cluster as? SimulatedCluster {
@@ -90,6 +91,8 @@ struct PairedRun: Sendable {
         let sliceLength = Self.slice.microseconds
         let sliceCount = max(1, (start.microseconds + sliceLength - 1) / sliceLength)
         horizon = .zero + Self.slice * sliceCount
+
+        // In the other cases, the recording begins once the change has been applied.
         if isNewRun { beginRecording() }
     }
 
@@ -123,13 +126,14 @@ struct PairedRun: Sendable {
 
         // 4. Both are at `end`, which is the time of a command or the end of the slice.
         if nextCommandTime == end {
-            apply(commands[appliedCommandCount].liveCommand)
+            apply(commands[appliedCommandCount].liveCommand, at: appliedCommandCount)
+            appliedCommandCount += 1
         } else {
             endSlice()
         }
     }
 
-    /// The events and messages so far. Slices count too, so that an idle run reaches the limits.
+    /// The events and messages so far. Slices count too, so that an idle run reaches the `limit`.
     ///
     /// The getter is mutating, or an unoptimized build would copy the clusters.
     var work: Int {
@@ -138,68 +142,8 @@ struct PairedRun: Sendable {
         }
     }
 
-    // MARK: Commands
-
-    /// Applies the next command of the history. Before the change, both sides get it unaltered. The
-    /// last command of the change starts the recording.
-    private mutating func apply(_ command: LiveCommand) {
-        let isBeforeChange = appliedCommandCount < change.commandIndices.lowerBound
-        appliedCommandCount += 1
-        changed.apply(command)
-        if isBeforeChange {
-            baseline.apply(command)
-            return
-        }
-
-        // The command may start a value right now, which is neither collected nor in the forecast.
-        costForecast.isComplete = false
-        collectedUntil = min(collectedUntil, changed.cluster.now)
-
-        // A broadcast reaches the baseline as a request, like those of the clients.
-        if case .broadcast = command { return }
-        if let counterpart = counterpart(of: command) { baseline.apply(counterpart) }
-
-        // The command may end a long partition, whose omitted values have used up the allowance.
-        costForecast.renewWorkAllowance(workSoFar: work)
-
-        let isLastOfChange = appliedCommandCount == change.commandIndices.upperBound
-        guard isLastOfChange else { return }
-
-        // Give the nodes of both sides the same random numbers and align their batch timers, so
-        // that the sides do not differ by chance, for example in their gossip peers.
-        let changedCluster = changed.cluster
-        baseline.cluster.synchronizeNodes(with: changedCluster)
-        beginRecording()
-    }
-
-    /// Returns what the baseline gets for a `command` that the changed side has just had, from the
-    /// change on; nil if it gets nothing.
-    private mutating func counterpart(of command: LiveCommand) -> LiveCommand? {
-        switch command {
-        // The baseline has neither clients of its own nor the messages of the changed side.
-        case .broadcast, .change(.rate), .change(.pace), .message: return nil
-        // The baseline keeps the old topology and network.
-        case .change(.overlay), .change(.network): return nil
-        case .change(.broadcastProtocol): return protocolChangeForBaseline()
-        case .change(.nemesis), .partition, .strike, .heal, .healLinks, .restart, .resume:
-            return command
-        }
-    }
-
-    /// Returns the command that brings the baseline's protocol up to date after the changed side
-    /// has switched its own; nil if none is needed.
-    ///
-    /// The baseline keeps the protocol from before the measured `change`. But if the changed side
-    /// has added anti-entropy to the same rule of spreading, `difference` gives it to both sides.
-    private mutating func protocolChangeForBaseline() -> LiveCommand? {
-        let difference = change.difference(in: changed.cluster.current)
-        let dueProtocol = difference.scenarios.baseline.broadcastProtocol
-        let isNew = dueProtocol != baseline.cluster.current.broadcastProtocol
-        return isNew ? .change(.broadcastProtocol(dueProtocol)) : nil
-    }
-
     /// Starts the comparison. From now on, the baseline gets its requests from the changed side.
-    private mutating func beginRecording() {
+    mutating func beginRecording() {
         baseline.cluster.stopClientRequests()
         changed.recorder.isRecording = true
         baseline.recorder.isRecording = true

@@ -18,9 +18,14 @@ package struct SettingChange: Hashable, Sendable {
 
     /// Returns the two scenarios to compare: `present`, and `present` with the change undone.
     ///
-    /// `previous` itself would be an unfair baseline. Since the change, the user may also have
+    /// `previousScenario` would be an unfair baseline. Since the change, the user may also have
     /// changed the load or switched anti-entropy on, and both sides must share that.
     package func difference(in present: Scenario) -> ScenarioDifference {
         ScenarioDifference(from: previousScenario, to: present)
+    }
+
+    /// Returns `present` with the change undone.
+    func baselineScenario(for present: Scenario) -> Scenario {
+        difference(in: present).scenarios.baseline
     }
 }

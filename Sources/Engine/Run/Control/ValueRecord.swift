@@ -1,5 +1,6 @@
 /// The course and the cost of one value on one side of a `ControlledExperiment`, which runs the
-/// same values with and without a change of settings.
+/// same values with and without a change of settings. The side with the change repeats the *live
+/// run*, which the user watches, and is simulated ahead of it.
 ///
 /// `ValueRecorder` creates the record at the client's request, and adds each delivery. The outcome
 /// starts as `spreading` and changes at most once. A value that has stopped or stalled is *given
@@ -13,14 +14,14 @@ struct ValueRecord: Hashable, Sendable {
         case stopped
         /// It has not moved for a long time, but still might.
         case stalled
-        /// It has met a fault, and so says nothing about the setting.
+        /// It has met a fault, such as a partition, and so says nothing about the setting.
         case disturbed
     }
 
     let value: ValueID
     let origin: NodeID
     let requestedAt: Instant
-    /// The number of live nodes other than the origin.
+    /// The number of nodes, other than the origin, that were not down at the request.
     let receiverCount: Int
     var outcome = Outcome.spreading
     /// The time at which it was found to have stopped or stalled; nil for any other outcome.
@@ -30,10 +31,11 @@ struct ValueRecord: Hashable, Sendable {
     var acceptedAt: Instant?
     /// The latencies of its deliveries, ascending.
     var latencies: [TimeSpan] = []
-    /// Maelstrom's estimate of the last latency, from the clients' reads, once the value is
-    /// complete.
+    /// The last latency as the test harness Maelstrom estimates it from the clients' reads; zero
+    /// until the value is complete.
     var stableLatency = TimeSpan.zero
-    /// The nodes whose path from the origin includes a message of anti-entropy.
+    /// The nodes whose path from the origin includes a message of anti-entropy, the periodic repair
+    /// of missed values.
     var reachedByAntiEntropy = NodeSet()
     /// True if the path to the latest node that got the value includes anti-entropy.
     var isLastByAntiEntropy = false
@@ -42,15 +44,15 @@ struct ValueRecord: Hashable, Sendable {
     /// The time at which it reached its latest node; the time of the request if no node has it.
     var lastDeliveryAt: Instant { (acceptedAt ?? requestedAt) + (latencies.last ?? .zero) }
 
-    /// Returns true if the value was given up by `now`, and yet has moved on in the run that the
-    /// user watches. `states` are those of that run's values.
-    func isOutdated(by states: ValueStates, at now: Instant) -> Bool {
+    /// Returns true if the value was given up by `now`, and yet has moved on in the live run, whose
+    /// values are in `liveStates`. The record must be from the side with the change.
+    func isOutdated(by liveStates: ValueStates, at now: Instant) -> Bool {
         guard let givenUpAt, givenUpAt <= now, acceptedAt != nil else { return false }
 
-        // A value that is no longer incomplete has reached all live nodes after all.
-        guard let index = states.incomplete.index(of: value) else { return true }
+        // A value that is no longer incomplete has reached all its receivers after all.
+        guard let index = liveStates.incomplete.index(of: value) else { return true }
 
-        let entry = states.incomplete[index]
+        let entry = liveStates.incomplete[index]
         let recordedHolderCount = 1 + latencies.count  // the origin and the receivers
         let hasNewHolders = entry.holders.count > recordedHolderCount
         let isMovingAgain = outcome == .stopped && entry.state.isUnderWay
