@@ -24,7 +24,7 @@ extension ClusterPane {
         // A map without arrival times, such as that of a failure detector, has no brief legend.
         guard arrivalMap != nil else { return .empty }
 
-        let symbols = symbolMarkingLegend  // Such as `* hub`; often empty.
+        let symbols = nodeMarkEntries  // Such as `* hub`; often empty.
         let numbersAlone = numberWordings(in: layout)
         let symbolsWithNumbers = numbersAlone.map { StyledText.joining([symbols, $0]) }
         let row = LegendRow(scales: scaleWordings(in: layout), columns: columns)

@@ -1,21 +1,21 @@
 import Engine
 
-/// The entries that can follow the scale of colours in the legend below the map. An entry explains
-/// one or more signs in the picture: `-8 lacks 8  [3] batch`.
+/// The ways to word the part of the map's legend that explains numbers and symbols.
 ///
-/// Each list of entries holds alternative wordings, best first, of which the legend shows the first
-/// that fits. This file joins the lists for single signs into lists for several.
+/// An *entry* explains one sign in the picture: `[3] batch`. A *wording* is a line of one or more
+/// entries: `-8 lacks 8  [3] batch`. Each list of wordings holds alternatives, best first, of which
+/// the legend shows at most one.
 extension ClusterPane {
     // MARK: Numbers
 
-    /// Returns the entries for the numbers in the picture; empty if it has none. These are the
+    /// Returns the wordings for the numbers in the picture; empty if it has none. These are the
     /// counts of missing values that nodes show, such as `-8`, and the sizes of batches.
     func numberWordings(in layout: ClusterLayout) -> [StyledText] {
-        let counts = countEntries(in: layout)
+        let counts = countWordings(in: layout)
         let batches = canShowBatches(in: layout) ? batchWordings(in: layout) : []
         guard let longBatch = batches.first, let shortBatch = batches.last else { return counts }
 
-        // The wording for counts is shortened first, and then that for batches:
+        // The entry for counts is shortened first, and then that for batches:
         //
         //     -8 lacks 8 values  [3] batch of 3
         //     -8 lacks 8  [3] batch of 3
@@ -23,20 +23,22 @@ extension ClusterPane {
         let longCount = counts.first ?? .empty
         let shortCount = counts.last ?? .empty
         let longest = StyledText.joining([longCount, longBatch])
-        let entries = [longest] + [shortCount].each(followedBy: batches)
-        guard hasAntiEntropy else { return entries }
+        let wordings = [longest] + [shortCount].each(followedBy: batches)
+        guard hasAntiEntropy else { return wordings }
 
-        // Entries that also explain anti-entropy, `◆ gossip`, come first. Readable numbers matter
-        // more than that sign, so it is added only to the wider entries.
+        // The entry for anti-entropy, `◆ gossip`, is welcome, but not worth shortening the numbers
+        // to their tersest wording, the last line above.
         let tersestColumns = shortCount.columns + LegendRow.gapColumns + shortBatch.columns
-        let wider = entries.filter { $0.columns > tersestColumns }
-        let withAntiEntropy = wider.each(followedBy: antiEntropyWordings)
-        return withAntiEntropy.sorted { $0.columns > $1.columns } + entries
+        let widerThanTersest = wordings.filter { $0.columns > tersestColumns }
+        let withAntiEntropy = widerThanTersest.each(followedBy: antiEntropyWordings)
+
+        // Pairing two lists mixes long and short lines. The widest, which says most, goes first.
+        return withAntiEntropy.sorted { $0.columns > $1.columns } + wordings
     }
 
-    /// Returns the entries for counts such as `-8`; empty if the nodes list their values instead,
+    /// Returns the wordings for counts such as `-8`; empty if the nodes list their values instead,
     /// or show none.
-    private func countEntries(in layout: ClusterLayout) -> [StyledText] {
+    private func countWordings(in layout: ClusterLayout) -> [StyledText] {
         guard let values = tileValues(in: layout), values.areCounts else { return [] }
         return values.legends
     }
@@ -46,23 +48,24 @@ extension ClusterPane {
         // In a territory, the nodes are patches of colour without links.
         if layout.isTerritory { return false }
 
-        // Without latency, a batch arrives at once. A pane with fast links explains the trail that
-        // it leaves instead.
+        // On fast links, a message may arrive between two frames. Without latency, it is
+        // never in flight.
         let hasNoLatency = snapshot.scenario.network.meanLatencies.upperBound == .zero
-        let leavesOnlyTrails = hasFastLinks && hasNoLatency
-        return !leavesOnlyTrails
+        let arrivesUnseen = hasFastLinks && hasNoLatency
+        return !arrivesUnseen
     }
 
     private var hasAntiEntropy: Bool { snapshot.scenario.broadcastProtocol.antiEntropy != nil }
 
     // MARK: Symbols
 
-    /// Returns the entries for symbols. Each has a start, for the nodes, and an ending, for the
+    /// Returns the wordings for symbols. Each has a start, for the nodes, and an ending, for the
     /// messages. The ending is shortened first.
     ///
     /// ```
     /// ══ mesh of n3  s silent  ◆ repair  ▶ new ▷ redundant
-    /// └────── start ────────┘  └───────── ending ────────┘
+    /// └─── mesh ──┘  └ mark ┘  └repair┘  └─── messages ──┘
+    /// └─────── start ───────┘  └───────── ending ────────┘
     /// ```
     ///
     /// A *mesh* is the neighbours to which a node pushes values. A *repair* brings nodes values
@@ -75,17 +78,18 @@ extension ClusterPane {
         if repair != nil && hasCrossedCutByAntiEntropy { return antiEntropyWordings }
 
         let mesh = meshWordings(in: layout)
-        let markedNodes = symbolMarkingLegend  // Such as `s silent` or `* hub`; often empty.
-        let messages = commonSymbolWordings(in: layout)  // Such as `▶ new ▷ redundant`.
-        if mesh.isEmpty && markedNodes.columns == 0 && repair == nil { return messages }
+        let marks = nodeMarkEntries
+        let messages = commonSymbolWordings(in: layout)
+        if mesh.isEmpty && marks.columns == 0 && repair == nil { return messages }
 
-        let meshParts: [StyledText] = mesh.isEmpty ? [.empty] : mesh
-        let starts = meshParts.each(followedBy: [markedNodes])
-
-        // Only the two best starts get an ending.
+        let meshOrNothing: [StyledText] = mesh.isEmpty ? [.empty] : mesh
+        let starts = meshOrNothing.each(followedBy: [marks])
         let allEndings = endings(messages: messages, repair: repair, in: layout)
-        let withEndings = starts.prefix(2).each(followedBy: allEndings)
-        return withEndings + starts + [markedNodes]
+
+        // A mesh has a long and a brief wording, and may have a third that omits an entry. That one
+        // is a last resort, and gets no ending.
+        let longAndBriefStarts = starts.prefix(2)
+        return longAndBriefStarts.each(followedBy: allEndings) + starts + [marks]
     }
 
     private var hasCrossedCutByAntiEntropy: Bool {

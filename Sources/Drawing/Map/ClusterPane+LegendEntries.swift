@@ -1,70 +1,88 @@
 import Engine
 
-/// The entries from which the legend below the map is composed. An entry is a sample of a symbol
-/// with its meaning, such as `▷ redundant`.
+/// The part of the map's legend that explains the most common symbols of the picture.
 ///
-/// Each list here holds alternative wordings, best first, of which the legend shows at most one.
-/// The `focus` is the value that the picture is about.
+/// An *entry* is a sample of a symbol with its meaning: `▷ redundant`. A *wording* is a line of one
+/// or more entries: `▶ new ▷ redundant`. Each list of wordings holds alternatives, best first, of
+/// which the legend shows at most one.
+///
+/// The `focus` is the broadcast value that the picture is about; nil if it is about all values.
 extension ClusterPane {
     /// The small arrowhead in samples such as `3▸`. The `arrows` begin with the one to the right.
     var smallRightArrow: Unicode.Scalar { ClusterGlyphs(glyphs).arrows[0] }
 
-    /// Returns the entries for the most common symbols of the picture, by the first case that
-    /// applies; empty if none need an explanation. In a *territory*, the nodes are patches of
-    /// colour without links.
+    /// Returns the wordings for the most common symbols; empty if none need an explanation.
     func commonSymbolWordings(in layout: ClusterLayout) -> [StyledText] {
-        if layout.isUngroupedTerritory { return territoryEntries(in: layout) }
+        // A cluster that is too large for the pane is drawn as a *territory*: patches of colour
+        // without links. It has its own symbols, unless it is divided among the frames of groups.
+        if layout.isUngroupedTerritory { return territoryWordings(in: layout) }
 
-        // Once the value has crossed a healed cut, the legend is about that repair instead.
+        // Once the value has crossed a healed cut, the row is left to the entry for the repair,
+        // such as `◆ gossip`, which the caller adds.
         if arrivalAcrossCut != nil { return [] }
 
         // On fast links, most messages are seen only as trails after they have arrived.
-        if hasFastLinks, snapshot.phase != .finished { return trailEntries }
+        if hasFastLinks, snapshot.phase != .finished { return trailWordings }
 
-        // Batches have their own entries, from `batchWordings`.
+        // Batches are explained by `batchWordings`.
         let showsSingleMessages = focus != nil && !snapshot.sendsBatches
-        return showsSingleMessages ? messageEntries : []
+        return showsSingleMessages ? messageWordings : []
     }
 
-    /// The entries for single messages while a value is in focus. A message with that value is an
-    /// arrowhead: solid if the value is `new` to its receiver, and hollow if it is a `copy`.
-    private var messageEntries: [StyledText] {
-        let signs = ClusterGlyphs(glyphs)
-        let new = StyledText.sign(signs.head(.right), .focus)
-        let copy = StyledText.sign(signs.hollowHead(.right), .focus)
-        let redundant = copy + .faint(" redundant")
+    // MARK: Single messages
 
-        if !snapshot.blockedLinks.isEmpty {
-            let cut = StyledText("━ \(signs.cut)", .cut) + .faint(" cut")
-            return [.joining([cut, new + .faint(" new"), redundant]), cut]
-        }
+    /// The arrowhead of a message that brings the value in focus to a node that lacks it.
+    private var solidHead: StyledText { .sign(ClusterGlyphs(glyphs).head(.right), .focus) }
 
+    /// The arrowhead of a message that brings the value in focus to a node that has it already.
+    private var hollowHead: StyledText { .sign(ClusterGlyphs(glyphs).hollowHead(.right), .focus) }
+
+    private var redundantEntry: StyledText { hollowHead + .faint(" redundant") }
+
+    /// The wordings for single messages while a value is in focus.
+    private var messageWordings: [StyledText] {
+        let hasCutLinks = !snapshot.blockedLinks.isEmpty
+        if hasCutLinks { return cutWordings }
+
+        // GossipSub, the protocol with a mesh, explains that mesh and its control messages in this
+        // row, and not the messages of other values.
         let valuesOverlap =
             snapshot.scenario.workload.mayOverlapValues && snapshot.phase == .operating
-        if valuesOverlap, !snapshot.hasMesh {
-            return entriesForOverlappingValues(new: new, copy: copy)
-        }
+        let explainsOtherValues = valuesOverlap && !snapshot.hasMesh
+        if explainsOtherValues { return overlappingValueWordings }
 
-        if followedValue != nil {
-            let link = StyledText("─\(smallRightArrow)", .tree)
-            let path = link + .faint(" value's path")
-            let long = link + .faint(" the value's path")
-            return [.joining([long, redundant]), .joining([path, redundant]), path]
-        }
+        let drawsPathOfValue = followedValue != nil
+        if drawsPathOfValue { return pathWordings }
+
         return [
-            new + .faint(" new to its receiver  ") + redundant, new + .faint(" new ") + redundant,
+            solidHead + .faint(" new to its receiver  ") + redundantEntry,
+            solidHead + .faint(" new ") + redundantEntry,
         ]
     }
 
-    /// Returns the entries for messages while many values spread at once. Messages with other
-    /// values than the one in focus are dots, solid or hollow like the arrowheads `new` and `copy`.
-    private func entriesForOverlappingValues(new: StyledText, copy: StyledText) -> [StyledText] {
+    /// The wordings for a picture with cut links.
+    private var cutWordings: [StyledText] {
+        let cut = StyledText("━ \(ClusterGlyphs(glyphs).cut)", .cut) + .faint(" cut")
+        return [.joining([cut, solidHead + .faint(" new"), redundantEntry]), cut]
+    }
+
+    /// The wordings for a picture that highlights the links over which the value has spread.
+    private var pathWordings: [StyledText] {
+        let link = StyledText("─\(smallRightArrow)", .tree)
+        let long = link + .faint(" the value's path")
+        let brief = link + .faint(" value's path")
+        return [.joining([long, redundantEntry]), .joining([brief, redundantEntry]), brief]
+    }
+
+    /// The wordings for a picture in which many values spread at once. Messages without the value
+    /// in focus are dots, solid or hollow like the arrowheads.
+    private var overlappingValueWordings: [StyledText] {
         let signs = ClusterGlyphs(glyphs)
         let solidDot = StyledText.sign(signs.useful, .label)
         let hollowDot = StyledText.sign(signs.redundantHead, .redundant)
 
-        let useful = new + solidDot + .faint(" useful message")
-        let redundant = copy + hollowDot + .faint(" redundant")
+        let useful = solidHead + solidDot + .faint(" useful message")
+        let redundant = hollowHead + hollowDot + .faint(" redundant")
         return [
             .joining([useful, redundant]),
             .joining([solidDot + .faint(" message"), hollowDot + .faint(" redundant")]),
@@ -72,10 +90,15 @@ extension ClusterPane {
         ]
     }
 
-    /// Returns the entries for the cells of a territory.
-    private func territoryEntries(in layout: ClusterLayout) -> [StyledText] {
+    // MARK: Territories
+
+    /// Returns the wordings for the cells of a territory.
+    private func territoryWordings(in layout: ClusterLayout) -> [StyledText] {
+        // The cell of a node that lacks a value.
         let lacking = TerritoryPicture.lackingCell(of: self, in: layout)
         let lackingSample = StyledText.sign(lacking.glyph, lacking.style)
+
+        // With no value in focus, the cells tell which nodes have missed any value.
         if isAboutAllValues {
             let filled = TerritoryPicture.filledCell
             let current = StyledText.sign(filled.glyph, filled.style) + .faint(" up to date")
@@ -94,11 +117,13 @@ extension ClusterPane {
         return [long, [origin, next, node], [origin, next]].map { .joining($0) }
     }
 
-    /// The entries for trails, the marks of messages that were too quick to be seen in flight.
-    private var trailEntries: [StyledText] {
+    // MARK: Trails and anti-entropy
+
+    /// The wordings for trails, the marks of messages that were too quick to be seen in flight.
+    private var trailWordings: [StyledText] {
         let signs = ClusterGlyphs(glyphs)
         let broadcast = snapshot.scenario.broadcastProtocol
-        // Trails along links look different from the "extra" trails between unlinked nodes.
+        // Trails along links look different from those between unlinked nodes.
         let trail = StyledText(
             snapshot.showsLinks ? signs.trailSample : signs.offLinkTrailSample, .useful)
         let long = trail + .faint(" just arrived")
@@ -112,7 +137,7 @@ extension ClusterPane {
         return [.joining([long, gossip]), .joining([trail + .faint(" arrived"), gossip]), gossip]
     }
 
-    /// The entries for the mark of anti-entropy.
+    /// The wordings for the sign of anti-entropy.
     var antiEntropyWordings: [StyledText] {
         [" gossip (anti-entropy)", " gossip"].map {
             .sign(ClusterGlyphs(glyphs).repair, .repair) + .faint($0)

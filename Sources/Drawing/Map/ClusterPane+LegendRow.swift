@@ -3,16 +3,19 @@ import Engine
 /// Fitting the legend below the map into its row.
 ///
 /// ```
-/// reached after 0 ██████ 800 ms  [3] batch of 3  ▷ redundant
-/// └─ heading ─┘                  └─ numbers ──┘  └ symbols ┘
-/// └────────── scale ──────────┘  └──────── entries ────────┘
+/// reached after 0 ██████ 800 ms  [3] batch of 3  * hub  ▷ redundant
+/// └─ heading ─┘                                  marks
+/// └────────── scale ──────────┘  └─ numbers ──┘  └──── symbols ───┘
+///                                └─────────── entries ────────────┘
 /// ```
 ///
 /// The *scale* explains the colours of the nodes. The *entries* explain the numbers and the symbols
-/// in the picture. Each part comes as a list of wordings, best first. The functions here list the
-/// combinations of entries in order of preference, and a `LegendRow` picks the first that fits.
+/// in the picture. Among the symbols are the *marks*, which some protocols put on nodes.
+///
+/// Each part comes as a list of alternative wordings, best first. The functions here combine the
+/// wordings of the entries in order of preference, and a `LegendRow` picks the first that fits.
 extension ClusterPane {
-    /// The room for a legend, which one scale and one entry share.
+    /// The room for a legend, which the scale and the entries share.
     struct LegendRow {
         /// The width of the space between two parts of the legend.
         static let gapColumns = 2
@@ -20,28 +23,29 @@ extension ClusterPane {
         let scales: ArrivalMap.Wordings
         let columns: Int
 
-        /// Returns the `entries` that fit beside the shortest scale that has a heading.
-        func fittingBesideHeading(_ entries: [StyledText]) -> [StyledText] {
+        /// Returns the `wordings` that fit beside the shortest scale that has a heading.
+        func fittingBesideHeading(_ wordings: [StyledText]) -> [StyledText] {
             let room = columns - Self.gapColumns - (scales.withHeading.last?.columns ?? 0)
-            return entries.filter { $0.columns <= room }
+            return wordings.filter { $0.columns <= room }
         }
 
-        /// Picks the first of `entries` that leaves room for the shortest scale, and returns it
+        /// Picks the first of `wordings` that leaves room for the shortest scale, and returns it
         /// after the longest scale that still fits.
-        func text(withFirstOf entries: [StyledText]) -> StyledText {
-            let entryRoom = columns - (scales.leastColumns.map { $0 + Self.gapColumns } ?? 0)
-            let entry = entries.first { $0.columns <= entryRoom } ?? .empty
+        func text(withFirstOf wordings: [StyledText]) -> StyledText {
+            let room = columns - (scales.leastColumns.map { $0 + Self.gapColumns } ?? 0)
+            let entries = wordings.first { $0.columns <= room } ?? .empty
 
-            let scaleRoom = entry.columns > 0 ? columns - Self.gapColumns - entry.columns : columns
+            let scaleRoom =
+                entries.columns > 0 ? columns - Self.gapColumns - entries.columns : columns
             let scale = scales.longest(within: scaleRoom)
-            return .joining([scale, entry])
+            return .joining([scale, entries])
         }
     }
 
     /// Returns a scale with as many entries as fit; empty if nothing has room.
     func scaleWithEntries(of layout: ClusterLayout, in row: LegendRow) -> StyledText {
-        // The best wording of the numbers may already explain `◆`, the sign of a repair message:
-        // `[3] batch of 3  ◆ gossip`. The symbols then do not repeat it.
+        // Anti-entropy repairs gaps with messages drawn as `◆`. Their entry may be appended to that
+        // for batches, as in `[3] batch of 3  ◆ gossip`. The symbols must not repeat it then.
         let numbers = numberWordings(in: layout)
         let numbersExplainRepair = numbers.first?.spans.contains { $0.style == .repair } ?? false
         let symbols = symbolWordings(in: layout, includingRepair: !numbersExplainRepair)
@@ -69,21 +73,25 @@ extension ClusterPane {
     }
 
     /// Returns the scales that may stand beside symbols. The symbols get only the room that the
-    /// shortest of these leaves, so they cannot reduce the scale to a bare `████ late`.
+    /// shortest of these leaves.
     private func scalesBesideSymbols(_ all: ArrivalMap.Wordings) -> ArrivalMap.Wordings {
-        // The heading gives way only to the symbols of a value that has crossed a healed cut.
-        let mayOmitHeading = arrivalAcrossCut != nil
-        var scales = all
-        scales.withoutHeading = mayOmitHeading ? Array(all.withoutHeading.dropLast()) : []
-        return scales
+        // Usually, the scale's heading matters more than the symbols.
+        let hasValueCrossedHealedCut = arrivalAcrossCut != nil
+        guard hasValueCrossedHealedCut else {
+            return ArrivalMap.Wordings(withHeading: all.withHeading, withoutHeading: [])
+        }
+
+        // The picture is now about the repair that crossed the cut, so its symbol may displace the
+        // heading. It may not reduce the scale to its tersest wording, such as `████ late`.
+        let allButTersest = Array(all.withoutHeading.dropLast())
+        return ArrivalMap.Wordings(withHeading: all.withHeading, withoutHeading: allButTersest)
     }
 
     /// Returns the legend for a picture with numbers. It has the first of these that fits:
     ///
-    /// 1. A scale with a heading, the numbers, and the symbols.
-    /// 2. A scale with a heading, the protocol's own symbols such as `* hub`, and the numbers in
-    ///    any wording but the tersest.
-    /// 3. Any scale, the protocol's own symbols, and the numbers in any wording.
+    /// 1. A scale with a heading, the numbers, and the symbols, which include the marks.
+    /// 2. A scale with a heading, the marks, and the numbers in any wording but the tersest.
+    /// 3. Any scale, the marks, and the numbers.
     /// 4. Any scale, and the numbers.
     ///
     /// Step 2 leaves out the tersest wording, because clear numbers matter more than a heading. For
@@ -103,14 +111,13 @@ extension ClusterPane {
         // `each(followedBy:)` joins every wording of one list with every wording of the other.
         let withSymbols = allowedBesideSymbols.each(followedBy: symbols)
 
-        // If the protocol has no symbols of its own, `withProtocolSymbols` equals `numbers`.
-        let withProtocolSymbols = [symbolMarkingLegend].each(followedBy: numbers)
-        let allButTersest = Array(withProtocolSymbols.dropLast())
+        // For most protocols, `nodeMarkEntries` is an empty text, which adds nothing.
+        let withMarks = [nodeMarkEntries].each(followedBy: numbers)
 
-        var choices = row.fittingBesideHeading(withSymbols)  // 1.
-        choices += row.fittingBesideHeading(allButTersest)  // 2.
-        choices += withProtocolSymbols  // 3.
-        choices += numbers  // 4.
+        let withSymbolsBesideHeading = row.fittingBesideHeading(withSymbols)
+        let withMarksBesideHeading = row.fittingBesideHeading(Array(withMarks.dropLast()))
+        let choices = [withSymbolsBesideHeading, withMarksBesideHeading, withMarks, numbers]
+            .flatMap { $0 }
 
         // An unexplained number on the map is worse than colours without a scale. So the scale goes
         // if the numbers fit only without it.

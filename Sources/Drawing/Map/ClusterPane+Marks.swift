@@ -11,7 +11,8 @@ import Text
 /// - A colour marking paints the nodes in its own colours, such as push-sum's blue and orange for
 ///   estimates that are too low and too high. A `MarkingOverlay` draws it over the picture.
 ///
-/// The pane shows at most one marking. If the protocol reports both kinds, the symbols win.
+/// The pane shows at most one marking. If the protocol reports both kinds, the symbols win. The
+/// value in `focus` is the one that the picture is about.
 extension ClusterPane {
     // MARK: Symbol markings
 
@@ -24,7 +25,7 @@ extension ClusterPane {
     }
 
     /// The legend's entries for the symbol marking, such as `* hub`; empty without such a marking.
-    var symbolMarkingLegend: StyledText {
+    var nodeMarkEntries: StyledText {
         // A protocol file, which the user has written, does not say what its symbols mean.
         guard !snapshot.runsProtocolFile, let symbolMarking else { return .empty }
 
@@ -68,9 +69,12 @@ extension ClusterPane {
         let showsOnlyNumber = box.columns == ClusterLayout.NodeSize.number.columns
         if showsOnlyNumber { return box.column - 1 }
 
-        // A protocol with a mesh (GossipSub) marks silent nodes with `s`. Right before a name, that
-        // would read as a part of it: `sn12`.
-        guard snapshot.hasMesh, box.rows == 1, box.columns > 2 else { return box.column }
+        // GossipSub's symbol is a letter, `s` for silent. Right before a name, it would read as a
+        // part of that name: `sn12`.
+        let isGossipSub = snapshot.hasMesh
+        let isOneLineOfText = box.rows == 1 && box.columns > 2
+        guard isGossipSub, isOneLineOfText else { return box.column }
+
         let hasOneBlankBeforeName =
             canvas[box.column, box.row].glyph == " " && canvas[box.column + 1, box.row].glyph != " "
         return hasOneBlankBeforeName ? box.column - 1 : box.column
@@ -88,14 +92,15 @@ extension ClusterPane {
     /// The overlay that draws the colour marking and its legend; nil to keep the usual picture.
     var markingOverlay: MarkingOverlay? {
         guard let colorMarking else { return nil }
-        // Until a node is marked, a run with broadcast values keeps the legend about those.
-        if colorMarking.groups.isEmpty && snapshot.protocolState.hasValues { return nil }
+        // Until a node is marked, a protocol that spreads values keeps the usual legend.
+        let marksNoNode = colorMarking.groups.isEmpty
+        if marksNoNode && snapshot.protocolState.hasValues { return nil }
         return MarkingOverlay(colorMarking, colorSupport: arrivalDisplay)
     }
 
     /// The pane from which to draw the picture under the `markingOverlay`: this pane, without the
     /// information that the marking's colours replace. A marking without groups replaces nothing.
-    var paneUnderMarking: ClusterPane {
+    var paneUnderColorMarking: ClusterPane {
         guard let colorMarking, !colorMarking.groups.isEmpty else { return self }
 
         var pane = self

@@ -3,24 +3,28 @@ import Text
 
 /// The parts of the map that show the selected node's *mesh*: the peers that it has chosen to send
 /// values to. Nodes choose peers in GossipSub, and in some protocol files, which the user writes.
+/// This code calls the choice a mesh in both cases, but the screen does so only for GossipSub.
 ///
 /// Dense links would be a tangle, so the picture depends on their number:
 ///
 /// ```
 ///                 sparse links                  dense links
 /// GossipSub       all links, mesh highlighted   only the selected node's links
-/// protocol file   all links, no mesh            only the selected node's links
+/// protocol file   all links, none highlighted   only the selected node's links
 /// ```
 ///
 /// With dense links (`showsLinksOfOneNodeOnly`), the node's mesh gets whole lines, and each of its
-/// other neighbours gets a *stub*, the first cells of a line.
+/// other peers gets a *stub*, the first cells of a line.
+///
+/// A *grouped* layout puts the nodes into frames, such as data centres, and draws lines between
+/// those frames. It has no stubs, letters or legend for a mesh.
 extension ClusterPane {
     /// The links of one node.
     struct Mesh {
         let node: NodeID
-        /// Its neighbours in the mesh.
+        /// Its peers in the mesh.
         let meshPeers: [NodeID]
-        /// Its neighbours outside the mesh.
+        /// Its peers outside the mesh, which the legend calls `other peer`, or briefly `peer`.
         let otherPeers: [NodeID]
     }
 
@@ -28,7 +32,7 @@ extension ClusterPane {
     /// nodes. In a larger cluster, those messages would hide the mesh.
     private static let maxNodesWithOtherMessages = 200
 
-    /// True for GossipSub, the only protocol for which the screen uses the word "mesh".
+    /// True if the protocol is GossipSub.
     private var isGossipSub: Bool { snapshot.hasMesh }
 
     /// The mesh of the selected node; nil if the picture shows none.
@@ -72,30 +76,7 @@ extension ClusterPane {
         }
     }
 
-    // MARK: Title, legend and letters
-
-    /// The titles for a picture of dense links, longest first; empty for any other picture. For
-    /// example: `cluster ── 25 nodes, 300 links; the mesh of n3 has 6 of its 24 peers`.
-    var meshTitles: [String] {
-        guard snapshot.showsLinksOfOneNodeOnly, let mesh else { return [] }
-        let name = snapshot.names[mesh.node]
-        let count = mesh.meshPeers.count
-
-        guard isGossipSub else {
-            return [
-                "\(sizePhrase); those of \(name) are drawn",
-                "\(nodesPhrase); the links of \(name)",
-            ]
-            .map { "cluster ── \($0)" }
-        }
-        let ofTotal =
-            mesh.otherPeers.isEmpty ? "" : " of its \((count + mesh.otherPeers.count).grouped)"
-        return [
-            "\(sizePhrase); the mesh of \(name) has \(count)\(ofTotal) peers",
-            "\(nodesPhrase); the mesh of \(name) has \(count)\(ofTotal) peers",
-            "\(nodesPhrase); mesh of \(name)",
-        ].map { "cluster ── \($0)" }
-    }
+    // MARK: Legend and letters
 
     /// Returns the wordings of the legend's entry for the mesh, longest first; empty if no mesh is
     /// drawn, or if the links are those of a protocol file. If n3 is selected, they are:

@@ -5,29 +5,27 @@ import Text
 ///
 /// - The `colorMarking`, with which the protocol colours its nodes, may have a caption. Its *tone*
 ///   says whether it reports a success or a warning, and decides its colour.
-/// - The protocol may report a main result, its `headline`.
+/// - The protocol's `headline`, its main result, may be worded as a caption too.
 ///
-/// Each is about one broadcast value or about the whole cluster, and comes in several versions,
-/// longest first. The `focus` is the value that the map is about.
+/// The *subject* of each is one broadcast value, or nil for the whole cluster. Each sentence comes
+/// in several versions, longest first.
 extension ClusterPane {
     /// Returns the protocol's own sentence for the row below the picture; nil if it has none, and
     /// empty if no version of the sentence fits into `columns`.
     ///
-    /// The sentence is the caption of the colour marking, unless `givesResult` replaces it with the
-    /// protocol's main result. Pass true if no other pane on the screen shows that result.
-    package func protocolCaption(within columns: Int, prefersHeadline givesResult: Bool = true)
-        -> StyledText?
-    {
+    /// - Parameter prefersHeadline: True to use the headline, if there is one for the map, in place
+    ///   of the marking's caption. Pass true if no other pane on the screen shows the headline.
+    package func protocolCaption(within columns: Int, prefersHeadline: Bool = true) -> StyledText? {
         let marking = colorMarking
         var versions = marking?.caption?.versions ?? []
         var tone = marking?.caption?.tone ?? .neutral
 
-        if givesResult, let result = resultForCaption {
-            versions = result.captions
-            // A result has no tone of its own. It borrows that of the marking if both are about the
-            // same value, or both about the whole cluster, for which `value` is nil.
-            let hasSameSubject = result.value == marking?.value
-            if !hasSameSubject { tone = .neutral }
+        if prefersHeadline, let headline = headlineForCaption {
+            versions = headline.captions
+            // A headline has no tone of its own. It borrows the marking's if they share a subject.
+            let headlineSubject: ValueID? = headline.value
+            let markingSubject: ValueID? = marking?.value
+            if headlineSubject != markingSubject { tone = .neutral }
         }
         guard !versions.isEmpty else { return nil }
 
@@ -41,12 +39,13 @@ extension ClusterPane {
         return StyledText(longestThatFits, style)
     }
 
-    /// The protocol's main result, if it is worded as a caption and is about what the map shows.
-    private var resultForCaption: ProtocolState.Headline? {
-        guard let result = snapshot.protocolState.headline, !result.captions.isEmpty else {
+    /// The headline, if it is worded as a caption and is about the whole cluster or about the value
+    /// that the map has in `focus`; otherwise nil.
+    private var headlineForCaption: ProtocolState.Headline? {
+        guard let headline = snapshot.protocolState.headline, !headline.captions.isEmpty else {
             return nil
         }
-        let isAboutWholeCluster = result.value == nil
-        return isAboutWholeCluster || result.value == focus?.value ? result : nil
+        let subject: ValueID? = headline.value
+        return subject == nil || subject == focus?.value ? headline : nil
     }
 }

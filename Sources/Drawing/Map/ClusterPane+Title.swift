@@ -9,10 +9,10 @@ import Text
 /// ```
 ///
 /// Most properties here hold the phrases on one of these subjects, as an array that is empty if
-/// there is nothing to say.
+/// there is nothing to say. A partition splits the cluster into *sides*, on screen called `parts`.
 extension ClusterPane {
-    /// The largest number of parts of a partition whose sizes are listed.
-    private static let maxListedParts = 4
+    /// The largest number of sides of a partition whose sizes are listed.
+    private static let maxListedSides = 4
 
     /// The full title.
     package var title: String { title(within: .max) }
@@ -21,8 +21,7 @@ extension ClusterPane {
     package func title(within columns: Int) -> String {
         let fullImpairments = impairments.map(\.full)
         let briefImpairments = impairments.map(\.brief)
-        // Links to nodes that are down are a fault, and so matter more than the number of nodes.
-        let briefSize = deadLinkCount.map { $0.grouped("dead link") } ?? nodesPhrase
+        let briefSize = briefSizePhrase
 
         // Each form shortens one more subject than the form above it.
         var plainTitles = [
@@ -83,55 +82,29 @@ extension ClusterPane {
         ]
     }
 
-    // MARK: Size
+    /// The titles, longest first, for a cluster with so many links that only those of the selected
+    /// node are drawn. Its `mesh` is the peers that it has chosen. Empty for any other cluster.
+    private var meshTitles: [String] {
+        guard snapshot.showsLinksOfOneNodeOnly, let mesh else { return [] }
+        let name = snapshot.names[mesh.node]
 
-    /// The number of nodes and, if values follow links, of links: `25 nodes, 40 links`.
-    package var sizePhrase: String {
-        if snapshot.valuesIgnoreOverlayLinks { return nodesPhrase }
-
-        // The nodes of a protocol that the user has written may choose their own links. Each
-        // choice counts, so two nodes that choose each other have two "peer links".
-        if snapshot.protocolFileReportsLinks {
-            let dead = deadLinkCount.map { " (\($0.grouped) dead)" } ?? ""
-            return
-                "\(nodesPhrase), \(snapshot.neighbors.joined().count.grouped("peer link"))\(dead)"
+        // The screen uses the word "mesh" only for GossipSub.
+        let isGossipSub = snapshot.hasMesh
+        guard isGossipSub else {
+            return [
+                "cluster ── \(sizePhrase); those of \(name) are drawn",
+                "cluster ── \(nodesPhrase); the links of \(name)",
+            ]
         }
-
-        // An arc is one direction of a link. A huge complete graph does not list its arcs.
-        let count = snapshot.neighbors.count
-        let arcs =
-            snapshot.hasImplicitLinks
-            ? count * (count - 1) : snapshot.neighbors.reduce(0) { $0 + $1.count }
-
-        // In a workload that spreads no values, real nodes may talk only to services, or to nobody.
-        // Name the services, not `0 links`.
-        if arcs == 0 && !snapshot.hasSpreadingWorkload {
-            let services = snapshot.services.map { snapshot.names[$0.service] }
-            return ([nodesPhrase] + services).joined(separator: " and ")
-        }
-
-        let links: String
-        if snapshot.overlay.isUndirected {
-            links = (arcs / 2).grouped("link")
-        } else {
-            // As in the metric `links`, self-loops do not count.
-            let selfLoopCount = TopologyGraph(neighbors: snapshot.neighbors).selfLoopCount
-            links = (arcs - selfLoopCount).grouped("one-way link")
-        }
-        return "\(nodesPhrase), \(links)\(hasObservedLinks ? " in use" : "")"
+        let count = mesh.meshPeers.count
+        let total = count + mesh.otherPeers.count
+        let ofTotal = mesh.otherPeers.isEmpty ? "" : " of its \(total.grouped)"
+        return [
+            "cluster ── \(sizePhrase); the mesh of \(name) has \(count)\(ofTotal) peers",
+            "cluster ── \(nodesPhrase); the mesh of \(name) has \(count)\(ofTotal) peers",
+            "cluster ── \(nodesPhrase); mesh of \(name)",
+        ]
     }
-
-    /// The number of chosen links to nodes that are down; nil if the nodes do not choose their
-    /// links, or if no node is down.
-    private var deadLinkCount: Int? {
-        guard snapshot.protocolFileReportsLinks, snapshot.nodeStates.contains(.down) else {
-            return nil
-        }
-        return snapshot.neighbors.joined().count(where: snapshot.isCrashedPeer)
-    }
-
-    /// The number of nodes as a phrase: `25 nodes`.
-    var nodesPhrase: String { snapshot.neighbors.count.grouped("node") }
 
     // MARK: Faults
 
@@ -143,10 +116,10 @@ extension ClusterPane {
             return briefPartition
         }
 
-        let partOfEachNode = snapshot.sides
-        let parts = Dictionary(grouping: partOfEachNode) { $0 }.values
-        guard parts.count <= Self.maxListedParts else { return briefPartition }
-        let sizes = parts.map(\.count).sorted(by: >).map(\.grouped)
+        let sideOfEachNode = snapshot.sides
+        let sides = Dictionary(grouping: sideOfEachNode) { $0 }.values
+        guard sides.count <= Self.maxListedSides else { return briefPartition }
+        let sizes = sides.map(\.count).sorted(by: >).map(\.grouped)
         let allButLast = sizes.dropLast().joined(separator: ", ")
         return ["\(sizes.count) parts of \(allButLast) and \(sizes[sizes.count - 1])"]
     }
@@ -166,9 +139,9 @@ extension ClusterPane {
         return "cut \(snapshot.names[source])\(sign)\(snapshot.names[destination])"
     }
 
-    /// The number of parts, or a note that some links are cut; empty if the network is whole.
+    /// The number of sides, or a note that some links are cut; empty if the network is whole.
     private var briefPartition: [String] {
-        // The parts are numbered from 0.
+        // The sides are numbered from 0.
         let count = (snapshot.sides.max() ?? 0) + 1
         if count > 1 { return ["\(count) parts"] }
         return snapshot.blockedLinks.isEmpty ? [] : ["some links cut"]

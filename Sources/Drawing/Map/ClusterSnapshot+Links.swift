@@ -2,44 +2,37 @@ package import Engine
 
 /// The links that the map draws for a snapshot.
 ///
-/// An `Overlay` is a topology. The snapshot's `overlay`, whose adjacency lists are `neighbors`, is
-/// usually the one that the user has set, and the map draws it. But values may take other ways:
+/// The snapshot's `overlay` is a topology, usually the one that the user has set, and `neighbors`
+/// has its adjacency lists. But not every protocol sends values over those links. On a grid:
 ///
-/// - A built-in protocol may bring its own topology, as `hub` does, or pick peers at random.
-/// - A *protocol file*, which the user has written, may send anywhere, and may report its links.
-///   If the links in use form a known topology, this `observedOverlay` becomes the `overlay`.
+/// ```
+/// protocol                                 links on the map
+/// flood                                    the grid
+/// hub, which brings its own topology       its star, which it reports
+/// one that picks peers at random           none
+/// a file that reports its links            the reported links
+/// a file that never reads its neighbours   none, unless its links in use form a known topology
+/// ```
 ///
-/// The properties here decide whether the map then draws other links, or none.
+/// A *file* is a protocol file, which the user has written. If its links form a known topology,
+/// such as a ring, that is the `observedOverlay`, and takes the place of the user's in `overlay`.
 extension ClusterSnapshot {
-    /// True if the topology is a complete graph so large that `neighbors` has only empty lists.
-    package var hasImplicitLinks: Bool {
-        overlay.isImplicitCompleteGraph(nodeCount: neighbors.count)
-    }
-
-    /// True if changing the topology in the settings would have no effect on simulated nodes.
-    package var isTopologyUnused: Bool { !scenario.broadcastProtocol.usesTopology }
-
-    // MARK: Protocol files
-
-    /// True if a file defines the protocol. Its nodes may send to any node, at any time.
-    package var runsProtocolFile: Bool { scenario.broadcastProtocol.traits.file != nil }
-
-    /// True if the nodes of a protocol file report the peers that they have chosen.
-    package var protocolFileReportsLinks: Bool { runsProtocolFile && protocolState.links != nil }
-
-    /// True if the nodes of a protocol file choose their links, and these do not form any known
-    /// topology. The map then expects them to change at any time.
-    package var hasVolatileLinks: Bool { protocolFileReportsLinks && observedOverlay == nil }
-
-    /// Returns true if `node` is down in a cluster whose nodes choose their own peers. Any node
-    /// that still lists it as a peer then has a dead link.
-    func isCrashedPeer(_ node: NodeID) -> Bool {
-        protocolFileReportsLinks && nodeStates[node.index] == .down
-    }
-
     // MARK: The links on the map
 
-    /// True if the map must leave out the links of `overlay`, because values do not follow them.
+    /// The topology whose layout the map has.
+    package var drawnOverlay: Overlay { isDrawnAroundHub ? .star : overlay }
+
+    /// The adjacency lists of the links on the map: those that the protocol reports, or else those
+    /// of `overlay`.
+    var mapLinks: [[NodeID]] { protocolState.links ?? neighbors }
+
+    /// True if the map has links: those of `overlay` if values follow them, or a hub's star.
+    package var showsLinks: Bool { !valuesIgnoreOverlayLinks || isDrawnAroundHub }
+
+    /// True if the protocol has named a node, such as its hub, around which to draw a star.
+    private var isDrawnAroundHub: Bool { protocolState.center != nil }
+
+    /// True if values do not follow the links of `overlay`.
     package var valuesIgnoreOverlayLinks: Bool {
         switch scenario.broadcastProtocol.routing {
         case .scenarioTopology:
@@ -52,23 +45,38 @@ extension ClusterSnapshot {
         }
     }
 
-    /// True if the protocol file never reads its neighbours, and the links that it uses instead are
-    /// neither reported nor observed.
+    /// True if the protocol file sends over links of its own that the map knows nothing about.
     private var fileUsesUnknownLinks: Bool {
-        ignoresTopology && !protocolFileReportsLinks && observedOverlay == nil
+        let neverReadsNeighbors = ignoresTopology
+        let linksFormKnownTopology = observedOverlay != nil
+        return neverReadsNeighbors && !protocolFileReportsLinks && !linksFormKnownTopology
     }
 
-    /// True if the protocol has named a node, such as its hub, around which to draw a star.
-    private var isDrawnAroundHub: Bool { protocolState.center != nil }
+    // MARK: Protocol files
 
-    /// The topology whose layout the map has.
-    package var drawnOverlay: Overlay { isDrawnAroundHub ? .star : overlay }
+    /// True if a file defines the protocol. Its nodes may send to any node, at any time.
+    package var runsProtocolFile: Bool { scenario.broadcastProtocol.traits.file != nil }
 
-    /// The adjacency lists of the links on the map: those that the protocol reports, if any. For
-    /// `hub` on a grid, these are the links of its star, while `neighbors` has those of the grid.
-    var mapLinks: [[NodeID]] { protocolState.links ?? neighbors }
+    /// True if a file defines the protocol, and its nodes report the links that they have chosen.
+    package var protocolFileReportsLinks: Bool { runsProtocolFile && protocolState.links != nil }
 
-    /// True if the map has links. `hub` on a grid ignores the grid's links, but still shows links,
-    /// because the map draws the hub's star in place of the grid.
-    package var showsLinks: Bool { !valuesIgnoreOverlayLinks || isDrawnAroundHub }
+    /// True if a protocol file reports links that do not form any known topology. The map then
+    /// expects them to change at any time.
+    package var hasVolatileLinks: Bool { protocolFileReportsLinks && observedOverlay == nil }
+
+    /// Returns true if a protocol file reports its links and `node` is down, so that any reported
+    /// link to that node is dead.
+    func isCrashedPeer(_ node: NodeID) -> Bool {
+        protocolFileReportsLinks && nodeStates[node.index] == .down
+    }
+
+    // MARK: The topology
+
+    /// True if the topology is a complete graph so large that `neighbors` has only empty lists.
+    package var hasImplicitLinks: Bool {
+        overlay.isImplicitCompleteGraph(nodeCount: neighbors.count)
+    }
+
+    /// True if the scenario's protocol spreads values in the same way on any topology.
+    package var isTopologyUnused: Bool { !scenario.broadcastProtocol.usesTopology }
 }

@@ -1,0 +1,63 @@
+import Engine
+import Text
+
+/// The phrases that give the size of the cluster in the pane's title, such as `25 nodes, 40 links`.
+///
+/// The nodes of a *protocol file*, which the user writes, may choose their own links. A chosen link
+/// to a node that is down is a *dead link*.
+///
+/// `grouped` writes a count with thousands separators and its noun: `1 node`, `1,200 nodes`.
+extension ClusterPane {
+    /// The number of nodes and, if values follow links, of links: `25 nodes, 40 links`.
+    package var sizePhrase: String {
+        if snapshot.valuesIgnoreOverlayLinks { return nodesPhrase }
+
+        // Each choice of a link counts, so two nodes that choose each other have two "peer links".
+        if snapshot.protocolFileReportsLinks {
+            let dead = deadLinkCount.map { " (\($0.grouped) dead)" } ?? ""
+            let peerLinks = snapshot.neighbors.joined().count.grouped("peer link")
+            return "\(nodesPhrase), \(peerLinks)\(dead)"
+        }
+
+        // An arc is one direction of a link. A huge complete graph does not list its arcs.
+        let count = snapshot.neighbors.count
+        let arcs =
+            snapshot.hasImplicitLinks
+            ? count * (count - 1) : snapshot.neighbors.reduce(0) { $0 + $1.count }
+
+        // In a workload that spreads no values, external programs under test may talk only to
+        // services such as `lin-kv`, or to nobody. Name the services, not `0 links`.
+        if arcs == 0 && !snapshot.hasSpreadingWorkload {
+            let services = snapshot.services.map { snapshot.names[$0.service] }
+            return ([nodesPhrase] + services).joined(separator: " and ")
+        }
+
+        let links: String
+        if snapshot.overlay.isUndirected {
+            links = (arcs / 2).grouped("link")
+        } else {
+            // As in the metric `links`, self-loops do not count.
+            let selfLoopCount = TopologyGraph(neighbors: snapshot.neighbors).selfLoopCount
+            links = (arcs - selfLoopCount).grouped("one-way link")
+        }
+        return "\(nodesPhrase), \(links)\(hasObservedLinks ? " in use" : "")"
+    }
+
+    /// The size for a narrow title: `25 nodes`. If there is a `deadLinkCount`, that fault matters
+    /// more, and takes its place: `3 dead links`.
+    var briefSizePhrase: String {
+        guard let deadLinkCount else { return nodesPhrase }
+        return deadLinkCount.grouped("dead link")
+    }
+
+    /// The number of dead links; nil if the nodes do not choose their links, or if no node is down.
+    private var deadLinkCount: Int? {
+        guard snapshot.protocolFileReportsLinks, snapshot.nodeStates.contains(.down) else {
+            return nil
+        }
+        return snapshot.neighbors.joined().count(where: snapshot.isCrashedPeer)
+    }
+
+    /// The number of nodes as a phrase: `25 nodes`.
+    var nodesPhrase: String { snapshot.neighbors.count.grouped("node") }
+}
